@@ -13,8 +13,18 @@ impl Clock for SystemClock {
     #[allow(clippy::disallowed_methods, reason = "this is the adapter")]
     fn now(&self) -> Timestamp {
         let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
+        #[cfg(debug_assertions)]
+        let since = since.saturating_add(test_clock_offset());
         Timestamp::from_millis(i64::try_from(since.as_millis()).unwrap_or(i64::MAX))
     }
+}
+
+/// Returns how far a test has advanced the clock of this process: the seconds in the file that the environment variable
+/// `TEST_CLOCK_OFFSET_FILE` names, or zero. Release builds do not contain this function.
+#[cfg(debug_assertions)]
+fn test_clock_offset() -> std::time::Duration {
+    let text = std::env::var_os("TEST_CLOCK_OFFSET_FILE").and_then(|file| std::fs::read_to_string(file).ok());
+    std::time::Duration::from_secs(text.and_then(|text| text.trim().parse().ok()).unwrap_or_default())
 }
 
 /// The random number generator of the operating system.
