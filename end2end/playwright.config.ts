@@ -2,14 +2,14 @@
 // there: the embedded store is part of the process and cannot fail separately. Other behaviour of Redis is tested over
 // HTTP, in `server/tests/http`. Each test has its own portal, so tests share nothing and can run in any order.
 import { defineConfig } from "@playwright/test";
-import { chromium } from "./outside/browser.ts";
-import type { Options } from "./outside/test.ts";
+import { chromium } from "./fixtures/browser.ts";
+import type { Options } from "./fixtures/test.ts";
 
 export default defineConfig<Options>({
-  testDir: "journeys",
-  testMatch: "*.test.ts",
+  testDir: "tests",
+  testMatch: "*.spec.ts",
   outputDir: ".cache/results",
-  globalSetup: "./outside/binary.ts",
+  globalSetup: "./fixtures/binary.ts",
   fullyParallel: true,
   forbidOnly: Boolean(process.env.CI),
   retries: 0,

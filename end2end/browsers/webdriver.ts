@@ -1,7 +1,7 @@
 // Drives Firefox and WebKitGTK by the W3C's WebDriver protocol, because Playwright cannot drive the system's versions.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { freePort } from "../outside/process.ts";
+import { freePort } from "../fixtures/process.ts";
 
 export type Kind = "firefox" | "webkit";
 

@@ -1,6 +1,6 @@
 import { type Locator, type Page, expect } from "@playwright/test";
-import type { Watch } from "../outside/watch.ts";
-import { BasePage } from "./leaf.ts";
+import type { Watch } from "../fixtures/monitor.ts";
+import { BasePage } from "./base-page.ts";
 
 type Part = "Factors" | "Recovery codes" | "Sessions" | "App passwords" | "Activity" | "Your data";
 

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import type { Watch } from "../outside/watch.ts";
-import { BasePage } from "./leaf.ts";
+import type { Watch } from "../fixtures/monitor.ts";
+import { BasePage } from "./base-page.ts";
 
 /** The page that creates an app password, and the page that shows it. */
 export class AppPassword extends BasePage {

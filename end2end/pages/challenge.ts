@@ -1,6 +1,6 @@
 // The request for a second factor, at sign-in and step-up: one factor in the middle, the others below.
 import type { Locator } from "@playwright/test";
-import { BasePage } from "./leaf.ts";
+import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 
 export type Way = "Security key" | "Authenticator app" | "Counter token" | "Recovery code" | "Email code";

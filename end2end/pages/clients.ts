@@ -1,7 +1,7 @@
 // API keys: the list with its two steps, the page of a secret, and the pages for single actions.
 import { type Locator, type Page, expect } from "@playwright/test";
-import type { Watch } from "../outside/watch.ts";
-import { BasePage } from "./leaf.ts";
+import type { Watch } from "../fixtures/monitor.ts";
+import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 
 export interface Pair {

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import type { Watch } from "../outside/watch.ts";
-import { BasePage } from "./leaf.ts";
+import type { Watch } from "../fixtures/monitor.ts";
+import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 
 export class Phone extends BasePage {

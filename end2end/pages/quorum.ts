@@ -1,7 +1,7 @@
 // Quorums: the page that splits a secret, the one that requests a code, and the one where custodians agree.
 import { type Page, expect } from "@playwright/test";
-import type { Watch } from "../outside/watch.ts";
-import { BasePage } from "./leaf.ts";
+import type { Watch } from "../fixtures/monitor.ts";
+import { BasePage } from "./base-page.ts";
 
 export interface Dealt {
   key: string;

@@ -1,6 +1,6 @@
 import type { Page } from "@playwright/test";
-import type { Watch } from "../outside/watch.ts";
-import { BasePage } from "./leaf.ts";
+import type { Watch } from "../fixtures/monitor.ts";
+import { BasePage } from "./base-page.ts";
 
 /** This page has no path of its own: it is the response to the form that creates the codes. */
 export class RecoveryCodes extends BasePage {

@@ -1,7 +1,7 @@
 // The API reference: operations that unfold, each with a form that sends a request.
 import { type Locator, type Page, expect } from "@playwright/test";
-import type { Watch } from "../outside/watch.ts";
-import { BasePage } from "./leaf.ts";
+import type { Watch } from "../fixtures/monitor.ts";
+import { BasePage } from "./base-page.ts";
 
 export class Reference extends BasePage {
   constructor(page: Page, watch: Watch) {

@@ -1,6 +1,6 @@
 import { type Page, expect } from "@playwright/test";
-import type { Watch } from "../outside/watch.ts";
-import { BasePage } from "./leaf.ts";
+import type { Watch } from "../fixtures/monitor.ts";
+import { BasePage } from "./base-page.ts";
 import { Challenge } from "./challenge.ts";
 import { texts } from "./texts.ts";
 

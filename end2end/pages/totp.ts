@@ -1,7 +1,7 @@
 import { type Page, expect } from "@playwright/test";
-import { type Setting, USUAL } from "../outside/app.ts";
-import type { Watch } from "../outside/watch.ts";
-import { BasePage } from "./leaf.ts";
+import { type Setting, USUAL } from "../fixtures/authenticator.ts";
+import type { Watch } from "../fixtures/monitor.ts";
+import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 
 export class Totp extends BasePage {

@@ -1,7 +1,7 @@
 // The vault: closed, just created, or open; its list, and the dialog of an entry.
 import { type Locator, type Page, expect } from "@playwright/test";
-import type { Watch } from "../outside/watch.ts";
-import { BasePage } from "./leaf.ts";
+import type { Watch } from "../fixtures/monitor.ts";
+import { BasePage } from "./base-page.ts";
 
 export interface Typed {
   key: string;

@@ -1,17 +1,17 @@
 // A person with a browser, and the pages that they can open.
 import type { Page } from "@playwright/test";
-import { App, tokenCode } from "../outside/app.ts";
-import type { MailServer } from "../outside/mail.ts";
-import type { Watch } from "../outside/watch.ts";
+import { App, tokenCode } from "../fixtures/authenticator.ts";
+import type { MailServer } from "../fixtures/mail.ts";
+import type { Watch } from "../fixtures/monitor.ts";
 import { Account } from "./account.ts";
 import { AppPassword } from "./app-password.ts";
-import { ChangeAddress, DeleteAccount, EndSessions, RemoveFactor } from "./acts.ts";
+import { ChangeAddress, DeleteAccount, EndSessions, RemoveFactor } from "./account-actions.ts";
 import { Challenge } from "./challenge.ts";
 import { ClientSecret, Clients, DisableBySecret, DisableClient, type Pair, RotateClient } from "./clients.ts";
 import { EmailCode } from "./email-code.ts";
 import { Hotp } from "./hotp.ts";
-import { Keep } from "./keep.ts";
-import { BasePage } from "./leaf.ts";
+import { Keep } from "./save-to-account.ts";
+import { BasePage } from "./base-page.ts";
 import { Outbox } from "./outbox.ts";
 import { Overview } from "./overview.ts";
 import { Phone } from "./phone.ts";

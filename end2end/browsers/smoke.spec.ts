@@ -1,0 +1,114 @@
+// The main journeys in Firefox and WebKitGTK, which Playwright cannot drive as Debian packages them.
+import { App } from "../fixtures/authenticator.ts";
+import { expect, test as base } from "../fixtures/test.ts";
+import { texts } from "../pages/texts.ts";
+import { ADA } from "../pages/visitor.ts";
+import { Browser, type Kind } from "./webdriver.ts";
+
+const KEY = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
+
+/** `start` opens another window of the project's browser. It is closed after the test. */
+const test = base.extend<{ start: (options?: { scripts?: boolean }) => Promise<Browser> }>({
+  start: async ({}, use, { project }) => {
+    const started: Browser[] = [];
+    await use(async (options) => {
+      const browser = await Browser.start(project.name as Kind, options);
+      started.push(browser);
+      return browser;
+    });
+    for (const browser of started) await browser.quit();
+  },
+});
+
+async function mailedCode(browser: Browser, origin: string): Promise<string> {
+  await browser.open(`${origin}/outbox`);
+  const code = (await browser.text("main")).match(/\b\d{6}\b/)?.[0];
+  expect(code, "a code in the outbox").toBeDefined();
+  return code ?? "";
+}
+
+async function signIn(browser: Browser, origin: string) {
+  await browser.open(`${origin}/sign-in`);
+  await browser.fill("Email address", ADA);
+  await browser.press("Send code");
+  await browser.shows(texts.enterEmailCode);
+  const code = await mailedCode(browser, origin);
+  await browser.open(`${origin}/sign-in`);
+  await browser.enter(texts.emailCode, code);
+}
+
+for (const scripts of [true, false]) {
+  test(`an account gets an app and recovery codes, and Back voids none of them, ${scripts ? "with" : "without"} scripts`, async ({ portal, start }) => {
+    const browser = await start({ scripts });
+    await signIn(browser, portal.origin);
+    await browser.shows("Your account has been created.");
+    await browser.open(`${portal.origin}/totp`);
+    await browser.press(texts.showQr);
+    await browser.shows(texts.connectTotp);
+    const app = new App((await browser.text("#key")).replace(/\s/gu, ""));
+    await browser.enter("Code from the app", app.now());
+    await browser.shows("Save your recovery codes");
+    const codes = await browser.texts("ol.codes li");
+    expect(codes).toHaveLength(10);
+    await browser.follow("I’ve saved them");
+    await browser.shows("10 of 10 codes left.");
+    await browser.back();
+    await browser.open(`${portal.origin}/account`);
+    await browser.press("Sign out");
+
+    const again = await start({ scripts });
+    await signIn(again, portal.origin);
+    await again.shows("Confirm your second factor");
+    await again.open(`${portal.origin}/sign-in?with=recovery`);
+    await again.enter("Recovery code", codes[0] ?? "");
+    await again.shows("You signed in with a recovery code.");
+  });
+}
+
+test("a vault is created, takes a key and shows its code", async ({ portal, start }) => {
+  const browser = await start();
+  await browser.open(`${portal.origin}/vault`);
+  await browser.press("Create a vault");
+  await browser.press("I’ve saved it");
+  await browser.press("Add entry");
+  await browser.fill("Setup key", KEY);
+  await browser.fill("Service", "Example");
+  await browser.press("Add");
+  await browser.shows("Example");
+  const app = new App(KEY);
+  const before = app.now();
+  const shown = (await browser.text("li.vault-row [data-code]")).replace(/\s/gu, "");
+  expect([before, app.now()]).toContain(shown);
+});
+
+test("a code of a quorum appears while the page is open", async ({ portal, start }) => {
+  const [asker, custodian] = [await start(), await start()];
+  await asker.open(`${portal.origin}/quorum`);
+  await asker.fill("Setup key", KEY);
+  await asker.fill("Custodians", "2");
+  await asker.fill("Needed for a code", "2");
+  await asker.press("Create shares");
+  await asker.shows("Give out these shares now");
+  const shares = await asker.texts("article.share [role=group]");
+  expect(shares.length).toBe(2);
+  await asker.open(`${portal.origin}/quorum/ask`);
+  await asker.fill("Your share", shares[0] ?? "");
+  await asker.press("Request code");
+  await asker.shows("Your request for a code");
+  const link = await asker.address();
+  await custodian.open(link);
+  await custodian.fill("Your share for this group", shares[1] ?? "");
+  await custodian.press("Approve with this share");
+  await custodian.shows("Your share was accepted.");
+  await asker.shows("Your request was approved");
+});
+
+test("a security key is registered and works", { tag: "@firefox-only" }, async ({ portal, start }) => {
+  const browser = await start();
+  await browser.addSecurityKey();
+  await browser.open(`${portal.origin}/security-keys`);
+  await browser.press("Register key");
+  await browser.shows("Security key 1 is registered.");
+  await browser.press("Try it now");
+  await browser.shows("Security key 1 works.");
+});

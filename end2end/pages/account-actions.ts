@@ -1,0 +1,52 @@
+// Pages for single actions, which the account page links to.
+import type { Page } from "@playwright/test";
+import type { Watch } from "../fixtures/monitor.ts";
+import { BasePage } from "./base-page.ts";
+import { texts } from "./texts.ts";
+
+export class RemoveFactor extends BasePage {
+  async confirm() {
+    await this.press("Remove factor");
+  }
+}
+
+export class EndSessions extends BasePage {
+  constructor(page: Page, watch: Watch) {
+    super(page, watch, "/account/sessions");
+  }
+
+  async confirm() {
+    await this.press("End other sessions");
+  }
+}
+
+export class ChangeAddress extends BasePage {
+  constructor(page: Page, watch: Watch) {
+    super(page, watch, "/account/address");
+  }
+
+  get address() {
+    return this.page.getByLabel("New email address");
+  }
+
+  async askFor(address: string) {
+    await this.address.fill(address);
+    await this.press("Send code");
+  }
+
+  async type(code: string) {
+    await this.page.getByLabel(texts.emailCode).fill(code);
+    await this.press("Confirm");
+  }
+}
+
+export class DeleteAccount extends BasePage {
+  constructor(page: Page, watch: Watch) {
+    super(page, watch, "/account/delete");
+  }
+
+  async type(address: string) {
+    await this.page.getByLabel(/^Enter .* to confirm$/).fill(address);
+    await this.press("Delete account");
+  }
+}

@@ -1,0 +1,60 @@
+// The common parts of all pages: navigation, messages and buttons.
+import { type Locator, type Page, expect } from "@playwright/test";
+import type { Watch } from "../fixtures/monitor.ts";
+
+export class BasePage {
+  readonly heading: Locator;
+  /** The message: what happened, then what to do. */
+  readonly note: Locator;
+
+  constructor(readonly page: Page, readonly watch: Watch, readonly path: string) {
+    this.heading = page.getByRole("heading", { level: 1 });
+    this.note = page.locator(".note");
+  }
+
+  async open() {
+    await this.arrives(() => this.page.goto(this.path));
+  }
+
+  async reload() {
+    await this.arrives(() => this.page.reload());
+  }
+
+  async back() {
+    await this.arrives(() => this.page.goBack());
+  }
+
+  async press(name: string | RegExp) {
+    await this.arrives(() => this.page.getByRole("button", { name }).click());
+  }
+
+  async followLink(name: string | RegExp, within: Page | Locator = this.page) {
+    await this.arrives(() => within.getByRole("link", { name, exact: true }).click());
+  }
+
+  async unfold(summary: string | RegExp) {
+    await this.page.locator("summary").filter({ hasText: summary }).click();
+  }
+
+  /** Fills in more characters than the field allows, as a program could send them. */
+  async fillWhatever(field: Locator, text: string) {
+    await field.evaluate((input) => input.removeAttribute("maxlength"));
+    await field.fill(text);
+  }
+
+  async says(...parts: (string | RegExp)[]) {
+    for (const part of parts) await expect(this.note).toContainText(part);
+  }
+
+  async hasHeading(heading: string | RegExp) {
+    await expect(this.heading).toHaveText(heading);
+  }
+
+  /** Runs an action that leads to another page, and waits until that page is loaded and its response was read. */
+  async arrives(leave: () => Promise<unknown>) {
+    const there = this.page.waitForEvent("load");
+    await leave();
+    await there;
+    await this.watch.settled();
+  }
+}

@@ -1,0 +1,37 @@
+// The API reference: complete without scripts, with forms that send requests, and without requests to other servers.
+import { expect, test } from "../fixtures/test.ts";
+import { Reference } from "../pages/reference.ts";
+
+test.describe("without scripts", () => {
+  test.use({ javaScriptEnabled: false });
+
+  test("the reference shows every operation with its members, and leads to the document", async ({ visitor }) => {
+    const { page, watch } = visitor;
+    const reference = new Reference(page, watch);
+    await reference.open();
+    await reference.hasHeading("API reference");
+    const href = await page.getByRole("link", { name: "OpenAPI document" }).getAttribute("href");
+    const { openapi, paths } = await (await page.request.get(href ?? "")).json();
+    expect(openapi).toBe("3.1.0");
+    const operations = Object.values<object>(paths).flatMap((path) => Object.keys(path));
+    await expect(reference.operations).toHaveCount(operations.length);
+
+    const operation = await reference.unfolds("Set up an authenticator app");
+    for (const part of ["POST /api/v1/totp", "interval", "30 to 60", "otpauth://totp/", "urn:postern:already-enrolled"]) {
+      await expect(operation).toContainText(part);
+    }
+    await expect(page.getByRole("button", { name: "Send request" })).toHaveCount(0);
+  });
+});
+
+test("a request is sent from the reference, and its response is shown", async ({ visitor }) => {
+  const { page, watch } = visitor;
+  const reference = new Reference(page, watch);
+  await reference.open();
+  expect(await reference.tries("Get the session")).toContain('"level": 0');
+  const begun = await reference.tries("Set up an authenticator app");
+  expect(begun).toMatch(/^201 Created\s+\{/);
+  expect(begun).toContain("otpauth://totp/");
+  expect(await reference.tries("End the session")).toBe("204 No Content");
+  expect(await page.context().cookies()).toEqual([]);
+});

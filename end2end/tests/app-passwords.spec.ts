@@ -1,0 +1,45 @@
+// An app password, from the page that shows it once to the gate that lets a program in with it.
+import { expect, test } from "../fixtures/test.ts";
+import { ADA } from "../pages/visitor.ts";
+
+const HOST = "calendar.postern.localhost";
+
+test.use({ rules: `[[rule]]\nhosts = "${HOST}"\nlevel = 1\n`, ignoreHTTPSErrors: true });
+
+test("a program opens an application until its app password is removed", async ({ visitor, portal, request }) => {
+  const { account, appPassword } = visitor;
+  await visitor.signsIn();
+  await account.open();
+  const section = account.part("App passwords");
+  await expect(section).toContainText("You have no app passwords.");
+  await account.followLink("Create app password");
+  // The only application is chosen already.
+  await appPassword.create("Calendar");
+  await appPassword.says("This app password is shown only once.");
+  const password = (await appPassword.value.textContent()) ?? "";
+  expect(password).toMatch(/^postern_[\w-]{64}$/);
+  await appPassword.followLink("I’ve saved it");
+  await expect(section.getByRole("listitem")).toContainText(["Calendar"]);
+  expect(await account.page.content()).not.toContain(password);
+
+  // As the reverse proxy asks about a request of the program.
+  const gate = `${portal.origin.replace("mfa.postern.localhost", "127.0.0.1")}/api/v1/forward-auth`;
+  const headers = {
+    "x-forwarded-method": "PROPFIND",
+    "x-forwarded-proto": "https",
+    "x-forwarded-host": HOST,
+    "x-forwarded-uri": "/ada/",
+    authorization: `Basic ${Buffer.from(`ada:${password}`).toString("base64")}`,
+  };
+  const allowed = await request.get(gate, { headers });
+  expect(allowed.status()).toBe(200);
+  expect(allowed.headers()).toMatchObject({ "remote-email": ADA, "remote-level": "1", authorization: "" });
+
+  await account.reload();
+  await expect(section).toContainText("last used just now from 127.0.0.1");
+  await account.press("Remove app password: Calendar");
+  await account.says("The app password has been removed.");
+  const refused = await request.get(gate, { headers });
+  expect(refused.status()).toBe(401);
+  expect(refused.headers()["www-authenticate"]).toContain(`realm="${HOST}"`);
+});

@@ -1,0 +1,305 @@
+// The whole walkthrough by keyboard. The focused element is visible at every step.
+import { type Locator, expect } from "@playwright/test";
+import { App, tokenCode } from "../fixtures/authenticator.ts";
+import { test } from "../fixtures/test.ts";
+import type { BasePage } from "../pages/base-page.ts";
+import { QuorumSessionPage } from "../pages/quorum.ts";
+import type { Visitor } from "../pages/visitor.ts";
+import { texts } from "../pages/texts.ts";
+
+test.use({ javaScriptEnabled: false });
+
+test("the first two doors are passed by keyboard alone", async ({ visitor }) => {
+  const { overview, emailCode, outbox, phone, totp, page } = visitor;
+  await overview.open();
+  await enter(overview, link(texts.toEmailCode));
+
+  await tabTo(emailCode, emailCode.address);
+  await page.keyboard.type("ada@example.org");
+  await emailCode.arrives(() => page.keyboard.press("Enter"));
+  await emailCode.hasHeading(texts.enterEmailCode);
+  await enter(emailCode, link("outbox"));
+  const mailed = await outbox.newestCode();
+  await enter(outbox, link(texts.backToEmailCode));
+  await tabTo(emailCode, emailCode.code);
+  await page.keyboard.type(mailed);
+  await emailCode.arrives(() => page.keyboard.press("Enter"));
+  await emailCode.says(texts.accepted);
+
+  await enter(emailCode, link(texts.toTotp));
+  await enter(totp, button(texts.showQr));
+  await enter(totp, link(texts.toPhone));
+  await enter(phone, button(texts.scanTotp));
+  const shown = await phone.shownCode();
+  await enter(phone, link(texts.backToTotp));
+  await tabTo(totp, totp.code);
+  await page.keyboard.type(shown);
+  await totp.arrives(() => page.keyboard.press("Enter"));
+  await totp.isPaired();
+
+  const summary = page.locator("summary").filter({ hasText: texts.rename });
+  await tabTo(totp, summary);
+  await page.keyboard.press("Enter");
+  await tabTo(totp, page.getByLabel("New name"));
+  await page.keyboard.press("ControlOrMeta+a");
+  await page.keyboard.type("Pocket");
+  await totp.arrives(() => page.keyboard.press("Enter"));
+  await totp.says(texts.nameSaved);
+  await tabTo(totp, page.locator("summary").filter({ hasText: "End this session" }));
+  await page.keyboard.press("Enter");
+  await enter(totp, button("Delete and end"));
+  await totp.hasHeading("You ended this session");
+  await enter(totp, button(texts.begin));
+  await overview.hasHeading(texts.walkthrough);
+});
+
+test("a counter token is paired and caught up by keyboard alone", async ({ visitor: { hotp, phone, page } }) => {
+  await hotp.open();
+  await enter(hotp, button(texts.showQr));
+  await enter(hotp, link(texts.toPhone));
+  await enter(phone, button(texts.scanHotp));
+  const first = await phone.tokenCode();
+  await enter(phone, link(texts.backToHotp));
+  await tabTo(hotp, hotp.code);
+  await page.keyboard.type(first);
+  await hotp.arrives(() => page.keyboard.press("Enter"));
+  await hotp.isPaired();
+
+  const [one, another] = [await phone.pressToken(20), await phone.pressToken()];
+  await hotp.open();
+  await tabTo(hotp, page.locator("summary").filter({ hasText: texts.outOfSync }));
+  await page.keyboard.press("Enter");
+  await tabTo(hotp, page.getByLabel("First code"));
+  await page.keyboard.type(one);
+  await tabTo(hotp, page.getByLabel(texts.secondCode));
+  await page.keyboard.type(another);
+  await hotp.arrives(() => page.keyboard.press("Enter"));
+  await hotp.says(texts.inSync);
+  await hotp.expects(22);
+});
+
+test("an account is made, gets an app, and is signed in to by keyboard alone", async ({ visitor }) => {
+  const { overview, signIn, account, totp, recoveryCodes, page } = visitor;
+  await overview.open();
+  await enter(overview, link("Sign in"));
+  await passesMail(visitor);
+  await account.says("Your account has been created.");
+  await enter(account, link(texts.setUpTotp));
+  await enter(totp, button(texts.showQr));
+  const app = new App(await totp.key());
+  await tabTo(totp, totp.code);
+  await page.keyboard.type(app.now());
+  await totp.arrives(() => page.keyboard.press("Enter"));
+  await enter(recoveryCodes, link("I’ve saved them"));
+  await account.says("Authenticator app has been added.");
+  await enter(account, button("Sign out"));
+  await signIn.says("You are signed out.");
+
+  await passesMail(visitor);
+  await signIn.asksForSecondFactor();
+  await tabTo(signIn, signIn.second.code);
+  await page.keyboard.type(app.next());
+  await signIn.arrives(() => page.keyboard.press("Enter"));
+  await account.isAt(2, "email and a code, or a trusted browser");
+});
+
+test("an API key is asked for, activated and disabled by keyboard alone", async ({ visitor }) => {
+  const { overview, clients, clientSecret, disableClient, outbox, page } = visitor;
+  await overview.open();
+  await enter(overview, link("API"));
+  await tabTo(clients, clients.address);
+  await page.keyboard.type("ada@example.org");
+  await clients.arrives(() => page.keyboard.press("Enter"));
+  await enter(clients, link("outbox"));
+  const mailed = await outbox.newestCode();
+  await enter(outbox, link("API"));
+  await tabTo(clients, clients.code);
+  await page.keyboard.type(mailed);
+  await clients.arrives(() => page.keyboard.press("Enter"));
+  await enter(clients, button("Email me a key"));
+  await enter(clients, link("outbox"));
+  const key = await outbox.newestKey();
+  await enter(outbox, link("API"));
+  await tabTo(clients, clients.key);
+  await page.keyboard.type(key);
+  await clients.arrives(() => page.keyboard.press("Enter"));
+  await clientSecret.hasHeading("Save your API secret");
+  await enter(clientSecret, button("I’ve saved it"));
+  await tabTo(clients, clients.row(key).locator("summary"));
+  await page.keyboard.press("Enter");
+  await enter(clients, link(`Disable key ${key.slice(0, 8)}…`));
+  await enter(disableClient, button("Disable key permanently"));
+  await clients.isIn(key, "disabled");
+});
+
+test("a secret is dealt, asked for and agreed to by keyboard alone", async ({ visitor, newVisitor }) => {
+  const { overview, quorum, askTogether, watch, page } = visitor;
+  await overview.open();
+  await enter(overview, link("Quorum"));
+  await tabTo(quorum, quorum.key);
+  await page.keyboard.type("GEZDGNBVGY3TQOJQ");
+  for (const label of ["Custodians", "Needed for a code"]) {
+    await tabTo(quorum, page.getByLabel(label, { exact: true }));
+    await page.keyboard.press("ControlOrMeta+a");
+    await page.keyboard.type("2");
+  }
+  await enter(quorum, button("Create shares"));
+  const shares = await page.getByRole("group", { name: "Share" }).allInnerTexts();
+  await askTogether.open();
+  await tabTo(askTogether, askTogether.share);
+  await page.keyboard.type(shares[0]?.trim() ?? "");
+  await enter(askTogether, button("Request code"));
+  const { pathname } = new URL(page.url());
+  const other = await newVisitor({ javaScriptEnabled: false });
+  const custodian = new QuorumSessionPage(other.page, watch, pathname);
+  await custodian.open();
+  await tabTo(custodian, custodian.share);
+  await other.page.keyboard.type(shares[1]?.trim() ?? "");
+  await enter(custodian, button("Approve with this share"));
+  await custodian.says("Your share was accepted.");
+  const together = new QuorumSessionPage(page, watch, pathname);
+  await enter(together, link("Refresh"));
+  const app = new App("GEZDGNBVGY3TQOJQ");
+  expect([app.ahead(-30), app.now()]).toContain(await together.shownCode());
+  await enter(together, button("End request"));
+  await together.hasHeading("You ended this request");
+});
+
+test.describe("with scripts", () => {
+  test.use({ javaScriptEnabled: true });
+
+  test("a vault is made, filled and searched, and an entry pressed, edited and deleted by keyboard alone", async ({ visitor: { vault, page } }) => {
+    const enters = async (where: Where) => {
+      await tabTo(vault, where(vault));
+      await page.keyboard.press("Enter");
+    };
+    const type = async (label: string, text: string) => {
+      await tabTo(vault, page.getByLabel(label, { exact: true }).locator("visible=true"));
+      await page.keyboard.type(text);
+    };
+    await vault.open();
+    await enters(button("Create a vault"));
+    await enters(button("I’ve saved it"));
+    await vault.isOpen();
+    await enters(button("Add entry"));
+    await type("Setup key", "otpauth://hotp/Bank:ada?secret=GEZDGNBVGY3TQOJQ&issuer=Bank&counter=1");
+    await page.keyboard.press("Enter");
+    await vault.told("Added.");
+    await enters(button("Add entry"));
+    await type("Setup key", "otpauth://totp/Shop:ada?secret=GEZDGNBVGY3TQOJQ&issuer=Shop");
+    await page.keyboard.press("Enter");
+    await vault.told("Added.");
+    await enters(button("Next code for Bank"));
+    expect(await vault.code("Bank")).toBe(tokenCode("GEZDGNBVGY3TQOJQ", 1));
+    await expect(page.getByRole("button", { name: "Next code for Bank" })).toBeFocused();
+    await type("Search", "shop");
+    await expect(vault.rows).toHaveCount(1);
+    await enters(button("Edit Shop"));
+    await page.keyboard.press("ControlOrMeta+a");
+    await page.keyboard.type("Store");
+    await page.keyboard.press("Enter");
+    await vault.told("Saved.");
+    await expect(vault.rows).toHaveCount(0);
+    await type("Search", "");
+    await page.keyboard.press("ControlOrMeta+a");
+    await page.keyboard.press("Delete");
+    await enters(button("Edit Store"));
+    await enters(button("Delete"));
+    await vault.told("Deleted.");
+    await enters(button("Undo"));
+    await vault.told("Restored.");
+    await expect(vault.rows).toHaveCount(2);
+    await enters(({ page }) => page.locator("summary", { hasText: "More" }));
+    await enters(button("Close vault"));
+    await expect(vault.rows).toHaveCount(0);
+  });
+});
+
+test("the first Tab offers to skip to the page", async ({ visitor: { totp, page } }) => {
+  await totp.open();
+  await page.keyboard.press("Tab");
+  const skip = page.getByRole("link", { name: texts.skip });
+  await expect(skip).toBeFocused();
+  await expect(skip).toBeInViewport();
+  await page.keyboard.press("Enter");
+  await expect(page.getByRole("main")).toBeFocused();
+  await page.keyboard.press("Tab");
+  await expect(button(texts.showQr)(totp)).toBeFocused();
+});
+
+test("the setting is chosen by keyboard", async ({ visitor: { totp, page } }) => {
+  await totp.open();
+  await tabTo(totp, page.locator("summary").filter({ hasText: "Advanced" }));
+  await page.keyboard.press("Enter");
+  await tabTo(totp, page.getByLabel("SHA1", { exact: true }));
+  await page.keyboard.press("ArrowRight");
+  await tabTo(totp, page.getByLabel("6", { exact: true }));
+  await page.keyboard.press("ArrowRight");
+  await tabTo(totp, page.getByLabel("Seconds between codes"));
+  await totp.arrives(() => page.keyboard.press("Enter"));
+  await expect(page.getByText("SHA256, 8 digits, every 30 seconds")).toBeVisible();
+});
+
+test.describe("on a phone", () => {
+  test.use({ viewport: { width: 390, height: 844 } });
+
+  test("the menu opens and leads on", async ({ visitor: { overview, page } }) => {
+    await overview.open();
+    const menu = page.locator("summary").filter({ hasText: "Menu" });
+    await tabTo(overview, menu);
+    await page.keyboard.press("Enter");
+    await enter(overview, () => page.locator("details.nav-menu").getByRole("link", { name: "Vault" }));
+    await expect(page).toHaveURL(/\/vault$/);
+  });
+});
+
+/** Signs in by email, starting from the sign-in page, with a code from the outbox. */
+async function passesMail({ signIn, outbox, page }: Visitor) {
+  await tabTo(signIn, signIn.address);
+  await page.keyboard.type("ada@example.org");
+  await signIn.arrives(() => page.keyboard.press("Enter"));
+  await enter(signIn, link("outbox"));
+  const mailed = await outbox.newestCode();
+  await outbox.arrives(() => page.goBack());
+  await tabTo(signIn, signIn.code);
+  await page.keyboard.type(mailed);
+  await signIn.arrives(() => page.keyboard.press("Enter"));
+}
+
+type Where = (leaf: BasePage) => Locator;
+
+function link(name: string): Where {
+  return ({ page }) => page.getByRole("link", { name, exact: true });
+}
+
+function button(name: string): Where {
+  return ({ page }) => page.getByRole("button", { name, exact: true });
+}
+
+async function enter(leaf: BasePage, where: Where) {
+  await tabTo(leaf, where(leaf));
+  await leaf.arrives(() => leaf.page.keyboard.press("Enter"));
+}
+
+/** Presses Tab until the target has the focus. */
+async function tabTo({ page }: BasePage, target: Locator) {
+  for (let presses = 0; presses < 60; presses++) {
+    if (await target.evaluate((it) => it === document.activeElement)) return seen(target);
+    await page.keyboard.press("Tab");
+  }
+  throw new Error(`the Tab key does not lead to ${target}`);
+}
+
+/** Checks that the focus is visible, on the element or on its label. */
+async function seen(target: Locator) {
+  await expect(target).toBeInViewport();
+  const drawn = await target.evaluate((it) => {
+    const outlined = (element: Element | null) => {
+      if (!element) return false;
+      const { outlineStyle, outlineWidth, boxShadow } = getComputedStyle(element);
+      return (outlineStyle !== "none" && parseFloat(outlineWidth) >= 2) || boxShadow !== "none";
+    };
+    return outlined(it) || outlined(it.nextElementSibling) || outlined(it.closest("label"));
+  });
+  expect(drawn, `the focus on ${target} can be seen`).toBe(true);
+}

@@ -1,0 +1,65 @@
+// Passkeys. Their behaviour depends on the browser's own dialogs.
+import { windowed } from "../fixtures/browser.ts";
+import { KINDS, SecurityKey } from "../fixtures/security-key.ts";
+import { expect, test } from "../fixtures/test.ts";
+import { texts } from "../pages/texts.ts";
+
+test.use({ launchOptions: windowed });
+
+test("a passkey is made where the key can, and one without is a choice where it cannot", async ({ visitor: { securityKeys: keys, page } }) => {
+  const able = await SecurityKey.plugIn(page, { hasResidentKey: true, hasUserVerification: true, isUserVerified: true });
+  await keys.open();
+  await keys.register();
+  expect((await able.credentials()).map((one) => one.isResidentCredential)).toEqual([true]);
+  await able.pullOut();
+  // On a key without user verification Chromium creates neither a passkey nor another credential.
+  const unable = await SecurityKey.plugIn(page, { hasResidentKey: true });
+  await keys.registerInVain();
+  await keys.says("No key answered.", texts.withoutPin);
+  await keys.withoutPasskey.check();
+  await keys.register("Old key");
+  await keys.says("Old key is registered.");
+  expect((await unable.credentials()).map((one) => one.isResidentCredential)).toEqual([false]);
+  await keys.try();
+  await keys.says("Old key works.");
+  // Chromium says nothing about the other one.
+  await expect(keys.fact("Use")).toHaveText(["signs in without an email"]);
+});
+
+test.describe("an account with a passkey", () => {
+  test.use({ letters: "mail server" });
+
+  test("signs in with the button, and where the browser offers the passkey in the address field", async ({ visitor }) => {
+    const { account, securityKeys: keys, signIn, page } = visitor;
+    await visitor.signsIn();
+    const key = await SecurityKey.plugIn(page, KINDS["this device"]);
+    await keys.open();
+    await keys.register("This laptop");
+    await account.open();
+    await account.signOut();
+    // The browser offers the passkey in the field, and the key answers at once.
+    await account.hasHeading("Your account");
+    await account.isAt(3, "email and a security key, or a passkey");
+    await key.isTouched(false);
+    await account.signOut();
+    await signIn.hasHeading("Sign in");
+    await expect(signIn.passkey).toBeVisible();
+    await expect(signIn.address).toHaveAttribute("autocomplete", "username webauthn");
+    await key.isTouched(true);
+    await signIn.press("Sign in with a passkey");
+    await account.hasHeading("Your account");
+  });
+
+  test("a passkey that was removed from the account disappears from the password manager", async ({ visitor }) => {
+    const { account, removeFactor, securityKeys: keys, page } = visitor;
+    await visitor.signsIn();
+    const key = await SecurityKey.plugIn(page, KINDS["this device"]);
+    await keys.open();
+    await keys.register("This laptop");
+    expect(await key.credentials()).toHaveLength(1);
+    await account.open();
+    await account.removes("This laptop");
+    await removeFactor.confirm();
+    await expect.poll(() => key.credentials()).toHaveLength(0);
+  });
+});

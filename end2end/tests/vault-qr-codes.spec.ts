@@ -1,0 +1,129 @@
+// QR codes in the vault: read from pictures and from the clipboard, and shown for another app.
+import { execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Page } from "@playwright/test";
+import { App, tokenCode } from "../fixtures/authenticator.ts";
+import { expect, test } from "../fixtures/test.ts";
+
+const KEY = "JBSWY3DPEHPK3PXP";
+const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
+
+test("a QR code is read from a picture, a screenshot of an enrolment, and what is pasted", async ({ visitor }) => {
+  const { vault, totp, page } = visitor;
+  await visitor.provesAddress();
+  await totp.open();
+  await totp.choose();
+  const enrolled = (await totp.key()).replaceAll(" ", "");
+  const screenshot = await page.screenshot({ fullPage: true });
+  await vault.open();
+  await vault.make();
+  const form = await vault.adding();
+  const picture = form.getByLabel("Read a QR code from a picture");
+  await picture.setInputFiles({ name: "screen.png", mimeType: "image/png", buffer: screenshot });
+  await vault.told("Read.");
+  await expect(form.getByLabel("Setup key")).toHaveValue(enrolled);
+  await expect(form.getByLabel("Account")).toHaveValue("ada@example.org");
+  await vault.do("Add");
+  await vault.told("Added.");
+  expect([new App(enrolled).now(), new App(enrolled).next()]).toContain(await vault.code("Postern"));
+
+  await vault.adding();
+  const uri = `otpauth://totp/ACME%20Co:john@example.com?secret=${OTHER}&issuer=ACME%20Co&algorithm=SHA1&digits=8&period=30`;
+  await picture.setInputFiles({ name: "code.png", mimeType: "image/png", buffer: qrencode(uri) });
+  await expect(form.getByLabel("Service")).toHaveValue("ACME Co");
+  await vault.do("Add");
+  await expect(vault.row("ACME Co")).toBeVisible();
+
+  await pastes(page, qrencode(`otpauth://hotp/Bank:1815?secret=${KEY}&issuer=Bank&counter=41`));
+  await expect(form.getByLabel("Service")).toHaveValue("Bank");
+  await vault.do("Add");
+  await vault.do("Next code for Bank");
+  expect(await vault.code("Bank")).toBe(tokenCode(KEY, 41));
+
+  await pastes(page, qrencode("https://example.org/"));
+  await vault.told("This QR code is not for an authenticator app.");
+  await pastes(page, await page.screenshot());
+  await vault.told("No QR code was found.");
+  await picture.setInputFiles({ name: "not.png", mimeType: "image/png", buffer: Buffer.from("no picture") });
+  await vault.told("No QR code was found.");
+});
+
+test("an entry is shown as a QR code for another app, in an older browser too", async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await page.addInitScript(() => {
+    Reflect.deleteProperty(globalThis, "OffscreenCanvas");
+    Reflect.deleteProperty(AbortSignal, "timeout");
+    for (const { prototype } of [Document, Element]) {
+      const all = prototype.querySelectorAll;
+      prototype.querySelectorAll = function (this: Document & Element, selector: string) {
+        if (selector.includes(":has(")) throw new SyntaxError(selector);
+        return all.call(this, selector);
+      };
+    }
+  });
+  await vault.open();
+  await vault.make();
+  await vault.add({ key: KEY, issuer: "GitHub", account: "ada" });
+  await vault.told("Added.");
+  await vault.edit("GitHub");
+  await vault.do("Show QR code");
+  const picture = await page.getByRole("img", { name: "QR code of this entry" }).screenshot();
+  await vault.leave();
+  await expect(page.locator("[data-entry-qr] path")).toHaveCount(0);
+  await vault.choose("Close vault");
+  await vault.make();
+  await pastes(page, picture);
+  await vault.told("Read.");
+  await vault.do("Add");
+  await expect(vault.row("GitHub")).toContainText("ada");
+  expect([new App(KEY).now(), new App(KEY).next()]).toContain(await vault.code("GitHub"));
+});
+
+test("all entries are shown as QR codes, which are all that is printed", async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await vault.open();
+  await vault.make();
+  await vault.importLinks(["A", "B"].map((name) => `otpauth://totp/${name}:ada?secret=${KEY}${name}A======&issuer=${name}`).join("\n"));
+  await vault.told("New entries: 2.");
+  await vault.choose("Import and export");
+  await vault.do("Show QR codes");
+  const codes = page.getByRole("img", { name: "QR code of this entry" });
+  await expect(codes).toHaveCount(2);
+  const pictures = await Promise.all((await codes.all()).map((code) => code.screenshot()));
+  await page.emulateMedia({ media: "print" });
+  await expect(codes.last()).toBeVisible();
+  await expect(page.getByRole("heading", { name: "B" })).toBeVisible();
+  for (const other of ["QR codes of all entries", "Your vault"]) await expect(page.getByRole("heading", { name: other })).toBeHidden();
+  await page.emulateMedia({ media: "screen" });
+  await vault.do("Back to the vault");
+  await expect(codes).toHaveCount(0);
+  await vault.choose("Import and export");
+  await page.getByLabel("Export of another app").setInputFiles(pictures.map((buffer, n) => ({ name: `${n}.png`, mimeType: "image/png", buffer })));
+  await expect(vault.dialog.getByText("Entries to import: 2")).toBeVisible();
+  await vault.do("Import");
+  await vault.told("Nothing was added.");
+});
+
+/** Returns a picture of a QR code, made by the program `qrencode`. */
+function qrencode(text: string): Buffer {
+  const folder = mkdtempSync(join(tmpdir(), "postern-qr-"));
+  try {
+    const file = join(folder, "code.png");
+    execFileSync("qrencode", ["-o", file, text]);
+    return readFileSync(file);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+/** Pastes a picture as a browser does with a copied screenshot. */
+async function pastes(page: Page, png: Buffer) {
+  await page.evaluate((base64) => {
+    const bytes = Uint8Array.from(atob(base64), (char) => char.charCodeAt(0));
+    const clipboardData = new DataTransfer();
+    clipboardData.items.add(new File([bytes], "image.png", { type: "image/png" }));
+    document.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  }, png.toString("base64"));
+}

@@ -1,0 +1,223 @@
+// What the portal must never learn about a vault, and how the page handles entries that somebody tampered with.
+import { readFile, readdir } from "node:fs/promises";
+import { join } from "node:path";
+import type { APIRequestContext, Page, Request } from "@playwright/test";
+import { App } from "../fixtures/authenticator.ts";
+import { expect, test } from "../fixtures/test.ts";
+import * as base32 from "../../public/vault/base32.js";
+import * as base58 from "../../public/vault/base58.js";
+import { identify, newUuid } from "../../public/vault/identity.js";
+import { type Otp } from "../../public/vault/otp.js";
+import { seal } from "../../public/vault/sealed.js";
+
+const SECRET = "MZXW6YTBOJTG633CMFZGM33PMJQXEZTP";
+const ISSUER = "Zwölf Türme & Söhne";
+const ACCOUNT = "hypatia+alexandria@example.org";
+const TOKEN = "Elf Brücken";
+const NEW_ISSUER = "Dreizehn Türme";
+
+test("nothing of an entry, nor the vault's ID, leaves the browser in any encoding, or is in the store or the log", { tag: "@redis" }, async ({ visitor, portal, redis }) => {
+  const { vault, page } = visitor;
+  const sent: string[] = [];
+  const reading: Promise<void>[] = [];
+  page.context().on("request", (request) => reading.push(written(request).then((text) => void sent.push(text))));
+  await vault.open();
+  const id = await vault.make();
+  await vault.add({ key: SECRET, issuer: ISSUER, account: ACCOUNT });
+  await vault.told("Added.");
+  await vault.add({ key: SECRET, issuer: TOKEN, account: ACCOUNT, type: "hotp", counter: 3 });
+  await vault.told("Added.");
+  await vault.do(`Next code for ${TOKEN}`);
+  await vault.edit(ISSUER);
+  await vault.dialog.getByLabel("Service").fill(NEW_ISSUER);
+  await vault.do("Save", vault.dialog);
+  await vault.told("Saved.");
+  expect((await vault.takeOut()).join()).toContain(SECRET);
+  await vault.reload();
+  await vault.isOpen();
+  await vault.choose("Close vault");
+  await vault.openWith(id);
+  await vault.isOpen();
+  await expect(vault.rows).toHaveCount(2);
+  await Promise.all(reading);
+  expect(sent.length).toBeGreaterThan(10);
+
+  const kept = await contents([portal.folder, ...(redis ? [redis.folder] : [])]);
+  const [secret, uuid] = [base32.decode(SECRET) ?? new Uint8Array(), Buffer.from(id.replaceAll("-", ""), "hex")];
+  const told = [secret, uuid, ...[SECRET, ISSUER, TOKEN, NEW_ISSUER, ACCOUNT, id].map((text) => Buffer.from(text))];
+  for (const [where, text] of Object.entries({ requests: sent.join("\n"), log: portal.log, store: kept })) {
+    for (const form of told.flatMap(encodings)) expect(text.toLowerCase().includes(form.toLowerCase()), `${form} in ${where}`).toBe(false);
+  }
+  // Proves that the search works: it finds what is sent.
+  const { own } = await identify(id);
+  expect(sent.join("\n")).toContain(own.id);
+});
+
+test("an entry that somebody changed is told to be so, and the others still work", async ({ visitor, newVisitor, request }) => {
+  const id = newUuid();
+  const [{ own }, other] = await Promise.all([identify(id), identify(newUuid())]);
+  const good = await seal(own, entry(0));
+  const blobs = await Promise.all([1, 2, 3, 4].map((n) => seal(own, entry(n))));
+  const bytes = (blob: string | undefined) => Buffer.from((blob ?? "").slice(3), "base64url");
+  const flipped = (blob: string | undefined, at: number) => {
+    const changed = bytes(blob);
+    changed[(at + changed.length) % changed.length]! ^= 1;
+    return `v2.${changed.toString("base64url")}`;
+  };
+  const tampered = [
+    flipped(blobs[0], 0), // nonce
+    flipped(blobs[1], 20), // ciphertext
+    flipped(blobs[2], -1), // tag
+    `v2.${bytes(blobs[3]).subarray(0, 40).toString("base64url")}`, // truncated
+    await seal(other.own, entry(5)), // from another vault
+    "v2.", // empty
+    "no-blob-of-ours",
+  ];
+  await keep(request, own.id, [...tampered.slice(0, 3), good, ...tampered.slice(3)]);
+  const { vault, page } = visitor;
+  await vault.open();
+  await vault.openWith(id);
+  await expect(vault.rows).toHaveCount(8);
+  await expect(page.locator("li.vault-row.broken")).toHaveCount(7);
+  await expect(page.locator("li.vault-row [data-code]:visible")).toHaveCount(1);
+  const app = new App(SECRET);
+  expect([app.now(), app.next()]).toContain(await vault.code("Service 0"));
+  await expect(page.getByText("Someone changed it after it was saved")).toHaveCount(5);
+  await expect(page.getByText("Its format is unknown")).toHaveCount(2);
+  expect(await vault.takeOut()).toHaveLength(1);
+  await vault.leave();
+  await page.locator("li.vault-row.broken").first().getByRole("button", { name: /^Edit/ }).click();
+  await vault.do("Delete", vault.dialog);
+  await vault.told("Deleted.");
+  const elsewhere = await newVisitor();
+  await elsewhere.vault.open();
+  await elsewhere.vault.openWith(id);
+  await expect(elsewhere.vault.rows).toHaveCount(7);
+});
+
+test("of a thousand entries only those in sight are kept up to date, and a search makes none anew", async ({ visitor, request }) => {
+  const id = newUuid();
+  const { own } = await identify(id);
+  await keep(request, own.id, await Promise.all([...Array(1000).keys()].map((n) => seal(own, entry(n)))));
+  const { vault, page } = visitor;
+  await page.clock.install();
+  await vault.open();
+  await vault.openWith(id);
+  await expect(page.getByText("1000 entries")).toBeVisible();
+  await expect(vault.rows.first().locator("[data-code]")).toHaveText(/\d/);
+  const idle = await changes(page, () => page.clock.runFor(5000));
+  expect(idle.rows, "rows whose rings went on").toBeGreaterThan(2);
+  expect(idle.rows).toBeLessThan(50);
+  expect(idle.made).toBe(0);
+
+  const search = page.getByLabel("Search");
+  const typed = await changes(page, () => search.pressSequentially("service 73"));
+  await expect(vault.rows).toHaveCount(11);
+  expect(typed.hidden, "each row that does not fit is hidden once").toBe(989);
+  expect(typed.made).toBe(0);
+  const app = new App(SECRET);
+  expect([app.now(), app.next()]).toContain(await vault.code("Service 731"));
+  await search.fill("");
+  await vault.orderBy("newest");
+  await expect(vault.rows.first()).toContainText("Service 999");
+  await vault.row("Service 0").filter({ hasText: "account 0" }).first().scrollIntoViewIfNeeded();
+  expect([app.now(), app.next()]).toContain(await vault.code("Service 0"));
+});
+
+/** @returns an entry that differs from the others except for its secret */
+function entry(n: number) {
+  const otp: Otp = { type: "totp", issuer: `Service ${n}`, account: `account ${n}`, secret: SECRET, algorithm: "SHA1", digits: 6, period: 30 };
+  return { v: 2 as const, id: newUuid(), rev: 1, ...otp };
+}
+
+async function keep(request: APIRequestContext, hash: string, blobs: string[]) {
+  const totps = blobs.map((enc_secret) => ({ enc_secret }));
+  const answer = await request.post("/api/v1/vault/totps", { headers: { "x-user-hash": hash }, data: { totps } });
+  expect(answer.status()).toBe(200);
+}
+
+/** Returns everything of a request that is transmitted. */
+async function written(request: Request): Promise<string> {
+  const headers = Object.entries(await request.allHeaders()).map(([name, value]) => `${name}: ${value}`);
+  return [request.method(), request.url(), ...headers, request.postDataBuffer()?.toString("latin1") ?? ""].join("\n");
+}
+
+/** Returns the contents of all files in some folders. */
+async function contents(folders: string[]): Promise<string> {
+  const texts: string[] = [];
+  for (const folder of folders) {
+    for (const file of await readdir(folder, { recursive: true, withFileTypes: true })) {
+      if (file.isFile()) texts.push((await readFile(join(file.parentPath, file.name))).toString("latin1"));
+    }
+  }
+  expect(texts.join("").length).toBeGreaterThan(1000);
+  return texts.join("\n");
+}
+
+/** Returns bytes as text, hex, percent-encoding, both alphabets of base64 at every alignment, base32 and base58. */
+function encodings(bytes: Uint8Array): string[] {
+  const buffer = Buffer.from(bytes);
+  const base64 = [0, 1, 2].flatMap((shift) => {
+    const shifted = Buffer.concat([Buffer.alloc(shift), buffer]);
+    // Removes the characters that depend on adjacent bytes.
+    return (["base64", "base64url"] as const).map((kind) => shifted.toString(kind).slice(shift === 0 ? 0 : 4).replace(/.?=*$/u, ""));
+  });
+  const percent = [...buffer].map((byte) => `%${byte.toString(16).padStart(2, "0")}`).join("");
+  return [buffer.toString("latin1"), buffer.toString("hex"), percent, encodeURIComponent(buffer.toString()), base32.encode(bytes), base58.encode(bytes), ...base64];
+}
+
+/**
+ * Counts the changes of the list during an action: rows that changed, rows that were hidden or shown, and new elements.
+ */
+async function changes(page: Page, act: () => Promise<unknown>): Promise<{ rows: number; hidden: number; made: number }> {
+  const seen = await page.evaluateHandle(() => {
+    const seen = { rows: new Set<Element>(), hidden: 0, made: 0 };
+    const observer = new MutationObserver((records) => {
+      for (const { target, attributeName, addedNodes } of records) {
+        const row = (target instanceof Element ? target : target.parentElement)?.closest("li");
+        if (row) seen.rows.add(row);
+        if (attributeName === "hidden" && target === row) seen.hidden += 1;
+        seen.made += [...addedNodes].filter((node) => node instanceof Element).length;
+      }
+    });
+    observer.observe(document.querySelector("[data-list]") ?? document, { attributes: true, characterData: true, childList: true, subtree: true });
+    return seen;
+  });
+  await act();
+  return seen.evaluate(({ rows, hidden, made }) => ({ rows: rows.size, hidden, made }));
+}
+
+test("a vault that is closed while an entry is being deleted shows nothing more about it", async ({ visitor: { vault, page } }) => {
+  await vault.open();
+  await vault.make();
+  await vault.add({ key: SECRET, issuer: ISSUER });
+  await vault.told("Added.");
+  await vault.edit(ISSUER);
+  let answer = () => {};
+  const asked = new Promise<void>((said) => {
+    void page.route("**/api/v1/vault/totps", async (route) => {
+      said();
+      await new Promise<void>((go) => (answer = go));
+      await route.continue();
+    });
+  });
+  await vault.do("Delete", vault.dialog);
+  await asked;
+  await vault.choose("Close vault");
+  const shown = await page.evaluateHandle((name) => {
+    const seen = { name: false };
+    const look = () => {
+      seen.name ||= document.querySelector("main")?.textContent?.includes(name) ?? false;
+      requestAnimationFrame(look);
+    };
+    look();
+    return seen;
+  }, ISSUER);
+  answer();
+  // The page ignores other actions until the first one has ended.
+  await expect(async () => {
+    await vault.openWith("mine");
+    await expect(vault.says_).toContainText("That’s not a vault ID.", { timeout: 500 });
+  }).toPass();
+  expect(await shown.evaluate(({ name }) => name)).toBe(false);
+});

@@ -1,0 +1,392 @@
+// The vault: created, filled, opened in another browser, edited by two browsers at once, exported.
+import { randomUUID } from "node:crypto";
+import { readFileSync } from "node:fs";
+import type { Locator } from "@playwright/test";
+import * as base32 from "../../public/vault/base32.js";
+import { App, USUAL, tokenCode } from "../fixtures/authenticator.ts";
+import { Open2fa } from "../fixtures/open2fa.ts";
+import { expect, test } from "../fixtures/test.ts";
+
+const KEY = "JBSWY3DPEHPK3PXP";
+const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
+
+test("a vault is made, filled and opened in another browser by its ID, which is shown once", async ({ visitor, newVisitor }) => {
+  const { vault, overview, page } = visitor;
+  await overview.open();
+  await overview.followLink("Vault", page.getByRole("navigation").first());
+  await vault.hasHeading("Your vault");
+  const id = await vault.make();
+  expect(id).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
+  await expect(page.locator("body")).not.toContainText(id);
+  await vault.add({ key: "jbsw y3dp ehpk 3pxp", issuer: "GitHub", account: "ada" });
+  await vault.told("Added.", "New entries: 1.");
+  await vault.add({ key: `otpauth://totp/Registrar:ada?secret=${OTHER}&issuer=Registrar&algorithm=SHA256&digits=8&period=60` });
+  const codes = async ({ vault }: typeof visitor) => {
+    const [github, registrar] = [new App(KEY), new App(OTHER, { algorithm: "SHA256", digits: 8, period: 60 })];
+    await expect(async () => {
+      expect([await vault.code("GitHub"), await vault.code("Registrar")]).toEqual([github.now(), registrar.now()]);
+    }).toPass();
+  };
+  await codes(visitor);
+  await vault.reload();
+  await vault.isOpen();
+  await codes(visitor);
+
+  const other = await newVisitor();
+  await other.vault.open();
+  await other.vault.openWith(id.toUpperCase().replaceAll("-", ""));
+  await other.vault.isOpen();
+  await codes(other);
+  await other.vault.choose("Close vault");
+  await expect(other.vault.rows).toHaveCount(0);
+  await expect(other.vault.idField).toBeFocused();
+  await other.vault.reload();
+  await expect(other.page.getByRole("button", { name: "Create a vault" })).toBeVisible();
+});
+
+test("a code is copied, and the one after it is shown before it ends", async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await vault.open();
+  await vault.make();
+  await vault.add({ key: KEY, issuer: "GitHub", account: "ada", period: 15 });
+  await vault.do(/^Copy code/);
+  await vault.told("Copied.", "GitHub");
+  const fifteen = new App(KEY, { ...USUAL, period: 15 });
+  const field = (await vault.adding()).getByLabel("Setup key");
+  await field.focus();
+  await page.keyboard.press("ControlOrMeta+v");
+  const copied = await field.inputValue();
+  expect([fifteen.ahead(-15), fifteen.now(), fifteen.next()]).toContain(copied);
+  const next = vault.row("GitHub").locator("[data-next-code]");
+  await expect(next).toHaveText(/^next: \d{3}\s\d{3}$/, { timeout: 16_000 });
+  const said = (await next.innerText()).replace(/\D/gu, "");
+  expect([fifteen.now(), fifteen.next()]).toContain(said);
+});
+
+test("where the device's clock is wrong the page says so, and shows the right codes", async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await page.addInitScript(() => {
+    const now = Date.now.bind(Date);
+    Date.now = () => now() + 130_000;
+  });
+  await vault.open();
+  await vault.make();
+  await vault.told("The clock of this device is 3 minutes fast.");
+  await vault.add({ key: KEY, issuer: "GitHub" });
+  const github = new App(KEY);
+  await expect(async () => expect(await vault.code("GitHub")).toBe(github.now())).toPass();
+});
+
+test("what was searched for in one vault hides nothing in the next one", async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await vault.open();
+  await vault.make();
+  await vault.importLinks(["A", "B"].map((name) => `otpauth://totp/${name}:ada?secret=${KEY}${name}A======&issuer=${name}`).join("\n"));
+  await vault.told("New entries: 2.");
+  await page.getByLabel("Search").fill("nothing");
+  await expect(page.getByText("No entries found")).toBeVisible();
+  await vault.choose("Close vault");
+  await vault.make();
+  await vault.add({ key: KEY, issuer: "GitHub" });
+  await expect(vault.rows).toHaveCount(1);
+});
+
+test("an entry is edited, deleted and brought back, and what another device did meanwhile is not overwritten", async ({ visitor, newVisitor }) => {
+  const { vault } = visitor;
+  await vault.open();
+  const id = await vault.make();
+  await vault.add({ key: KEY, issuer: "GitHub", account: "ada" });
+  const other = await newVisitor();
+  await other.vault.open();
+  await other.vault.openWith(id);
+  await expect(other.vault.row("GitHub")).toBeVisible();
+
+  await vault.edit("GitHub");
+  await vault.dialog.getByLabel("Service").fill("Forge");
+  await vault.do("Save", vault.dialog);
+  await vault.told("Saved.");
+  await expect(vault.row("Forge")).toBeVisible();
+
+  await other.vault.edit("GitHub");
+  await other.vault.dialog.getByLabel("Service").fill("Mine");
+  await other.vault.do("Save", other.vault.dialog);
+  await other.vault.told("This entry was changed on another device.");
+  await expect(other.vault.dialog.getByLabel("Service")).toHaveValue("Forge");
+  await other.vault.dialog.getByLabel("Service").fill("Mine");
+  await other.vault.do("Save", other.vault.dialog);
+  await other.vault.told("Saved.");
+  await expect(other.vault.row("Mine")).toBeVisible();
+  await vault.choose("Refresh");
+  await expect(vault.row("Mine")).toBeVisible();
+
+  await vault.edit("Mine");
+  await vault.do("Delete", vault.dialog);
+  await vault.told("Deleted.", "Mine was deleted.");
+  await expect(vault.rows).toHaveCount(0);
+  await vault.do("Undo");
+  await vault.told("Restored.");
+  await expect(vault.row("Mine")).toBeVisible();
+  expect(await vault.code("Mine")).toMatch(/^\d{6}$/);
+  await other.vault.choose("Refresh");
+  await expect(other.vault.row("Mine")).toBeVisible();
+});
+
+test("a change whose response is lost is looked up, and a deletion can still be undone", async ({ visitor }) => {
+  const { vault } = visitor;
+  await vault.open();
+  await vault.make();
+  await vault.add({ key: OTHER, issuer: "Token", type: "hotp", counter: 0 });
+  await vault.told("Added.");
+  await vault.losingResponse(async () => {
+    await vault.do("Next code for Token");
+    expect(await vault.code("Token")).toBe(tokenCode(OTHER, 0));
+  });
+  const remove = async () => {
+    await vault.edit("Token");
+    await vault.do("Delete", vault.dialog);
+  };
+  const undo = async () => {
+    await vault.told("Deleted.", "Token was deleted.");
+    await expect(vault.rows).toHaveCount(0);
+    await vault.do("Undo");
+    await vault.told("Restored.");
+    await expect(vault.row("Token")).toBeVisible();
+  };
+  await vault.losingResponse(async () => {
+    await remove();
+    await vault.told("Deleted.");
+  });
+  await undo();
+
+  await vault.losingResponse(async () => {
+    await remove();
+    await vault.told("We don’t know whether your change was saved.");
+  }, { staysAway: true });
+  await vault.choose("Refresh");
+  await undo();
+  await vault.do("Next code for Token");
+  await expect(async () => expect(await vault.code("Token")).toBe(tokenCode(OTHER, 1))).toPass();
+});
+
+test("the browser asks before a new vault ID is lost that was not saved yet", async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await vault.open();
+  await vault.do("Create a vault");
+  const id = await vault.newId.innerText();
+  const asked: string[] = [];
+  page.on("dialog", async (dialog) => {
+    asked.push(dialog.type());
+    await dialog.dismiss();
+  });
+  await vault.do("Deutsch");
+  await expect.poll(() => asked).toEqual(["beforeunload"]);
+  await expect(vault.newId).toHaveText(id);
+  await vault.do("I’ve saved it");
+  await vault.isOpen();
+  await vault.press("Deutsch");
+  await expect(page.getByRole("button", { name: "Neu", exact: true })).toBeVisible();
+  expect(asked).toHaveLength(1);
+});
+
+test("two browsers press for the codes of one token at random, and never get the same one", async ({ visitor, newVisitor }) => {
+  await visitor.vault.open();
+  const id = await visitor.vault.make();
+  await visitor.vault.add({ key: OTHER, issuer: "Token", type: "hotp", counter: 0 });
+  const other = await newVisitor();
+  await other.vault.open();
+  await other.vault.openWith(id);
+  const presses = async ({ vault }: typeof visitor, times: number) => {
+    const got: string[] = [];
+    const shown = vault.row("Token").locator("[data-code]");
+    for (let n = 0; n < times; n += 1) {
+      const before = await shown.textContent();
+      await vault.do("Next code for Token");
+      await expect(shown).not.toHaveText(before ?? "");
+      got.push(await vault.code("Token"));
+    }
+    return got;
+  };
+  const mine = 5 + Math.floor(Math.random() * 11);
+  const both = await Promise.all([presses(visitor, mine), presses(other, 20 - mine)]);
+  const expected = [...Array(20).keys()].map((counter) => tokenCode(OTHER, counter));
+  expect(both.flat().sort()).toEqual(expected.sort());
+});
+
+test("of a list the valid entries are imported, and what is exported is the same again", async ({ visitor, newVisitor }) => {
+  const { vault, page } = visitor;
+  await vault.open();
+  await vault.make();
+  const lines = [
+    `otpauth://totp/A:one?secret=${KEY}&issuer=A&algorithm=SHA1&digits=6&period=30`,
+    `otpauth://totp/B:two?secret=${OTHER}&issuer=B&algorithm=SHA512&digits=7&period=45`,
+    `otpauth://hotp/C:three?secret=${OTHER}&issuer=C&algorithm=SHA1&digits=6&counter=7`,
+  ];
+  await vault.importLinks([...lines, "otpauth://totp/D?secret=1", "nonsense"].join("\n"));
+  await vault.told("Nothing was imported.", "Some entries can’t be imported.");
+  await expect(vault.dialog.getByText("Entries to import: 3")).toBeVisible();
+  await expect(vault.dialog.getByRole("listitem")).toHaveText([/^D That’s not a valid setup key/, /^Number 5 That’s not a valid otpauth link/]);
+  await expect(vault.rows).toHaveCount(0);
+  await vault.do("Import");
+  await vault.told("Added.", "New entries: 3.");
+  await vault.choose("Import and export");
+  await page.getByLabel("Export of another app").setInputFiles({ name: "all.txt", mimeType: "text/plain", buffer: Buffer.from(["", "# mine", ...lines].join("\r\n")) });
+  await vault.told("Read.");
+  await vault.do("Import");
+  await vault.told("Nothing was added.");
+  expect(await vault.takeOut()).toEqual(lines);
+  const download = page.waitForEvent("download");
+  await vault.do("Download", page.locator("[data-out]"));
+  const file = readFileSync(await (await download).path(), "utf8");
+  expect(file.trim().split("\r\n")).toEqual(lines);
+  await vault.leave();
+  await expect(page.locator("#out")).toBeEmpty();
+
+  const elsewhere = await newVisitor();
+  await elsewhere.vault.open();
+  await elsewhere.vault.make();
+  await elsewhere.vault.importLinks(file);
+  await elsewhere.vault.told("New entries: 3.");
+  expect(await elsewhere.vault.takeOut()).toEqual(lines);
+});
+
+test("a mistyped vault ID opens no vault, and the field is marked and has the focus", async ({ visitor, newVisitor }) => {
+  const { vault } = visitor;
+  await vault.open();
+  const id = await vault.make();
+  await vault.add({ key: KEY, issuer: "GitHub" });
+  await vault.told("Added.");
+  const other = await newVisitor();
+  await other.vault.open();
+  const typed = `${id.slice(0, -1)}${id.endsWith("0") ? "1" : "0"}`;
+  // A UUID as the open2fa program creates it, without a checksum.
+  const cases = { "not an id": "That’s not a vault ID.", [typed]: "This vault ID has a typing mistake.", [randomUUID()]: "Nothing is stored under this ID." };
+  for (const [text, told] of Object.entries(cases)) {
+    await other.vault.openWith(text);
+    await other.vault.told(told);
+    await expect(other.vault.idField).toHaveValue(text);
+    await expect(other.vault.idField).toHaveAttribute("aria-invalid", "true");
+    await expect(other.vault.idField).toBeFocused();
+    await expect(other.page.getByRole("button", { name: "Add entry" })).toBeHidden();
+  }
+  await other.vault.openWith(id);
+  await expect(other.vault.row("GitHub")).toBeVisible();
+});
+
+test("a long list leaves everything in reach, and after a deletion the focus goes on to the next entry", async ({ visitor }) => {
+  const { vault, page } = visitor;
+  await page.setViewportSize({ width: 390, height: 780 });
+  await vault.open();
+  await vault.make();
+  const names = [...Array(40).keys()].map((n) => `Service ${String(n).padStart(2, "0")}`);
+  await vault.importLinks(names.map((name, n) => `otpauth://totp/${name}:ada?secret=${secretOf(n)}&issuer=${name}`).join("\n"));
+  await vault.told("New entries: 40.");
+  await page.evaluate(() => scrollTo(0, 0));
+  const bottom = async (it: Locator) => ((await it.boundingBox())?.y ?? NaN) + ((await it.boundingBox())?.height ?? NaN);
+  expect(await bottom(vault.row("Service 00").locator("[data-code]")), "the first code").toBeLessThanOrEqual(300 + (await height(page.locator(".demo"))));
+  for (const button of await page.locator("main button:visible").all()) {
+    if ((await button.locator("xpath=ancestor::li").count()) === 0) expect(await bottom(button)).toBeLessThan(300);
+  }
+  await vault.edit("Service 20");
+  await vault.do("Delete", vault.dialog);
+  await vault.told("Deleted.");
+  await expect(vault.row("Service 21").locator("[data-code]")).toBeFocused();
+  await vault.edit("Service 39");
+  await vault.do("Delete", vault.dialog);
+  await expect(vault.row("Service 38").locator("[data-code]")).toBeFocused();
+});
+
+test("what does not fit is told, and nothing typed is lost", async ({ visitor }) => {
+  const { vault } = visitor;
+  await vault.open();
+  await vault.openWith("not an id");
+  await vault.told("That’s not a vault ID.");
+  await expect(vault.idField).toHaveValue("not an id");
+  await vault.openWith("8f14e45f-ceea-467f-a0e6-8f14e45fceea");
+  await vault.told("Nothing is stored under this ID.");
+  await vault.do("Create a vault with this ID");
+  await vault.isOpen();
+  const form = await vault.adding();
+  await vault.add({ key: "not base 32!", issuer: "Here" });
+  await vault.told("That’s not a valid setup key.");
+  await expect(form.getByLabel("Service")).toHaveValue("Here");
+  await vault.add({ key: "otpauth://other/x?secret=AAAA" });
+  await vault.told("This type of code is not supported.");
+  await vault.add({ key: "otpauth:totp/x" });
+  await vault.told("That’s not a valid otpauth link.");
+  await form.getByLabel("Setup key").fill(KEY);
+  await form.getByText("Advanced settings").click();
+  await form.getByLabel("Seconds for each code").fill("7");
+  await vault.do("Add");
+  await vault.told("A setting is not valid.");
+  await form.getByLabel("Seconds for each code").fill("60");
+  await form.getByLabel("Save it for the open2fa program").check();
+  await vault.do("Add");
+  await vault.told("The open2fa program can’t use this entry.");
+  await expect(vault.rows).toHaveCount(0);
+  await form.getByLabel("Save it for the open2fa program").uncheck();
+  await vault.do("Add");
+  await expect(vault.row("Here")).toBeVisible();
+});
+
+test("without scripts the page says why the vault needs them", async ({ newVisitor }) => {
+  const { vault, page } = await newVisitor({ javaScriptEnabled: false });
+  await vault.open();
+  await expect(page.locator("noscript .note-title")).toHaveText("The vault needs JavaScript");
+  await expect(page.locator("main").locator("form, button, input").locator("visible=true")).toHaveCount(0);
+});
+
+/** Returns a different secret for each number. */
+function secretOf(n: number): string {
+  return base32.encode(new Uint8Array(10).fill(n + 1));
+}
+
+/** Returns 0 if the element does not exist. */
+async function height(it: Locator): Promise<number> {
+  return (await it.count()) > 0 ? ((await it.boundingBox())?.height ?? 0) : 0;
+}
+
+test("what the open2fa program pushed is read here, and what is added in its format it pulls", async ({ visitor, portal }) => {
+  const { vault, page } = visitor;
+  await vault.open();
+  const id = await vault.make();
+  await vault.add({ key: OTHER, issuer: "Sealed", account: "ada" });
+  await vault.told("Added.");
+  const [laptop, phone] = [new Open2fa(portal.origin, id), new Open2fa(portal.origin, id)];
+  try {
+    laptop.run("remote", "init");
+    laptop.run("add", KEY, "Shop");
+    expect(laptop.run("remote", "push")).toContain("Pushed 1 secret(s)");
+    await vault.choose("Refresh");
+    await expect(vault.rows).toHaveCount(2);
+    await expect(vault.row("Shop").getByText("open2fa")).toBeVisible();
+    const shop = new App(KEY);
+    expect([shop.now(), shop.next()]).toContain(await vault.code("Shop"));
+
+    await vault.add({ key: "MFRGGZDFMZTWQ2LK", account: "Game", old: true });
+    await vault.told("Added.");
+    phone.run("remote", "init");
+    phone.run("remote", "pull");
+    expect(phone.list()).toEqual({ Shop: KEY, Game: "MFRGGZDFMZTWQ2LK" });
+
+    await vault.edit("Shop");
+    await vault.do("Convert", vault.dialog);
+    await vault.told("Converted.");
+    await expect(vault.row("Shop").getByText("open2fa")).toBeHidden();
+    expect([shop.now(), shop.next()]).toContain(await vault.code("Shop"));
+    expect(laptop.list("remote")).toEqual({ Game: "MFRGGZDFMZTWQ2LK" });
+    expect(phone.run("remote", "delete", "MFRGGZDFMZTWQ2LK")).toContain("Deleted 1 secret(s)");
+    await vault.choose("Refresh");
+    await expect(vault.row("Game")).toHaveCount(0);
+    await expect(vault.rows).toHaveCount(2);
+
+    await vault.add({ key: "MFRGGZDFMZTWQ2LK", account: "Third", old: true });
+    await vault.told("Added.");
+    await vault.choose("Import and export");
+    await vault.do("Convert all");
+    await vault.told("Converted entries: 1.");
+    await expect(page.getByText("open2fa", { exact: true }).locator("visible=true")).toHaveCount(0);
+  } finally {
+    laptop.end();
+    phone.end();
+  }
+});

@@ -1,0 +1,122 @@
+// Walks through the pages that need applications behind the gate.
+import { type Browser, type BrowserContext, type Route, expect } from "@playwright/test";
+import type { Postern } from "../fixtures/postern.ts";
+import { submitsCodesByHand } from "../fixtures/test.ts";
+import { Watch } from "../fixtures/monitor.ts";
+import { Visitor } from "../pages/visitor.ts";
+import type { Seen } from "./walks.ts";
+
+export const RULES = `
+[[rule]]
+hosts = "calendar.postern.localhost"
+paths = "/admin"
+level = 2
+
+[[rule]]
+hosts = "board.postern.localhost"
+level = 1
+who = "bob@example.org"
+
+[[rule]]
+hosts = ["calendar.postern.localhost", "*.apps.postern.localhost"]
+level = 1
+`;
+
+export async function appPasswordWalk(visitor: Visitor, seen: Seen) {
+  const { account, appPassword } = visitor;
+  await visitor.signsIn();
+  await visitor.addsApp();
+  await account.open();
+  await seen("account-no-app-password");
+  await appPassword.open();
+  await seen("app-password-new");
+  await appPassword.create("Calendar");
+  await seen("app-password-no-application");
+  await appPassword.create("x".repeat(41), "calendar.postern.localhost", "*.apps.postern.localhost");
+  await seen("app-password-bad-name");
+  await appPassword.create("Calendar on a phone with a long name");
+  await seen("app-password-created");
+  await account.open();
+  await seen("account-app-password");
+  for (let count = 1; count <= 20; count++) {
+    await appPassword.open();
+    await appPassword.create(`Program ${count}`, "calendar.postern.localhost");
+  }
+  await seen("app-password-too-many");
+}
+
+/** Stands in for the applications and their reverse proxy, which asks the portal about each request. */
+class Proxy {
+  passesCookies = true;
+  /** Whether requests that the gate lets through get a response without content, after which a browser stays where it is. */
+  isEmpty = false;
+
+  constructor(private readonly context: BrowserContext, private readonly portal: Postern) {}
+
+  async start() {
+    await this.context.route(/^https:\/\/(calendar|board|other)\.postern\.localhost\//, (route) => this.answer(route));
+  }
+
+  private async answer(route: Route) {
+    const { host, pathname, search } = new URL(route.request().url());
+    const cookies = this.passesCookies ? await this.context.cookies(route.request().url()) : [];
+    const headers = {
+      accept: "text/html",
+      cookie: cookies.map(({ name, value }) => `${name}=${value}`).join("; "),
+      "x-forwarded-for": "192.0.2.1",
+      "x-forwarded-method": route.request().method(),
+      "x-forwarded-proto": "https",
+      "x-forwarded-host": host,
+      "x-forwarded-uri": pathname + search,
+    };
+    const url = `${this.portal.origin.replace("mfa.postern.localhost", "127.0.0.1")}/api/v1/forward-auth`;
+    const response = await route.fetch({ url, headers, maxRedirects: 0 });
+    if (response.status() !== 200) return route.fulfill({ response });
+    if (this.isEmpty) return route.fulfill({ status: 204 });
+    return route.fulfill({ contentType: "text/html", body: `<h1>Hello ${response.headers()["remote-email"]}</h1>` });
+  }
+}
+
+/** From an application to the sign-in and back, and through everything that can go wrong. `seen` gets the browser. */
+export async function applicationWalk(browser: Browser, portal: Postern, seenBy: (visitor: Visitor) => Seen) {
+  const context = await browser.newContext({ baseURL: portal.origin, ignoreHTTPSErrors: true });
+  const proxy = new Proxy(context, portal);
+  await proxy.start();
+  await submitsCodesByHand(context);
+  // Unlike the other pages, these have a style of their own, as applications show them too.
+  const visitor = new Visitor(await context.newPage(), new Watch(portal.origin));
+  const [page, seen] = [visitor.page, seenBy(visitor)];
+  const opens = async (url: string, heading: string | RegExp, state: string) => {
+    await page.goto(`https://${url}`);
+    await expect(page.getByRole("heading", { level: 1 })).toHaveText(heading);
+    await seen(state);
+  };
+
+  await opens("other.postern.localhost/", "This page is not available", "gate-no-rule");
+  await opens("calendar.postern.localhost/%61dmin", "This page is not available", "gate-ambiguous-path");
+  await opens("calendar.postern.localhost/week", /Sign in/, "gate-sign-in");
+  await visitor.signIn.askFor("ada@example.org");
+  await visitor.signIn.type(await visitor.readsCode(visitor.signIn));
+  await seen("account-new-from-application");
+
+  const heading = page.getByRole("heading", { level: 1 });
+  await visitor.account.followLink(/calendar/);
+  await expect(heading).toHaveText("Hello ada@example.org");
+  expect(page.url()).toBe("https://calendar.postern.localhost/week");
+  await context.clearCookies({ name: "__Secure-postern-gate" });
+  await opens("calendar.postern.localhost/", /does not recognise you/, "gate-cookie-refused");
+  // The next attempt issues the cookie again.
+  proxy.isEmpty = true;
+  await opens("calendar.postern.localhost/", "You are signed in", "gate-opening");
+  proxy.isEmpty = false;
+  await page.getByRole("link", { name: /calendar/ }).click();
+  await expect(heading).toHaveText("Hello ada@example.org");
+
+  await opens("calendar.postern.localhost/admin", /needs a second factor/, "gate-needs-factor");
+  await opens("board.postern.localhost/", /do not have access/, "gate-not-allowed");
+  proxy.passesCookies = false;
+  await opens("calendar.postern.localhost/", /does not recognise you/, "gate-cookie-not-passed-on");
+  await page.goto("/gate?ticket=old");
+  await seen("gate-expired");
+  await context.close();
+}
