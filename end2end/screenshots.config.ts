@@ -1,11 +1,11 @@
-// Pictures of every page in every state, for review: SHOTS=folder npm run shots
+// Screenshots of every page in every state, for review: SHOTS=folder npm run shots
 import { defineConfig } from "@playwright/test";
 import type { Options } from "./fixtures/test.ts";
-import journeys from "./playwright.config.ts";
+import base from "./playwright.config.ts";
 
 export default defineConfig<Options>({
-  ...journeys,
+  ...base,
   testDir: "visual",
-  testMatch: "*.spec.ts",
+  timeout: 300_000,
   projects: [{ name: "redis", use: { store: "redis" } }],
 });

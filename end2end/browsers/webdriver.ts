@@ -2,6 +2,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { freePort } from "../fixtures/process.ts";
+import { toolPath } from "../fixtures/tools.ts";
 
 export type Kind = "firefox" | "webkit";
 
@@ -14,7 +15,7 @@ const SOFTWARE_KEYS = {
 /** The driver and the options of each browser. */
 const KINDS = {
   firefox: (scripts: boolean) => ({
-    driver: [process.env.GECKODRIVER ?? "geckodriver", "--port"],
+    driver: [process.env.GECKODRIVER ?? toolPath("geckodriver"), "--port"],
     options: {
       "moz:firefoxOptions": {
         args: ["-headless", "-remote-allow-system-access"],

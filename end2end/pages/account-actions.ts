@@ -35,8 +35,7 @@ export class ChangeAddress extends BasePage {
   }
 
   async type(code: string) {
-    await this.page.getByLabel(texts.emailCode).fill(code);
-    await this.press("Confirm");
+    await this.submitCode(this.page.getByLabel(texts.emailCode), code);
   }
 }
 

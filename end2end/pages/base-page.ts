@@ -28,6 +28,18 @@ export class BasePage {
     await this.arrives(() => this.page.getByRole("button", { name }).click());
   }
 
+  /**
+   * Enters a code. With scripts, a complete code must submit its form by itself, as it does by default. In all other
+   * cases the button is pressed.
+   */
+  protected async submitCode(field: Locator, code: string, button: string | RegExp = "Confirm") {
+    const digits = code.replace(/[\s-]/gu, "");
+    const automatic = this.page.locator(`form:has([data-submit-at]:not([hidden])) [data-digits="${digits.length}"]`);
+    if (/^\d+$/u.test(digits) && (await field.and(automatic).count()) > 0) return this.arrives(() => field.fill(code));
+    await field.fill(code);
+    await this.press(button);
+  }
+
   async followLink(name: string | RegExp, within: Page | Locator = this.page) {
     await this.arrives(() => within.getByRole("link", { name, exact: true }).click());
   }

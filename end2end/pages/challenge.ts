@@ -24,8 +24,7 @@ export class Challenge extends BasePage {
   }
 
   async type(code: string) {
-    await this.code.fill(code);
-    await this.press("Confirm");
+    await this.submitCode(this.code, code);
   }
 
   async touch() {

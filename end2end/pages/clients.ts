@@ -41,8 +41,7 @@ export class Clients extends BasePage {
   }
 
   async type(code: string) {
-    await this.code.fill(code);
-    await this.press("Confirm");
+    await this.submitCode(this.code, code);
   }
 
   async activate(key: string) {

@@ -22,8 +22,7 @@ export class EmailCode extends BasePage {
   }
 
   async type(code: string) {
-    await this.code.fill(code);
-    await this.press("Confirm");
+    await this.submitCode(this.code, code);
   }
 
   async resend() {

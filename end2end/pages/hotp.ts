@@ -32,8 +32,7 @@ export class Hotp extends BasePage {
   }
 
   async type(code: string) {
-    await this.code.fill(code);
-    await this.press(/^(Confirm|Verify)$/);
+    await this.submitCode(this.code, code, /^(Confirm|Verify)$/);
   }
 
   async catchUp(first: string, second: string) {

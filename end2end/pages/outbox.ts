@@ -30,7 +30,7 @@ export class Outbox extends BasePage {
     await expect(async () => {
       if (!(await look())) await this.reload();
       expect(await look()).not.toBe("");
-    }).toPass({ timeout: 10_000 });
+    }).toPass();
     return look();
   }
 }

@@ -30,8 +30,7 @@ export class SignIn extends BasePage {
   }
 
   async type(code: string) {
-    await this.code.fill(code);
-    await this.press("Confirm");
+    await this.submitCode(this.code, code);
   }
 
   async resend() {

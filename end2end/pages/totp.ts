@@ -51,8 +51,7 @@ export class Totp extends BasePage {
   }
 
   async type(code: string) {
-    await this.code.fill(code);
-    await this.press(/^(Confirm|Verify)$/);
+    await this.submitCode(this.code, code, /^(Confirm|Verify)$/);
   }
 
   async startOver() {

@@ -2,6 +2,7 @@
 import { type Locator, type Page, expect } from "@playwright/test";
 import type { Watch } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
+import type { App } from "../fixtures/authenticator.ts";
 
 export interface Typed {
   key: string;
@@ -44,6 +45,11 @@ export class VaultPage extends BasePage {
     await expect(button).toBeVisible();
     // `textContent`, because `innerText` is empty for rows that are not painted yet.
     return ((await button.textContent()) ?? "").replace(/\s/gu, "");
+  }
+
+  /** Waits until an entry shows the app's current code. A time step may end between reading the two. */
+  async expectCode(name: string, app: App) {
+    await expect(async () => expect(await this.code(name)).toBe(app.now())).toPass();
   }
 
   /** Presses a button whose action stays on the page. */

@@ -6,9 +6,8 @@ import { storeOutageWalk } from "../visual/walks.ts";
 import { test } from "../fixtures/test.ts";
 
 for (const [where, walk] of allWalks) {
-  test(`no barrier and no overflow on the way ${where}`, async ({ visitor }) => {
-    test.setTimeout(240_000);
-    await walk(visitor, (state) => inspect(visitor.page, state));
+  test(`no barrier and no overflow on the way ${where}`, async ({ visitor, portal }) => {
+    await walk(visitor, (state) => inspect(visitor.page, state), portal);
   });
 }
 

@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { expect, test } from "../fixtures/test.ts";
 import { ADA } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
+import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
 test.use({ letters: "mail server" });
 
@@ -108,8 +109,8 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-test("another address is proved, told to both, and ends the other sessions", async ({ visitor, newVisitor, mail }) => {
-  test.slow();
+test("another address is proved, told to both, and ends the other sessions", async ({ visitor, newVisitor, mail, portal }) => {
+  await visitor.page.clock.install();
   const other = await newVisitor();
   await visitor.signsIn();
   await other.signsIn();
@@ -121,7 +122,10 @@ test("another address is proved, told to both, and ends the other sessions", asy
   await changeAddress.says("This is your current email address.");
   await changeAddress.askFor(GRACE);
   // The pause between two codes in one session, after the code of the sign-in. The page counts down by itself.
-  await expect(changeAddress.note).toContainText(texts.sendNow, { timeout: 35_000 });
+  await changeAddress.says(texts.sentAMomentAgo);
+  portal.clock.advance(COOLDOWN_SECONDS);
+  await visitor.page.clock.fastForward(COOLDOWN_SECONDS * 1000);
+  await changeAddress.says(texts.sendNow);
   await changeAddress.askFor(GRACE);
   await changeAddress.hasHeading("Enter the code from the new mailbox");
   await changeAddress.type("12345");

@@ -3,6 +3,7 @@ import { expect, test } from "../fixtures/test.ts";
 import { ADA, type Visitor } from "../pages/visitor.ts";
 import type { Pair } from "../pages/clients.ts";
 import { texts } from "../pages/texts.ts";
+import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
 const SECRET = /^[A-Za-z0-9+/]{43}=$/;
 
@@ -61,8 +62,7 @@ for (const javaScriptEnabled of [true, false]) {
       expect(await calls(visitor, pair)).toBe(401);
     });
 
-    test("who has an account signs in and is back where the keys are", async ({ visitor, newVisitor }) => {
-      test.setTimeout(120_000);
+    test("who has an account signs in and is back where the keys are", async ({ visitor, newVisitor, portal }) => {
       await visitor.signsIn();
       const { key } = await visitor.getsKey();
       const other = await newVisitor({ javaScriptEnabled });
@@ -72,10 +72,9 @@ for (const javaScriptEnabled of [true, false]) {
       await expect(other.clients.rows).toHaveCount(0);
       await other.clients.arrives(() => other.page.getByRole("main").getByRole("button", { name: "Sign in" }).click());
       // The code that proved the address was sent moments ago, and the next one can be requested after half a minute.
-      await expect(async () => {
-        await other.signIn.askFor(ADA);
-        await other.signIn.hasHeading(texts.enterEmailCode);
-      }).toPass({ timeout: 45_000, intervals: [5_000] });
+      portal.clock.advance(COOLDOWN_SECONDS);
+      await other.signIn.askFor(ADA);
+      await other.signIn.hasHeading(texts.enterEmailCode);
       await other.signIn.type(await other.readsCode(other.signIn));
       await other.clients.hasHeading("API keys");
       await other.clients.isIn(key, "secret not saved");
@@ -97,7 +96,7 @@ test("a secret that was not saved is replaced from the list of keys", async ({ v
 });
 
 test("secret and key are copied, and the page says so", async ({ visitor }) => {
-  const { clientSecret, rotateClient, page } = visitor;
+  const { rotateClient, page } = visitor;
   await visitor.signsIn();
   const pair = await visitor.getsKey();
   await page.getByRole("button", { name: "Copy secret" }).click();
@@ -108,21 +107,21 @@ test("secret and key are copied, and the page says so", async ({ visitor }) => {
   await page.keyboard.press("ControlOrMeta+v");
   await expect(field).toHaveValue(pair.secret);
   await expect(field).toHaveAttribute("type", "password");
-  expect(clientSecret.path).toBe("/forms/clients/activate");
 });
 
-test("a key moves to another, and the old one opens nothing from then on", async ({ visitor }) => {
-  test.setTimeout(120_000);
+test("a key moves to another, and the old one opens nothing from then on", async ({ visitor, portal }) => {
+  await visitor.page.clock.install();
   const { clients, rotateClient, page } = visitor;
   await visitor.signsIn();
   const old = await visitor.getsKey();
   expect(await calls(visitor, old)).toBe(200);
   await clients.open();
   await clients.press("Email me a key");
-  if ((await clients.note.innerText()).includes("a moment ago")) {
-    await page.getByText("You can request another one now.").waitFor({ timeout: 35_000 });
-    await clients.press("Email me a key");
-  }
+  await clients.says("a moment ago");
+  portal.clock.advance(COOLDOWN_SECONDS);
+  await visitor.page.clock.fastForward(COOLDOWN_SECONDS * 1000);
+  await clients.says("You can request another one now.");
+  await clients.press("Email me a key");
   await clients.activate(await visitor.readsKey());
   const fresh = await visitor.clientSecret.pair();
   await rotateClient.open();

@@ -60,6 +60,11 @@ for (const javaScriptEnabled of [true, false]) {
 
 test("the outbox shows a session its own letters only", async ({ visitor, newVisitor }) => {
   await visitor.asksForCode();
+  await visitor.totp.open();
+  await visitor.totp.choose();
+  await visitor.phone.open();
+  await visitor.phone.scan();
+  await expect(visitor.phone.entries).toHaveCount(1);
   const other = await newVisitor();
   await other.outbox.open();
   await expect(other.outbox.letters).toHaveCount(0);

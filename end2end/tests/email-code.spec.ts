@@ -1,6 +1,7 @@
 // All results of an email code.
 import { expect, test } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
+import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
 /** Returns a code that differs in the last digit. */
 const wrong = (code: string) => code.slice(0, -1) + ((Number(code.at(-1)) + 1) % 10);
@@ -57,13 +58,16 @@ test("five wrong tries make a code void, even the right one then; another addres
   await emailCode.says(texts.sentAMomentAgo, /You can send a new code in \d+ seconds/);
 });
 
-test("a new code comes after a pause that is shown, and kills the old one", async ({ visitor }) => {
+test("a new code comes after a pause that is shown, and kills the old one", async ({ visitor, portal }) => {
+  await visitor.page.clock.install();
   const { emailCode, outbox } = visitor;
   const old = await visitor.asksForCode();
   await emailCode.resend();
   await emailCode.says(texts.sentAMomentAgo, /in \d+ seconds/);
   // The page counts down by itself.
-  await expect(emailCode.note).toContainText(texts.sendNow, { timeout: 35_000 });
+  portal.clock.advance(COOLDOWN_SECONDS);
+  await visitor.page.clock.fastForward(COOLDOWN_SECONDS * 1000);
+  await emailCode.says(texts.sendNow);
   await emailCode.resend();
   await emailCode.says(texts.sentAnew);
   const fresh = await visitor.readsCode();
@@ -76,7 +80,7 @@ test("a new code comes after a pause that is shown, and kills the old one", asyn
   await expect(outbox.letters).toHaveCount(2);
 });
 
-test("another address may be given before the first one is proved, and the first code is void", async ({ visitor }) => {
+test("another address may be given before the first one is proved, and the first code is void", async ({ visitor, portal }) => {
   const { emailCode } = visitor;
   const code = await visitor.asksForCode("ada@example.org");
   await emailCode.useAnotherAddress();
@@ -86,7 +90,10 @@ test("another address may be given before the first one is proved, and the first
   await emailCode.hasHeading(texts.askForAddress);
   await emailCode.askFor("not yet");
   await expect(emailCode.address).toHaveValue("not yet");
-  expect(code).toMatch(/^\d{6}$/);
+  portal.clock.advance(COOLDOWN_SECONDS);
+  await emailCode.askFor("grace@example.org");
+  await emailCode.type(code);
+  await emailCode.says(texts.wrongCode);
 });
 
 test("a code works in the browser that asked, and in no other", async ({ visitor, newVisitor }) => {

@@ -160,7 +160,7 @@ test("a secret is dealt, asked for and agreed to by keyboard alone", async ({ vi
   const together = new QuorumSessionPage(page, watch, pathname);
   await enter(together, link("Refresh"));
   const app = new App("GEZDGNBVGY3TQOJQ");
-  expect([app.ahead(-30), app.now()]).toContain(await together.shownCode());
+  expect(app.recent()).toContain(await together.shownCode());
   await enter(together, button("End request"));
   await together.hasHeading("You ended this request");
 });
@@ -283,8 +283,10 @@ async function enter(leaf: BasePage, where: Where) {
 
 /** Presses Tab until the target has the focus. */
 async function tabTo({ page }: BasePage, target: Locator) {
+  await target.waitFor({ state: "attached" });
+  const focused = target.and(page.locator(":focus"));
   for (let presses = 0; presses < 60; presses++) {
-    if (await target.evaluate((it) => it === document.activeElement)) return seen(target);
+    if ((await focused.count()) > 0) return seen(target);
     await page.keyboard.press("Tab");
   }
   throw new Error(`the Tab key does not lead to ${target}`);

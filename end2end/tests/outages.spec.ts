@@ -8,7 +8,7 @@ import { texts } from "../pages/texts.ts";
 test.describe("a mail server", () => {
   test.use({ letters: "mail server" });
 
-  test("that is away changes no answer, and the letter arrives when it is back", { tag: "@redis" }, async ({ visitor, mail }) => {
+  test("that is away changes no answer, and the letter arrives when it is back", { tag: "@redis" }, async ({ visitor, mail, portal }) => {
     const { emailCode } = visitor;
     await mail?.stop();
     await emailCode.open();
@@ -18,7 +18,9 @@ test.describe("a mail server", () => {
     await expect.poll(async () => (await state(visitor)).mail).toBe("down");
 
     await mail?.comeBack();
-    await expect.poll(() => mail?.letters.length, { timeout: 30_000 }).toBe(1);
+    // Skips the back-off before the next delivery attempt.
+    portal.clock.advance(10);
+    await expect.poll(() => mail?.letters.length).toBe(1);
     await emailCode.type(mail?.to("ada@example.org")?.subject?.match(/\d{6}/)?.[0] ?? "");
     await emailCode.says(texts.accepted);
     await expect.poll(async () => (await state(visitor)).mail).toBe("up");
@@ -32,10 +34,9 @@ for (const [how, leave, back] of [["dies", "die", "comeBack"], ["says nothing", 
     await totp.open();
     await totp.choose();
     const app = new App(await totp.key());
-    await totp.code.fill(app.now());
 
     await redis?.[leave]();
-    await totp.arrives(() => page.getByRole("button", { name: "Confirm" }).click());
+    await totp.type(app.now());
     await isAway(totp);
     await overview.arrives(() => page.goto("/"));
     await isAway(overview);

@@ -17,9 +17,8 @@ function at({ page, watch }: Visitor, link: string): QuorumSessionPage {
 /** Checks the code that is shown. Accepts two codes, because a new time step may begin in between. */
 async function showsTheCode(together: QuorumSessionPage) {
   const app = App.of(URI);
-  const before = app.now();
   const shown = await together.shownCode();
-  expect([before, app.now()]).toContain(shown);
+  expect(app.recent()).toContain(shown);
 }
 
 for (const javaScriptEnabled of [true, false]) {
@@ -27,7 +26,6 @@ for (const javaScriptEnabled of [true, false]) {
     test.use({ javaScriptEnabled });
 
     test("three of five custodians, each in a browser of their own, make the code for the one who asked", async ({ visitor, newVisitor }) => {
-      test.setTimeout(120_000);
       const { overview, quorum, askTogether, watch } = visitor;
       await overview.open();
       await overview.followLink("Quorum");
@@ -37,7 +35,7 @@ for (const javaScriptEnabled of [true, false]) {
       await quorum.check();
       await expect(quorum.code).toBeVisible();
       await expect(quorum.names).toHaveValue(NAMES.join("\n"));
-      expect([App.of(URI).now(), App.of(URI).ahead(-60)]).toContain((await quorum.code.innerText()).replace(/\s/gu, ""));
+      expect(App.of(URI).recent()).toContain((await quorum.code.innerText()).replace(/\s/gu, ""));
       const shares = await quorum.deal();
       expect(shares).toHaveLength(5);
       await expect(quorum.cards.getByRole("heading")).toHaveText(NAMES);
@@ -102,8 +100,8 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-test("the code is followed by the next one, and what a custodian types is not lost when others agree", { tag: "@redis" }, async ({ visitor, newVisitor }) => {
-  test.setTimeout(120_000);
+test("the code is followed by the next one, and what a custodian types is not lost when others agree", { tag: "@redis" }, async ({ visitor, newVisitor, portal }) => {
+  await visitor.page.clock.install();
   const { quorum, askTogether } = visitor;
   await quorum.open();
   await quorum.type({ key: `otpauth://totp/A?secret=${KEY}&period=15`, custodians: 3, needed: 2 });
@@ -119,9 +117,11 @@ test("the code is followed by the next one, and what a custodian types is not lo
   await charles.agree(shares[2] ?? "");
   await expect(byron.agreed).toHaveText("2 of 2");
   await expect(byron.share).toHaveValue("half a share");
-  const code = await dealer.shownCode();
-  await expect.poll(() => dealer.shownCode(), { timeout: 30_000 }).not.toBe(code);
-  expect(new App(KEY, { algorithm: "SHA1", digits: 6, period: 15 }).now()).toBe(await dealer.shownCode());
+  const app = new App(KEY, { algorithm: "SHA1", digits: 6, period: 15 });
+  await expect(async () => expect(await dealer.shownCode()).toBe(app.now())).toPass();
+  portal.clock.advance(15);
+  await dealer.arrives(() => visitor.page.clock.fastForward(15_000));
+  await expect(async () => expect(await dealer.shownCode()).toBe(app.next())).toPass();
 });
 
 test("a key that cannot be split is refused on the page, and the portal splits it only to encrypt the shares", async ({ visitor }) => {

@@ -2,6 +2,7 @@
 import { expect, test } from "../fixtures/test.ts";
 import { ADA, type Visitor } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
+import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
 test.use({ letters: "mail server" });
 
@@ -62,16 +63,20 @@ test("a wrong code costs a try, one of another browser too; the right one opens"
   await account.isOf(ADA);
 });
 
-test("another address may be given while a code is on its way, after the same pause", async ({ visitor: { signIn, account }, mail }) => {
+test("another address may be given while a code is on its way, after the same pause", async ({ visitor: { signIn, account }, mail, portal }) => {
   await signIn.open();
   await signIn.askFor("nobody@example.org");
   await signIn.useAnotherAddress();
   await signIn.hasHeading("Sign in");
   await signIn.askFor(ADA);
   await signIn.says(texts.sentAMomentAgo);
-  expect(mail?.to(ADA)).toBeUndefined();
   await account.open();
   await signIn.hasHeading("Sign in");
+  portal.clock.advance(COOLDOWN_SECONDS);
+  await signIn.askFor(ADA);
+  // This would be the wrong code if the refused request had sent an email too.
+  await signIn.type((await mail?.code(ADA)) ?? "");
+  await account.isOf(ADA);
 });
 
 test("nothing on the way tells whether an address is known, until its mail was read", async ({ visitor, newVisitor, mail }) => {

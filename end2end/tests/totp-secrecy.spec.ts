@@ -45,7 +45,7 @@ test("the key stands in the page that shows it, thrice, and in no other answer, 
   // The page with the key was loaded again after the refusal, and at no other time.
   expect(answers.filter(showsKey).map((answer) => new URL(answer.url).pathname)).toEqual(["/totp", "/totp", "/totp"]);
 
-  for (const form of [...formsOf(app.key), code, "ada@example.org"]) expect(portal.log).not.toContain(form);
+  for (const form of [...formsOf(app.key), code, "ada@example.org"]) expect(portal.log.toLowerCase()).not.toContain(form);
   const [cookie] = await page.context().cookies();
   expect(cookie).toBeUndefined();
 });

@@ -3,6 +3,7 @@ import { App, USUAL } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import type { Visitor } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
+import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
 async function pairs({ totp }: Visitor): Promise<App> {
   await totp.open();
@@ -35,8 +36,8 @@ test("while unconfirmed, a wrong code is told from a clock that is off and a set
   await totp.isPaired();
 });
 
-test("five wrong codes begin a wait that is told and counted down; the right one passes after it, not in it", async ({ visitor: { totp, page } }) => {
-  test.setTimeout(90_000);
+test("five wrong codes begin a wait that is told and counted down; the right one passes after it, not in it", async ({ visitor: { totp, page }, portal }) => {
+  await page.clock.install();
   await totp.open();
   await totp.choose();
   const app = new App(await totp.key());
@@ -44,8 +45,10 @@ test("five wrong codes begin a wait that is told and counted down; the right one
   await totp.says("Too many wrong codes.", /Wait \d+ seconds/);
   await totp.type(app.now());
   await totp.says("Too many wrong codes.", /Wait \d+ seconds/);
-  await expect(page.getByText("You can try again now.")).toBeVisible({ timeout: 35_000 });
-  await totp.type(app.now());
+  portal.clock.advance(COOLDOWN_SECONDS);
+  await page.clock.fastForward(COOLDOWN_SECONDS * 1000);
+  await expect(page.getByText("You can try again now.")).toBeVisible();
+  await totp.type(app.ahead(COOLDOWN_SECONDS));
   await totp.isPaired();
 });
 

@@ -63,7 +63,7 @@ test("a vault that is stored on the device shows its codes without a network, un
   await vault.told("We can’t reach the server.", "last stored on this device");
   await expect(vault.rows).toHaveCount(2);
   const github = new App(KEY);
-  await expect(async () => expect(await vault.code("GitHub")).toBe(github.now())).toPass();
+  await vault.expectCode("GitHub", github);
   await expect(page.getByRole("button", { name: "Sign out" })).toHaveCount(0);
   await vault.edit("Later");
   await vault.do("Delete", vault.dialog);

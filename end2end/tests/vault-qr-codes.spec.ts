@@ -27,7 +27,7 @@ test("a QR code is read from a picture, a screenshot of an enrolment, and what i
   await expect(form.getByLabel("Account")).toHaveValue("ada@example.org");
   await vault.do("Add");
   await vault.told("Added.");
-  expect([new App(enrolled).now(), new App(enrolled).next()]).toContain(await vault.code("Postern"));
+  await vault.expectCode("Postern", new App(enrolled));
 
   await vault.adding();
   const uri = `otpauth://totp/ACME%20Co:john@example.com?secret=${OTHER}&issuer=ACME%20Co&algorithm=SHA1&digits=8&period=30`;
@@ -78,7 +78,7 @@ test("an entry is shown as a QR code for another app, in an older browser too", 
   await vault.told("Read.");
   await vault.do("Add");
   await expect(vault.row("GitHub")).toContainText("ada");
-  expect([new App(KEY).now(), new App(KEY).next()]).toContain(await vault.code("GitHub"));
+  await vault.expectCode("GitHub", new App(KEY));
 });
 
 test("all entries are shown as QR codes, which are all that is printed", async ({ visitor }) => {

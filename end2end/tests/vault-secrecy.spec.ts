@@ -81,7 +81,7 @@ test("an entry that somebody changed is told to be so, and the others still work
   await expect(page.locator("li.vault-row.broken")).toHaveCount(7);
   await expect(page.locator("li.vault-row [data-code]:visible")).toHaveCount(1);
   const app = new App(SECRET);
-  expect([app.now(), app.next()]).toContain(await vault.code("Service 0"));
+  await vault.expectCode("Service 0", app);
   await expect(page.getByText("Someone changed it after it was saved")).toHaveCount(5);
   await expect(page.getByText("Its format is unknown")).toHaveCount(2);
   expect(await vault.takeOut()).toHaveLength(1);
@@ -110,18 +110,19 @@ test("of a thousand entries only those in sight are kept up to date, and a searc
   expect(idle.rows).toBeLessThan(50);
   expect(idle.made).toBe(0);
 
+  await page.clock.setSystemTime(Date.now());
   const search = page.getByLabel("Search");
   const typed = await changes(page, () => search.pressSequentially("service 73"));
   await expect(vault.rows).toHaveCount(11);
   expect(typed.hidden, "each row that does not fit is hidden once").toBe(989);
   expect(typed.made).toBe(0);
   const app = new App(SECRET);
-  expect([app.now(), app.next()]).toContain(await vault.code("Service 731"));
+  await vault.expectCode("Service 731", app);
   await search.fill("");
   await vault.orderBy("newest");
   await expect(vault.rows.first()).toContainText("Service 999");
   await vault.row("Service 0").filter({ hasText: "account 0" }).first().scrollIntoViewIfNeeded();
-  expect([app.now(), app.next()]).toContain(await vault.code("Service 0"));
+  await vault.expectCode("Service 0", app);
 });
 
 /** @returns an entry that differs from the others except for its secret */

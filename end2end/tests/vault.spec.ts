@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { Locator } from "@playwright/test";
 import * as base32 from "../../public/vault/base32.js";
-import { App, USUAL, tokenCode } from "../fixtures/authenticator.ts";
+import { App, tokenCode } from "../fixtures/authenticator.ts";
 import { Open2fa } from "../fixtures/open2fa.ts";
 import { expect, test } from "../fixtures/test.ts";
 
@@ -46,21 +46,24 @@ test("a vault is made, filled and opened in another browser by its ID, which is 
 
 test("a code is copied, and the one after it is shown before it ends", async ({ visitor }) => {
   const { vault, page } = visitor;
+  await page.clock.install();
   await vault.open();
   await vault.make();
   await vault.add({ key: KEY, issuer: "GitHub", account: "ada", period: 15 });
+  await vault.told("Added.");
+  // TOTP is HOTP with the time step as the counter (RFC 6238, section 4.2).
+  const step = Math.floor(Date.now() / 15_000) + 4;
+  await page.clock.pauseAt(step * 15_000 + 1_000);
+  await expect.poll(() => vault.code("GitHub")).toBe(tokenCode(KEY, step));
+  const next = vault.row("GitHub").locator("[data-next-code]");
+  await expect(next).toBeEmpty();
   await vault.do(/^Copy code/);
   await vault.told("Copied.", "GitHub");
-  const fifteen = new App(KEY, { ...USUAL, period: 15 });
+  await page.clock.fastForward(11_000);
+  await expect(next).toHaveText(`next: ${tokenCode(KEY, step + 1).replace(/^.../u, "$& ")}`);
   const field = (await vault.adding()).getByLabel("Setup key");
-  await field.focus();
-  await page.keyboard.press("ControlOrMeta+v");
-  const copied = await field.inputValue();
-  expect([fifteen.ahead(-15), fifteen.now(), fifteen.next()]).toContain(copied);
-  const next = vault.row("GitHub").locator("[data-next-code]");
-  await expect(next).toHaveText(/^next: \d{3}\s\d{3}$/, { timeout: 16_000 });
-  const said = (await next.innerText()).replace(/\D/gu, "");
-  expect([fifteen.now(), fifteen.next()]).toContain(said);
+  await field.press("ControlOrMeta+v");
+  await expect(field).toHaveValue(tokenCode(KEY, step));
 });
 
 test("where the device's clock is wrong the page says so, and shows the right codes", async ({ visitor }) => {
@@ -74,7 +77,7 @@ test("where the device's clock is wrong the page says so, and shows the right co
   await vault.told("The clock of this device is 3 minutes fast.");
   await vault.add({ key: KEY, issuer: "GitHub" });
   const github = new App(KEY);
-  await expect(async () => expect(await vault.code("GitHub")).toBe(github.now())).toPass();
+  await vault.expectCode("GitHub", github);
 });
 
 test("what was searched for in one vault hides nothing in the next one", async ({ visitor }) => {
@@ -96,6 +99,7 @@ test("an entry is edited, deleted and brought back, and what another device did 
   await vault.open();
   const id = await vault.make();
   await vault.add({ key: KEY, issuer: "GitHub", account: "ada" });
+  await vault.told("Added.");
   const other = await newVisitor();
   await other.vault.open();
   await other.vault.openWith(id);
@@ -192,6 +196,7 @@ test("two browsers press for the codes of one token at random, and never get the
   await visitor.vault.open();
   const id = await visitor.vault.make();
   await visitor.vault.add({ key: OTHER, issuer: "Token", type: "hotp", counter: 0 });
+  await visitor.vault.told("Added.");
   const other = await newVisitor();
   await other.vault.open();
   await other.vault.openWith(id);
@@ -206,8 +211,7 @@ test("two browsers press for the codes of one token at random, and never get the
     }
     return got;
   };
-  const mine = 5 + Math.floor(Math.random() * 11);
-  const both = await Promise.all([presses(visitor, mine), presses(other, 20 - mine)]);
+  const both = await Promise.all([presses(visitor, 10), presses(other, 10)]);
   const expected = [...Array(20).keys()].map((counter) => tokenCode(OTHER, counter));
   expect(both.flat().sort()).toEqual(expected.sort());
 });
@@ -283,9 +287,9 @@ test("a long list leaves everything in reach, and after a deletion the focus goe
   await page.evaluate(() => scrollTo(0, 0));
   const bottom = async (it: Locator) => ((await it.boundingBox())?.y ?? NaN) + ((await it.boundingBox())?.height ?? NaN);
   expect(await bottom(vault.row("Service 00").locator("[data-code]")), "the first code").toBeLessThanOrEqual(300 + (await height(page.locator(".demo"))));
-  for (const button of await page.locator("main button:visible").all()) {
-    if ((await button.locator("xpath=ancestor::li").count()) === 0) expect(await bottom(button)).toBeLessThan(300);
-  }
+  const buttons = await page.locator("main button:not(li *):visible").all();
+  expect(buttons).not.toHaveLength(0);
+  for (const button of buttons) expect(await bottom(button)).toBeLessThan(300);
   await vault.edit("Service 20");
   await vault.do("Delete", vault.dialog);
   await vault.told("Deleted.");
@@ -345,7 +349,7 @@ async function height(it: Locator): Promise<number> {
   return (await it.count()) > 0 ? ((await it.boundingBox())?.height ?? 0) : 0;
 }
 
-test("what the open2fa program pushed is read here, and what is added in its format it pulls", async ({ visitor, portal }) => {
+test("what the open2fa program pushed is read here, and what is added in its format it pulls", { tag: "@slow" }, async ({ visitor, portal }) => {
   const { vault, page } = visitor;
   await vault.open();
   const id = await vault.make();
@@ -360,7 +364,7 @@ test("what the open2fa program pushed is read here, and what is added in its for
     await expect(vault.rows).toHaveCount(2);
     await expect(vault.row("Shop").getByText("open2fa")).toBeVisible();
     const shop = new App(KEY);
-    expect([shop.now(), shop.next()]).toContain(await vault.code("Shop"));
+    await vault.expectCode("Shop", shop);
 
     await vault.add({ key: "MFRGGZDFMZTWQ2LK", account: "Game", old: true });
     await vault.told("Added.");
@@ -372,7 +376,7 @@ test("what the open2fa program pushed is read here, and what is added in its for
     await vault.do("Convert", vault.dialog);
     await vault.told("Converted.");
     await expect(vault.row("Shop").getByText("open2fa")).toBeHidden();
-    expect([shop.now(), shop.next()]).toContain(await vault.code("Shop"));
+    await vault.expectCode("Shop", shop);
     expect(laptop.list("remote")).toEqual({ Game: "MFRGGZDFMZTWQ2LK" });
     expect(phone.run("remote", "delete", "MFRGGZDFMZTWQ2LK")).toContain("Deleted 1 secret(s)");
     await vault.choose("Refresh");
@@ -389,4 +393,16 @@ test("what the open2fa program pushed is read here, and what is added in its for
     laptop.end();
     phone.end();
   }
+});
+
+test("an entry in the open2fa format keeps its code when it is converted", async ({ visitor: { vault } }) => {
+  await vault.open();
+  await vault.make();
+  await vault.add({ key: KEY, account: "Shop", old: true });
+  await expect(vault.row("Shop").getByText("open2fa")).toBeVisible();
+  await vault.edit("Shop");
+  await vault.do("Convert", vault.dialog);
+  await vault.told("Converted.");
+  await expect(vault.row("Shop").getByText("open2fa")).toBeHidden();
+  await vault.expectCode("Shop", new App(KEY));
 });

@@ -3,7 +3,7 @@ import { tokenCode } from "../fixtures/authenticator.ts";
 import { SecurityKey } from "../fixtures/security-key.ts";
 import { ADA, type Visitor } from "../pages/visitor.ts";
 import type { Walk } from "./walks.ts";
-import { texts } from "../pages/texts.ts";
+import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
 export const accountWalks: Record<string, Walk> = {
   async "into a new account"(visitor, seen) {
@@ -104,9 +104,13 @@ export const accountWalks: Record<string, Walk> = {
     await seen("account-recovered");
   },
 
-  async "to an account's acts"(visitor, seen) {
+  async "to an account's acts"(visitor, seen, portal) {
     const { account, removeFactor, endSessions, changeAddress, deleteAccount, signIn } = visitor;
     await visitor.signsIn();
+    await changeAddress.open();
+    await changeAddress.askFor("grace@example.org");
+    await changeAddress.says("We sent a code a moment ago.");
+    await seen("address-too-soon");
     await visitor.addsApp();
     await visitor.addsToken();
     await account.removes("Counter token");
@@ -121,12 +125,8 @@ export const accountWalks: Record<string, Walk> = {
     await seen("address-ask");
     await changeAddress.askFor(ADA);
     await seen("address-same");
+    portal.clock.advance(COOLDOWN_SECONDS);
     await changeAddress.askFor("grace@example.org");
-    if ((await changeAddress.note.count()) > 0) {
-      await seen("address-too-soon");
-      await changeAddress.page.getByText(texts.sendNow).waitFor({ timeout: 35_000 });
-      await changeAddress.askFor("grace@example.org");
-    }
     await seen("address-sent");
     await changeAddress.type("000");
     await seen("address-code-malformed");

@@ -1,6 +1,7 @@
 // Walks through the pages for API keys, in every state that a person can reach within minutes.
 import { ADA } from "../pages/visitor.ts";
 import type { Walk } from "./walks.ts";
+import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
 const NOT_ONE = "0".repeat(40);
 const WRONG = `${"A".repeat(43)}=`;
@@ -57,17 +58,14 @@ export const clientWalks: Record<string, Walk> = {
     await page.getByText("The key was disabled.").waitFor();
   },
 
-  async "to a key that moves to another"(visitor, seen) {
-    const { clients, rotateClient, page } = visitor;
+  async "to a key that moves to another"(visitor, seen, portal) {
+    const { clients, rotateClient } = visitor;
     await visitor.signsIn();
     const old = await visitor.getsKey();
     await clients.open();
     await seen("clients-of-account");
+    portal.clock.advance(COOLDOWN_SECONDS);
     await clients.press("Email me a key");
-    if ((await clients.note.innerText()).includes("a moment ago")) {
-      await page.getByText("You can request another one now.").waitFor({ timeout: 35_000 });
-      await clients.press("Email me a key");
-    }
     await clients.activate(await visitor.readsKey());
     const fresh = await visitor.clientSecret.pair();
     await rotateClient.open();

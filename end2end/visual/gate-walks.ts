@@ -1,7 +1,6 @@
 // Walks through the pages that need applications behind the gate.
 import { type Browser, type BrowserContext, type Route, expect } from "@playwright/test";
 import type { Postern } from "../fixtures/postern.ts";
-import { submitsCodesByHand } from "../fixtures/test.ts";
 import { Watch } from "../fixtures/monitor.ts";
 import { Visitor } from "../pages/visitor.ts";
 import type { Seen } from "./walks.ts";
@@ -82,7 +81,6 @@ export async function applicationWalk(browser: Browser, portal: Postern, seenBy:
   const context = await browser.newContext({ baseURL: portal.origin, ignoreHTTPSErrors: true });
   const proxy = new Proxy(context, portal);
   await proxy.start();
-  await submitsCodesByHand(context);
   // Unlike the other pages, these have a style of their own, as applications show them too.
   const visitor = new Visitor(await context.newPage(), new Watch(portal.origin));
   const [page, seen] = [visitor.page, seenBy(visitor)];

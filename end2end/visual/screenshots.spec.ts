@@ -9,9 +9,8 @@ import { storeOutageWalk } from "./walks.ts";
 const folder = process.env.SHOTS || "shots";
 
 for (const [where, walk] of allWalks) {
-  test(`pictures on the way ${where}`, async ({ visitor }) => {
-    test.setTimeout(300_000);
-    await walk(visitor, (state) => picture(visitor.page, state));
+  test(`pictures on the way ${where}`, async ({ visitor, portal }) => {
+    await walk(visitor, (state) => picture(visitor.page, state), portal);
   });
 }
 

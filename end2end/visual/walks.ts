@@ -3,9 +3,10 @@ import { App, USUAL, tokenCode } from "../fixtures/authenticator.ts";
 import { SecurityKey } from "../fixtures/security-key.ts";
 import type { Redis } from "../fixtures/redis.ts";
 import type { Visitor } from "../pages/visitor.ts";
+import type { Postern } from "../fixtures/postern.ts";
 
 export type Seen = (state: string) => Promise<void>;
-export type Walk = (visitor: Visitor, seen: Seen) => Promise<void>;
+export type Walk = (visitor: Visitor, seen: Seen, portal: Postern) => Promise<void>;
 
 const NO_ADDRESSES = {
   missing: "",
