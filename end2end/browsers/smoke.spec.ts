@@ -1,5 +1,5 @@
-// The main journeys in Firefox and WebKitGTK, which Playwright cannot drive as Debian packages them.
-import { App } from "../fixtures/authenticator.ts";
+// The main tests in Firefox and WebKitGTK, which Playwright cannot drive as Debian packages them.
+import { TotpApp } from "../fixtures/authenticator.ts";
 import { expect, test as base } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
 import { ADA } from "../pages/visitor.ts";
@@ -38,14 +38,14 @@ async function signIn(browser: Browser, origin: string) {
 }
 
 for (const scripts of [true, false]) {
-  test(`an account gets an app and recovery codes, and Back voids none of them, ${scripts ? "with" : "without"} scripts`, async ({ portal, start }) => {
+  test(`recovery codes still sign in after navigating back, ${scripts ? "with" : "without"} scripts`, async ({ portal, start }) => {
     const browser = await start({ scripts });
     await signIn(browser, portal.origin);
     await browser.shows("Your account has been created.");
     await browser.open(`${portal.origin}/totp`);
     await browser.press(texts.showQr);
     await browser.shows(texts.connectTotp);
-    const app = new App((await browser.text("#key")).replace(/\s/gu, ""));
+    const app = new TotpApp((await browser.text("#key")).replace(/\s/gu, ""));
     await browser.enter("Code from the app", app.now());
     await browser.shows("Save your recovery codes");
     const codes = await browser.texts("ol.codes li");
@@ -65,7 +65,7 @@ for (const scripts of [true, false]) {
   });
 }
 
-test("a vault is created, takes a key and shows its code", async ({ portal, start }) => {
+test("a new vault shows the correct code for an added key", async ({ portal, start }) => {
   const browser = await start();
   await browser.open(`${portal.origin}/vault`);
   await browser.press("Create a vault");
@@ -75,13 +75,13 @@ test("a vault is created, takes a key and shows its code", async ({ portal, star
   await browser.fill("Service", "Example");
   await browser.press("Add");
   await browser.shows("Example");
-  const app = new App(KEY);
+  const app = new TotpApp(KEY);
   const before = app.now();
   const shown = (await browser.text("li.vault-row [data-code]")).replace(/\s/gu, "");
   expect([before, app.now()]).toContain(shown);
 });
 
-test("a code of a quorum appears while the page is open", async ({ portal, start }) => {
+test("an approval updates the requester's open page", async ({ portal, start }) => {
   const [asker, custodian] = [await start(), await start()];
   await asker.open(`${portal.origin}/quorum`);
   await asker.fill("Setup key", KEY);
@@ -103,7 +103,7 @@ test("a code of a quorum appears while the page is open", async ({ portal, start
   await asker.shows("Your request was approved");
 });
 
-test("a security key is registered and works", { tag: "@firefox-only" }, async ({ portal, start }) => {
+test("a registered security key verifies", { tag: "@firefox-only" }, async ({ portal, start }) => {
   const browser = await start();
   await browser.addSecurityKey();
   await browser.open(`${portal.origin}/security-keys`);

@@ -34,7 +34,7 @@ const KINDS = {
 const ELEMENT = "element-6066-11e4-a52e-4f735466cecf";
 
 /** The maximum time to wait for an element, in milliseconds. */
-const PATIENCE = 20_000;
+const TIMEOUT_MS = 20_000;
 
 export class Browser {
   private constructor(private readonly driver: ChildProcess, private readonly session: string) {}
@@ -45,11 +45,11 @@ export class Browser {
     const driver = spawn(program, kind === "webkit" ? [`${flag}=${port}`] : [flag, `${port}`], { stdio: "ignore" });
     const failed = once(driver, "error").then(([error]) => Promise.reject(error));
     const base = `http://127.0.0.1:${port}`;
-    await Promise.race([patiently(() => fetch(`${base}/status`)), failed]);
+    await Promise.race([poll(() => fetch(`${base}/status`)), failed]);
     const capabilities = { alwaysMatch: { acceptInsecureCerts: true, ...options } };
     const { sessionId } = await call<{ sessionId: string }>("POST", `${base}/session`, { capabilities });
     const browser = new Browser(driver, `${base}/session/${sessionId}`);
-    await browser.post("timeouts", { pageLoad: PATIENCE, script: PATIENCE });
+    await browser.post("timeouts", { pageLoad: TIMEOUT_MS, script: TIMEOUT_MS });
     return browser;
   }
 
@@ -97,7 +97,7 @@ export class Browser {
 
   /** Waits until an element has text, and returns it. */
   async text(css: string): Promise<string> {
-    return patiently(async () => {
+    return poll(async () => {
       const text = (await this.texts(css))[0];
       if (!text) throw new Error(`nothing stands in ${css}`);
       return text;
@@ -125,12 +125,12 @@ export class Browser {
   }
 
   private async click(xpath: string) {
-    await patiently(async () => this.post(`element/${await this.find(xpath)}/click`, {}));
+    await poll(async () => this.post(`element/${await this.find(xpath)}/click`, {}));
   }
 
   /** Waits for an element, even if its page is still loading. */
   private async find(xpath: string): Promise<string> {
-    return patiently(async () => {
+    return poll(async () => {
       const element = await this.post<Record<string, string>>("element", { using: "xpath", value: xpath });
       return element[ELEMENT] ?? "";
     });
@@ -150,8 +150,8 @@ async function call<T>(method: string, url: string, body?: object): Promise<T> {
 }
 
 /** Repeats an attempt until it succeeds or the time is up. */
-async function patiently<T>(attempt: () => Promise<T>): Promise<T> {
-  const until = Date.now() + PATIENCE;
+async function poll<T>(attempt: () => Promise<T>): Promise<T> {
+  const until = Date.now() + TIMEOUT_MS;
   for (;;) {
     try {
       return await attempt();

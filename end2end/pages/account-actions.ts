@@ -1,6 +1,6 @@
 // Pages for single actions, which the account page links to.
 import type { Page } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 
@@ -11,8 +11,8 @@ export class RemoveFactor extends BasePage {
 }
 
 export class EndSessions extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/account/sessions");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/account/sessions");
   }
 
   async confirm() {
@@ -21,15 +21,15 @@ export class EndSessions extends BasePage {
 }
 
 export class ChangeAddress extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/account/address");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/account/address");
   }
 
   get address() {
     return this.page.getByLabel("New email address");
   }
 
-  async askFor(address: string) {
+  async requestCode(address: string) {
     await this.address.fill(address);
     await this.press("Send code");
   }
@@ -40,8 +40,8 @@ export class ChangeAddress extends BasePage {
 }
 
 export class DeleteAccount extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/account/delete");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/account/delete");
   }
 
   async type(address: string) {

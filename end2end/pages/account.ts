@@ -1,12 +1,12 @@
 import { type Locator, type Page, expect } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 
 type Part = "Factors" | "Recovery codes" | "Sessions" | "App passwords" | "Activity" | "Your data";
 
 export class Account extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/account");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/account");
   }
 
   part(name: Part): Locator {
@@ -38,43 +38,43 @@ export class Account extends BasePage {
     return this.page.locator(".facts div").filter({ has: this.page.getByText(name, { exact: true }) }).locator("dd");
   }
 
-  async isOf(address: string) {
-    await this.hasHeading("Your account");
+  async expectAddress(address: string) {
+    await this.expectHeading("Your account");
     await expect(this.fact("Email address")).toHaveText(address);
   }
 
-  async isAt(level: number, meaning: string) {
+  async expectLevel(level: number, meaning: string) {
     await expect(this.fact("This session")).toContainText(`Level ${level} of 3: ${meaning}.`);
   }
 
   async rename(name: string, to: string) {
     const row = this.factor(name);
     if (!(await row.getByLabel("New name").isVisible())) await row.locator("summary").click();
-    await this.fillWhatever(row.getByLabel("New name"), to);
-    await this.arrives(() => row.getByRole("button", { name: /^Save name/ }).click());
+    await this.fillUnrestricted(row.getByLabel("New name"), to);
+    await this.navigate(() => row.getByRole("button", { name: /^Save name/ }).click());
   }
 
   /** Opens the page that confirms the removal. */
-  async removes(name: string) {
+  async startRemoval(name: string) {
     const row = this.factor(name);
     await row.locator("summary").click();
-    await this.arrives(() => row.getByRole("link", { name: `Remove factor: ${name}` }).click());
+    await this.navigate(() => row.getByRole("link", { name: `Remove factor: ${name}` }).click());
   }
 
   async renewCodes() {
     const button = this.page.getByRole("button", { name: "Show 10 new codes" });
     if (!(await button.isVisible())) await this.part("Recovery codes").locator("summary").click();
-    await this.arrives(() => button.click());
+    await this.navigate(() => button.click());
   }
 
   async endSession(nth: number) {
-    await this.arrives(() => this.sessions.nth(nth).getByRole("button", { name: /^End session/ }).click());
+    await this.navigate(() => this.sessions.nth(nth).getByRole("button", { name: /^End session/ }).click());
   }
 
   /** On a phone the button is in the menu. */
   async signOut() {
     const button = this.page.getByRole("button", { name: "Sign out" });
-    if ((await button.count()) === 0) await this.unfold("Menu");
-    await this.arrives(() => button.first().click());
+    if ((await button.count()) === 0) await this.expand("Menu");
+    await this.navigate(() => button.first().click());
   }
 }

@@ -1,15 +1,15 @@
 import type { Page } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 
 /** The page that creates an app password, and the page that shows it. */
 export class AppPassword extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/account/app-password");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/account/app-password");
   }
 
   async create(name: string, ...hosts: string[]) {
-    await this.fillWhatever(this.page.getByLabel("Name"), name);
+    await this.fillUnrestricted(this.page.getByLabel("Name"), name);
     for (const host of hosts) await this.page.getByLabel(host, { exact: true }).check();
     await this.press("Create app password");
   }

@@ -1,31 +1,31 @@
 // The common parts of all pages: navigation, messages and buttons.
 import { type Locator, type Page, expect } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 
 export class BasePage {
   readonly heading: Locator;
   /** The message: what happened, then what to do. */
   readonly note: Locator;
 
-  constructor(readonly page: Page, readonly watch: Watch, readonly path: string) {
+  constructor(readonly page: Page, readonly monitor: Monitor, readonly path: string) {
     this.heading = page.getByRole("heading", { level: 1 });
     this.note = page.locator(".note");
   }
 
   async open() {
-    await this.arrives(() => this.page.goto(this.path));
+    await this.navigate(() => this.page.goto(this.path));
   }
 
   async reload() {
-    await this.arrives(() => this.page.reload());
+    await this.navigate(() => this.page.reload());
   }
 
   async back() {
-    await this.arrives(() => this.page.goBack());
+    await this.navigate(() => this.page.goBack());
   }
 
   async press(name: string | RegExp) {
-    await this.arrives(() => this.page.getByRole("button", { name }).click());
+    await this.navigate(() => this.page.getByRole("button", { name }).click());
   }
 
   /**
@@ -35,38 +35,38 @@ export class BasePage {
   protected async submitCode(field: Locator, code: string, button: string | RegExp = "Confirm") {
     const digits = code.replace(/[\s-]/gu, "");
     const automatic = this.page.locator(`form:has([data-submit-at]:not([hidden])) [data-digits="${digits.length}"]`);
-    if (/^\d+$/u.test(digits) && (await field.and(automatic).count()) > 0) return this.arrives(() => field.fill(code));
+    if (/^\d+$/u.test(digits) && (await field.and(automatic).count()) > 0) return this.navigate(() => field.fill(code));
     await field.fill(code);
     await this.press(button);
   }
 
   async followLink(name: string | RegExp, within: Page | Locator = this.page) {
-    await this.arrives(() => within.getByRole("link", { name, exact: true }).click());
+    await this.navigate(() => within.getByRole("link", { name, exact: true }).click());
   }
 
-  async unfold(summary: string | RegExp) {
+  async expand(summary: string | RegExp) {
     await this.page.locator("summary").filter({ hasText: summary }).click();
   }
 
   /** Fills in more characters than the field allows, as a program could send them. */
-  async fillWhatever(field: Locator, text: string) {
+  async fillUnrestricted(field: Locator, text: string) {
     await field.evaluate((input) => input.removeAttribute("maxlength"));
     await field.fill(text);
   }
 
-  async says(...parts: (string | RegExp)[]) {
+  async expectMessage(...parts: (string | RegExp)[]) {
     for (const part of parts) await expect(this.note).toContainText(part);
   }
 
-  async hasHeading(heading: string | RegExp) {
+  async expectHeading(heading: string | RegExp) {
     await expect(this.heading).toHaveText(heading);
   }
 
   /** Runs an action that leads to another page, and waits until that page is loaded and its response was read. */
-  async arrives(leave: () => Promise<unknown>) {
+  async navigate(leave: () => Promise<unknown>) {
     const there = this.page.waitForEvent("load");
     await leave();
     await there;
-    await this.watch.settled();
+    await this.monitor.settled();
   }
 }

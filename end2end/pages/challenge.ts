@@ -3,7 +3,7 @@ import type { Locator } from "@playwright/test";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 
-export type Way = "Security key" | "Authenticator app" | "Counter token" | "Recovery code" | "Email code";
+export type Method = "Security key" | "Authenticator app" | "Counter token" | "Recovery code" | "Email code";
 
 export class Challenge extends BasePage {
   get code() {
@@ -11,7 +11,7 @@ export class Challenge extends BasePage {
   }
 
   /** The factor that is requested. */
-  get middle(): Locator {
+  get currentMethod(): Locator {
     return this.page.locator(".challenge").getByRole("heading", { level: 2 });
   }
 
@@ -19,8 +19,8 @@ export class Challenge extends BasePage {
     return this.page.getByRole("region", { name: "Other ways to confirm" }).getByRole("listitem");
   }
 
-  async takes(way: Way) {
-    await this.arrives(() => this.others.getByRole("link", { name: new RegExp(`^${way}`) }).click());
+  async chooseMethod(method: Method) {
+    await this.navigate(() => this.others.getByRole("link", { name: new RegExp(`^${method}`) }).click());
   }
 
   async type(code: string) {
@@ -31,7 +31,7 @@ export class Challenge extends BasePage {
     await this.press(texts.useKey);
   }
 
-  async touchInVain() {
+  async attemptTouch() {
     await this.page.getByRole("button", { name: texts.useKey }).click();
   }
 }

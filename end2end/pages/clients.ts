@@ -1,6 +1,6 @@
 // API keys: the list with its two steps, the page of a secret, and the pages for single actions.
 import { type Locator, type Page, expect } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 
@@ -10,8 +10,8 @@ export interface Pair {
 }
 
 export class Clients extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/clients");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/clients");
   }
 
   get address() {
@@ -35,7 +35,7 @@ export class Clients extends BasePage {
     return this.rows.filter({ has: this.page.getByRole("heading", { name: key.slice(0, 8) }) });
   }
 
-  async askFor(address: string) {
+  async requestCode(address: string) {
     await this.address.fill(address);
     await this.press("Send code");
   }
@@ -49,22 +49,22 @@ export class Clients extends BasePage {
     await this.press("Activate and show secret");
   }
 
-  async isIn(key: string, state: string) {
+  async expectState(key: string, state: string) {
     await expect(this.row(key).locator(".badge")).toHaveText(state);
   }
 
   /** Opens the page that confirms the change. */
-  async disables(key: string) {
+  async startDisabling(key: string) {
     const row = this.row(key);
     await row.locator("summary").click();
-    await this.arrives(() => row.getByRole("link", { name: /^Disable key/ }).click());
+    await this.navigate(() => row.getByRole("link", { name: /^Disable key/ }).click());
   }
 }
 
 /** This page has no path of its own: it is the response to the form that activates a key. */
 export class ClientSecret extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/forms/clients/activate");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/forms/clients/activate");
   }
 
   get secret() {
@@ -83,7 +83,7 @@ export class ClientSecret extends BasePage {
     return { key: await this.key.innerText(), secret: await this.secret.innerText() };
   }
 
-  async hasBeenKept() {
+  async confirmSaved() {
     await this.press("I’ve saved it");
   }
 }
@@ -99,8 +99,8 @@ export class DisableClient extends BasePage {
 }
 
 export class DisableBySecret extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/clients/disable-by-secret");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/clients/disable-by-secret");
   }
 
   async disable({ key, secret }: Pair) {
@@ -111,8 +111,8 @@ export class DisableBySecret extends BasePage {
 }
 
 export class RotateClient extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/clients/rotate");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/clients/rotate");
   }
 
   async rotate(old: Pair, fresh: Pair) {

@@ -1,11 +1,11 @@
 import type { Page } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 
 export class EmailCode extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/email-code");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/email-code");
   }
 
   get address() {
@@ -16,7 +16,7 @@ export class EmailCode extends BasePage {
     return this.page.getByLabel(texts.emailCode);
   }
 
-  async askFor(address: string) {
+  async requestCode(address: string) {
     await this.address.fill(address);
     await this.press("Send code");
   }

@@ -1,11 +1,11 @@
 import { type Page, expect } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 
 export class Hotp extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/hotp");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/hotp");
   }
 
   get code() {
@@ -15,8 +15,8 @@ export class Hotp extends BasePage {
   /** Accepts the default settings, or sets another first counter and look-ahead under "Advanced". */
   async choose(counter?: string, lookAhead = "10") {
     if (counter !== undefined) {
-      if (!(await this.page.getByLabel("First counter").isVisible())) await this.unfold("Advanced");
-      await this.fillWhatever(this.page.getByLabel("First counter"), counter);
+      if (!(await this.page.getByLabel("First counter").isVisible())) await this.expand("Advanced");
+      await this.fillUnrestricted(this.page.getByLabel("First counter"), counter);
       await this.page.getByLabel("Codes that may be skipped").fill(lookAhead);
     }
     await this.press(texts.showQr);
@@ -35,23 +35,23 @@ export class Hotp extends BasePage {
     await this.submitCode(this.code, code, /^(Confirm|Verify)$/);
   }
 
-  async catchUp(first: string, second: string) {
-    if (!(await this.page.getByLabel("First code").isVisible())) await this.unfold(texts.outOfSync);
+  async resynchronise(first: string, second: string) {
+    if (!(await this.page.getByLabel("First code").isVisible())) await this.expand(texts.outOfSync);
     await this.page.getByLabel("First code").fill(first);
     await this.page.getByLabel(texts.secondCode).fill(second);
     await this.press("Synchronize");
   }
 
   async remove() {
-    await this.unfold("Remove");
+    await this.expand("Remove");
     await this.press("Remove counter token");
   }
 
-  async isPaired() {
+  async expectEnrolled() {
     await expect(this.heading).toHaveText("Your counter token is set up");
   }
 
-  async expects(counter: number) {
+  async expectCounter(counter: number) {
     const fact = this.page.locator(".facts div").filter({ has: this.page.getByText("Next counter", { exact: true }) });
     await expect(fact.locator("dd")).toHaveText(String(counter));
   }

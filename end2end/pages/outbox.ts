@@ -1,13 +1,13 @@
 import { type Page, expect } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 
 export class Outbox extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/outbox");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/outbox");
   }
 
-  get letters() {
+  get emails() {
     return this.page.getByRole("article");
   }
 
@@ -24,7 +24,7 @@ export class Outbox extends BasePage {
   /** Emails are queued, so one may arrive a moment after the page was opened. */
   private async inTheNewest(what: RegExp): Promise<string> {
     const look = async () => {
-      const [newest = ""] = await this.letters.allInnerTexts();
+      const [newest = ""] = await this.emails.allInnerTexts();
       return what.exec(newest)?.[0] ?? "";
     };
     await expect(async () => {

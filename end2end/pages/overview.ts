@@ -1,24 +1,24 @@
 import { type Page, expect } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 
-type Door = "Email code" | "Authenticator app" | "Counter token" | "Security key";
+type Method = "Email code" | "Authenticator app" | "Counter token" | "Security key";
 
 /** The page of the walkthrough. */
 export class Overview extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/try");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/try");
   }
 
-  door(name: Door) {
+  method(name: Method) {
     return this.page.getByRole("list", { name: "Methods" }).getByRole("listitem").filter({ has: this.page.getByRole("heading", { name }) });
   }
 
-  async isAt(level: number, meaning: string) {
+  async expectLevel(level: number, meaning: string) {
     await expect(this.page.getByRole("region", { name: "Your session" })).toContainText(`Level ${level} of 3: ${meaning}.`);
   }
 
-  async leadsOnTo(name: string) {
+  async continueTo(name: string) {
     await this.followLink(name);
   }
 
@@ -27,7 +27,7 @@ export class Overview extends BasePage {
   }
 
   async startOver() {
-    await this.unfold("Start over");
+    await this.expand("Start over");
     await this.press("Delete and start over");
   }
 

@@ -1,11 +1,11 @@
 import type { Page } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 
 export class Phone extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/phone");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/phone");
   }
 
   get entries() {
@@ -29,7 +29,7 @@ export class Phone extends BasePage {
     return this.entries.filter({ hasText: "HOTP" });
   }
 
-  async tokenCode(): Promise<string> {
+  async hotpCode(): Promise<string> {
     return this.token.locator(".digits").innerText();
   }
 
@@ -37,8 +37,8 @@ export class Phone extends BasePage {
   async pressToken(times = 1): Promise<string> {
     await this.open();
     for (let press = 0; press < times; press++) {
-      await this.arrives(() => this.token.getByRole("button", { name: /^Create the next code/ }).click());
+      await this.navigate(() => this.token.getByRole("button", { name: /^Create the next code/ }).click());
     }
-    return this.tokenCode();
+    return this.hotpCode();
   }
 }

@@ -1,9 +1,9 @@
 // Quorums: the page that splits a secret, the one that requests a code, and the one where custodians agree.
 import { type Page, expect } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 
-export interface Dealt {
+export interface ShareOptions {
   key: string;
   custodians: number;
   needed: number;
@@ -11,8 +11,8 @@ export interface Dealt {
 }
 
 export class Quorum extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/quorum");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/quorum");
   }
 
   get key() {
@@ -31,7 +31,7 @@ export class Quorum extends BasePage {
     return this.page.getByRole("article");
   }
 
-  async type({ key, custodians, needed, names = [] }: Dealt) {
+  async type({ key, custodians, needed, names = [] }: ShareOptions) {
     await this.key.fill(key);
     await this.page.getByLabel("Custodians", { exact: true }).fill(String(custodians));
     await this.page.getByLabel("Needed for a code").fill(String(needed));
@@ -46,15 +46,15 @@ export class Quorum extends BasePage {
   /** Creates the shares and returns them in their order. Stays on their page. */
   async deal(): Promise<string[]> {
     await this.page.getByRole("button", { name: "Create shares" }).click();
-    await this.hasHeading("Give out these shares now");
-    await this.watch.settled();
+    await this.expectHeading("Give out these shares now");
+    await this.monitor.settled();
     return (await this.page.getByRole("group", { name: "Share" }).allInnerTexts()).map((share) => share.trim());
   }
 }
 
-export class AskTogether extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/quorum/ask");
+export class QuorumRequest extends BasePage {
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/quorum/ask");
   }
 
   get share() {
@@ -71,8 +71,8 @@ export class AskTogether extends BasePage {
 
 /** The page of one quorum session, for the asker or a custodian. */
 export class QuorumSessionPage extends BasePage {
-  constructor(page: Page, watch: Watch, path: string) {
-    super(page, watch, path);
+  constructor(page: Page, monitor: Monitor, path: string) {
+    super(page, monitor, path);
   }
 
   get share() {
@@ -104,8 +104,8 @@ export class QuorumSessionPage extends BasePage {
     return (await this.code.innerText()).replace(/\s/gu, "");
   }
 
-  async isClosedTo(heading: string) {
-    await this.hasHeading(heading);
+  async expectClosed(heading: string) {
+    await this.expectHeading(heading);
     await expect(this.code).toHaveCount(0);
   }
 }

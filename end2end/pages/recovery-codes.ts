@@ -1,11 +1,11 @@
 import type { Page } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 
 /** This page has no path of its own: it is the response to the form that creates the codes. */
 export class RecoveryCodes extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/forms/account/recovery-codes");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/forms/account/recovery-codes");
   }
 
   get list() {
@@ -16,7 +16,7 @@ export class RecoveryCodes extends BasePage {
     return (await this.list.allInnerTexts()).map((code) => code.trim());
   }
 
-  async haveBeenKept() {
+  async confirmSaved() {
     // Codes that replace others are activated by a form.
     const replaces = await this.page.getByRole("button", { name: "I’ve saved them" }).count();
     await (replaces ? this.press("I’ve saved them") : this.followLink("I’ve saved them"));

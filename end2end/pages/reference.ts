@@ -1,18 +1,18 @@
 // The API reference: operations that unfold, each with a form that sends a request.
 import { type Locator, type Page, expect } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 
 export class Reference extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/api/docs");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/api/docs");
   }
 
   get operations() {
     return this.page.locator("details.operation");
   }
 
-  async unfolds(summary: string): Promise<Locator> {
+  async expandOperation(summary: string): Promise<Locator> {
     const operation = this.operations.filter({ has: this.page.getByRole("heading", { name: summary, exact: true }) });
     await operation.locator("summary").first().click();
     return operation;
@@ -20,7 +20,7 @@ export class Reference extends BasePage {
 
   /** Sends the request with its prefilled values, and returns the response. */
   async tries(summary: string): Promise<string> {
-    const operation = await this.unfolds(summary);
+    const operation = await this.expandOperation(summary);
     await operation.locator("summary").filter({ hasText: "Try it" }).click();
     await operation.getByRole("button", { name: "Send request" }).click();
     const response = operation.getByRole("status");

@@ -1,10 +1,10 @@
 import type { Page } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 
-export class Keep extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/account/keep");
+export class SaveToAccount extends BasePage {
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/account/keep");
   }
 
   get ticks() {

@@ -1,5 +1,5 @@
 import { type Page, expect } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 
@@ -7,8 +7,8 @@ const REGISTER = texts.registerKey;
 const TRY = /^(Try it now|Verify with a key)$/;
 
 export class SecurityKeys extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/security-keys");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/security-keys");
   }
 
   get name() {
@@ -25,8 +25,8 @@ export class SecurityKeys extends BasePage {
 
   /** Registers the key that is plugged in. */
   async register(name?: string) {
-    await this.unfoldNew();
-    if (name !== undefined) await this.fillWhatever(this.name, name);
+    await this.expandRegistration();
+    if (name !== undefined) await this.fillUnrestricted(this.name, name);
     await this.press(REGISTER);
   }
 
@@ -35,19 +35,19 @@ export class SecurityKeys extends BasePage {
   }
 
   /** Tries to register a key that the browser refuses, which leaves the page open. */
-  async registerInVain() {
-    await this.unfoldNew();
+  async attemptRegistration() {
+    await this.expandRegistration();
     await this.page.getByRole("button", { name: REGISTER }).click();
     await expect(this.note).not.toContainText("Your browser is asking for the key.");
   }
 
-  async tryInVain() {
+  async attemptVerification() {
     await this.page.getByRole("button", { name: TRY }).click();
     await expect(this.note).not.toContainText("Your browser is asking for the key.");
   }
 
   /** Stops after the portal has answered and before the browser asks for the key. Returns a function that continues. */
-  async holdsAfterAsking(what: "register" | "try"): Promise<() => Promise<void>> {
+  async pauseCeremony(what: "register" | "try"): Promise<() => Promise<void>> {
     const pattern = "**/api/v1/security-keys/*";
     let release = () => {};
     const asked = new Promise<void>((said) => {
@@ -64,7 +64,7 @@ export class SecurityKeys extends BasePage {
     await asked;
     return async () => {
       await this.page.bringToFront();
-      await this.arrives(async () => release());
+      await this.navigate(async () => release());
       await this.page.unroute(pattern);
     };
   }
@@ -72,21 +72,21 @@ export class SecurityKeys extends BasePage {
   async rename(key: string, name: string) {
     const card = this.keys.filter({ has: this.page.getByRole("heading", { name: key, exact: true }) });
     if (!(await card.getByLabel("New name").isVisible())) await card.locator("summary", { hasText: texts.rename }).click();
-    await this.fillWhatever(card.getByLabel("New name"), name);
-    await this.arrives(() => card.getByRole("button", { name: /^Save name/ }).click());
+    await this.fillUnrestricted(card.getByLabel("New name"), name);
+    await this.navigate(() => card.getByRole("button", { name: /^Save name/ }).click());
   }
 
   async remove(key: string) {
     const card = this.keys.filter({ has: this.page.getByRole("heading", { name: key, exact: true }) });
     await card.locator("summary", { hasText: "Remove" }).click();
-    await this.arrives(() => card.getByRole("button", { name: /^Remove key/ }).click());
+    await this.navigate(() => card.getByRole("button", { name: /^Remove key/ }).click());
   }
 
   fact(name: string) {
     return this.page.locator(".facts div").filter({ has: this.page.getByText(name, { exact: true }) }).locator("dd");
   }
 
-  private async unfoldNew() {
-    if (!(await this.name.isVisible())) await this.unfold("Register another key");
+  private async expandRegistration() {
+    if (!(await this.name.isVisible())) await this.expand("Register another key");
   }
 }

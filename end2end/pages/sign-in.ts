@@ -1,5 +1,5 @@
 import { type Page, expect } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { Challenge } from "./challenge.ts";
 import { texts } from "./texts.ts";
@@ -7,9 +7,9 @@ import { texts } from "./texts.ts";
 export class SignIn extends BasePage {
   readonly second: Challenge;
 
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/sign-in");
-    this.second = new Challenge(page, watch, "/sign-in");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/sign-in");
+    this.second = new Challenge(page, monitor, "/sign-in");
   }
 
   get address() {
@@ -20,7 +20,7 @@ export class SignIn extends BasePage {
     return this.page.getByLabel(texts.emailCode);
   }
 
-  async askFor(address: string) {
+  async requestCode(address: string) {
     await this.address.fill(address);
     await this.press("Send code");
   }
@@ -46,7 +46,7 @@ export class SignIn extends BasePage {
     await this.press("Start over");
   }
 
-  async asksForSecondFactor() {
+  async expectSecondFactor() {
     await expect(this.heading).toHaveText("Confirm your second factor");
   }
 }

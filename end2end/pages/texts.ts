@@ -1,4 +1,4 @@
-// The English texts and labels of the portal that journeys look for.
+// The English texts and labels of the portal that tests look for.
 export const texts = {
   toEmailCode: "Continue: email code",
   toTotp: "Continue: authenticator app",

@@ -1,12 +1,12 @@
 import { type Page, expect } from "@playwright/test";
-import { type Setting, USUAL } from "../fixtures/authenticator.ts";
-import type { Watch } from "../fixtures/monitor.ts";
+import { type TotpSettings, DEFAULT_SETTINGS } from "../fixtures/authenticator.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
 
 export class Totp extends BasePage {
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/totp");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/totp");
   }
 
   get code() {
@@ -22,10 +22,10 @@ export class Totp extends BasePage {
   }
 
   /** Accepts the default settings, or sets others under "Advanced". */
-  async choose(setting: Setting = USUAL) {
-    if (setting !== USUAL) {
+  async choose(setting: TotpSettings = DEFAULT_SETTINGS) {
+    if (setting !== DEFAULT_SETTINGS) {
       const { algorithm, digits, period } = setting;
-      if (!(await this.page.getByLabel("Seconds between codes").isVisible())) await this.unfold("Advanced");
+      if (!(await this.page.getByLabel("Seconds between codes").isVisible())) await this.expand("Advanced");
       await this.page.getByLabel(algorithm, { exact: true }).check({ force: true });
       await this.page.getByLabel(String(digits), { exact: true }).check({ force: true });
       await this.page.getByLabel("Seconds between codes").fill(String(period));
@@ -36,8 +36,8 @@ export class Totp extends BasePage {
   /** Shows the QR code for another app of an account. */
   async addAnother(name: string) {
     await this.open();
-    await this.unfold("Add another app");
-    await this.fillWhatever(this.page.getByLabel("Name of the app"), name);
+    await this.expand("Add another app");
+    await this.fillUnrestricted(this.page.getByLabel("Name of the app"), name);
     await this.press(texts.showQr);
   }
 
@@ -55,22 +55,22 @@ export class Totp extends BasePage {
   }
 
   async startOver() {
-    await this.unfold("Change settings or start over");
+    await this.expand("Change settings or start over");
     await this.press("Start over");
   }
 
   async rename(name: string) {
-    if (!(await this.page.getByLabel("New name").isVisible())) await this.unfold(texts.rename);
-    await this.fillWhatever(this.page.getByLabel("New name"), name);
+    if (!(await this.page.getByLabel("New name").isVisible())) await this.expand(texts.rename);
+    await this.fillUnrestricted(this.page.getByLabel("New name"), name);
     await this.press("Save name");
   }
 
   async remove() {
-    await this.unfold("Remove");
+    await this.expand("Remove");
     await this.press("Remove authenticator app");
   }
 
-  async isPaired() {
+  async expectEnrolled() {
     await expect(this.heading).toHaveText("Your authenticator app is set up");
   }
 

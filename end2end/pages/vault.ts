@@ -1,10 +1,10 @@
 // The vault: closed, just created, or open; its list, and the dialog of an entry.
 import { type Locator, type Page, expect } from "@playwright/test";
-import type { Watch } from "../fixtures/monitor.ts";
+import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
-import type { App } from "../fixtures/authenticator.ts";
+import type { TotpApp } from "../fixtures/authenticator.ts";
 
-export interface Typed {
+export interface EntryInput {
   key: string;
   issuer?: string;
   account?: string;
@@ -17,16 +17,16 @@ export interface Typed {
 }
 
 export class VaultPage extends BasePage {
-  readonly says_: Locator;
+  readonly message: Locator;
   readonly rows: Locator;
   readonly dialog: Locator;
   readonly idField: Locator;
   /** The ID of a vault that was just created. */
   readonly newId: Locator;
 
-  constructor(page: Page, watch: Watch) {
-    super(page, watch, "/vault");
-    this.says_ = page.locator("[data-says] .note:visible");
+  constructor(page: Page, monitor: Monitor) {
+    super(page, monitor, "/vault");
+    this.message = page.locator("[data-says] .note:visible");
     this.rows = page.locator("li.vault-row:visible");
     this.dialog = page.getByRole("dialog");
     this.idField = page.getByRole("textbox", { name: "Vault ID" });
@@ -48,7 +48,7 @@ export class VaultPage extends BasePage {
   }
 
   /** Waits until an entry shows the app's current code. A time step may end between reading the two. */
-  async expectCode(name: string, app: App) {
+  async expectCode(name: string, app: TotpApp) {
     await expect(async () => expect(await this.code(name)).toBe(app.now())).toPass();
   }
 
@@ -57,8 +57,8 @@ export class VaultPage extends BasePage {
     await within.getByRole("button", { name, exact: true }).click();
   }
 
-  async told(...parts: (string | RegExp)[]) {
-    for (const part of parts) await expect(this.says_).toContainText(part);
+  async expectStatus(...parts: (string | RegExp)[]) {
+    for (const part of parts) await expect(this.message).toContainText(part);
   }
 
   /**
@@ -66,7 +66,7 @@ export class VaultPage extends BasePage {
    * after it do not reach the server either.
    */
   async losingResponse(act: () => Promise<void>, { staysAway = false } = {}) {
-    this.watch.allowsLostResponses();
+    this.monitor.allowsLostResponses();
     const pattern = "**/api/v1/vault/totps";
     let isLost = false;
     await this.page.route(pattern, async (route) => {
@@ -84,7 +84,7 @@ export class VaultPage extends BasePage {
     await this.do("Create a vault");
     const id = await this.newId.innerText();
     await this.do("I’ve saved it");
-    await this.isOpen();
+    await this.expectOpen();
     return id;
   }
 
@@ -93,7 +93,7 @@ export class VaultPage extends BasePage {
     await this.do("Open vault");
   }
 
-  async isOpen() {
+  async expectOpen() {
     await expect(this.page.getByRole("button", { name: "Add entry" })).toBeVisible();
   }
 
@@ -115,13 +115,13 @@ export class VaultPage extends BasePage {
   }
 
   /** Opens the dialog for a new entry. */
-  async adding(): Promise<Locator> {
+  async openAddDialog(): Promise<Locator> {
     if (!(await this.dialog.isVisible())) await this.do("Add entry");
     return this.dialog;
   }
 
-  async add({ key, issuer, account, type, algorithm, digits, period, counter, old }: Typed) {
-    const form = await this.adding();
+  async add({ key, issuer, account, type, algorithm, digits, period, counter, old }: EntryInput) {
+    const form = await this.openAddDialog();
     await form.getByLabel("Setup key").fill(key);
     if (issuer !== undefined) await form.getByLabel("Service").fill(issuer);
     if (account !== undefined) await form.getByLabel("Account").fill(account);
@@ -151,7 +151,7 @@ export class VaultPage extends BasePage {
   }
 
   /** Returns the exported lines. */
-  async takeOut(): Promise<string[]> {
+  async exportLinks(): Promise<string[]> {
     if (!(await this.dialog.isVisible())) await this.choose("Import and export");
     await this.do("Show all keys");
     return this.page.locator("#out [data-line]").allInnerTexts();

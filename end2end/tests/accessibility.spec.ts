@@ -1,13 +1,13 @@
 // Every page in every state, in two sizes and both themes.
-import { allWalks } from "../visual/all-walks.ts";
-import { RULES, appPasswordWalk, applicationWalk } from "../visual/gate-walks.ts";
+import { allScenarios } from "../visual/all-scenarios.ts";
+import { RULES, appPasswordScenario, applicationScenario } from "../visual/gate-scenarios.ts";
 import { inspect } from "../visual/inspect.ts";
-import { storeOutageWalk } from "../visual/walks.ts";
+import { storeOutageScenario } from "../visual/scenarios.ts";
 import { test } from "../fixtures/test.ts";
 
-for (const [where, walk] of allWalks) {
+for (const [where, scenario] of allScenarios) {
   test(`no barrier and no overflow on the way ${where}`, async ({ visitor, portal }) => {
-    await walk(visitor, (state) => inspect(visitor.page, state), portal);
+    await scenario(visitor, (state) => inspect(visitor.page, state), portal);
   });
 }
 
@@ -15,14 +15,14 @@ test.describe(() => {
   test.use({ rules: RULES, ignoreHTTPSErrors: true });
 
   test("no barrier and no overflow on the way to app passwords", async ({ visitor }) => {
-    await appPasswordWalk(visitor, (state) => inspect(visitor.page, state));
+    await appPasswordScenario(visitor, (state) => inspect(visitor.page, state));
   });
 
   test("no barrier and no overflow on the way to an application", async ({ browser, portal }) => {
-    await applicationWalk(browser, portal, ({ page }) => (state) => inspect(page, state));
+    await applicationScenario(browser, portal, ({ page }) => (state) => inspect(page, state));
   });
 });
 
 test("no barrier and no overflow while the store is away", { tag: "@redis-only" }, async ({ visitor, redis }) => {
-  await storeOutageWalk(visitor, (state) => inspect(visitor.page, state), redis);
+  await storeOutageScenario(visitor, (state) => inspect(visitor.page, state), redis);
 });

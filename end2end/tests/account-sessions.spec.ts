@@ -2,85 +2,85 @@
 import { expect, test } from "../fixtures/test.ts";
 import { ADA } from "../pages/visitor.ts";
 
-test.use({ letters: "mail server" });
+test.use({ mailDelivery: "mail server" });
 
-test("a session ended from another browser is over at its next request", { tag: "@redis" }, async ({ visitor, newVisitor, mail }) => {
+test("a session ended from another browser gets 401 at its next request", { tag: "@redis" }, async ({ visitor, newVisitor, mail }) => {
   const other = await newVisitor();
-  await visitor.signsIn();
-  await other.signsIn();
+  await visitor.signInByEmail();
+  await other.signInByEmail();
   const { account } = visitor;
   await account.reload();
   await expect(account.sessions).toHaveCount(2);
   await expect(account.sessions.first()).toContainText("this session");
   await expect(account.sessions.nth(1)).toContainText("Chrome on Linux");
   await account.endSession(1);
-  await account.says("The session has ended.", "Anyone using that browser has to sign in again.");
+  await account.expectMessage("The session has ended.", "Anyone using that browser has to sign in again.");
   await expect(account.sessions).toHaveCount(1);
   await mail?.read(ADA, /: Sessions of your account were ended$/);
 
   await other.account.reload();
-  await other.account.hasHeading("You are signed out");
-  expect(other.watch.document(other.page).status).toBe(401);
+  await other.account.expectHeading("You are signed out");
+  expect(other.monitor.document(other.page).status).toBe(401);
   await other.account.press("Sign in again");
-  await other.signIn.hasHeading("Sign in");
+  await other.signIn.expectHeading("Sign in");
   await account.reload();
-  await account.isOf(ADA);
+  await account.expectAddress(ADA);
 });
 
-test("all other sessions end at once, and this one stays", async ({ visitor, newVisitor }) => {
+test("ending all other sessions keeps the current one", async ({ visitor, newVisitor }) => {
   const others = [await newVisitor(), await newVisitor()];
-  for (const one of [visitor, ...others]) await one.signsIn();
+  for (const one of [visitor, ...others]) await one.signInByEmail();
   const { account, endSessions } = visitor;
   await account.reload();
   await account.followLink("End all other sessions");
   await expect(endSessions.page.getByText("You are signed in on 2 other browsers. You stay signed in here.")).toBeVisible();
   await endSessions.confirm();
-  await account.says("All other sessions have ended.", "You are signed in only here.");
+  await account.expectMessage("All other sessions have ended.", "You are signed in only here.");
   await expect(account.sessions).toHaveCount(1);
   await expect(account.page.getByRole("link", { name: "End all other sessions" })).toHaveCount(0);
   for (const one of others) {
     await one.overview.open();
-    await one.overview.hasHeading("You are signed out");
+    await one.overview.expectHeading("You are signed out");
   }
   await endSessions.open();
   await expect(endSessions.page.getByText("You are signed in only here.")).toBeVisible();
 });
 
-test("a session without the account's first second factor is over, and its form is not taken", async ({ visitor, newVisitor }) => {
+test("adding the first second factor ends other sessions and rejects their forms", async ({ visitor, newVisitor }) => {
   const other = await newVisitor();
-  await visitor.signsIn();
-  await other.signsIn();
-  await visitor.addsApp();
+  await visitor.signInByEmail();
+  await other.signInByEmail();
+  await visitor.enrolTotp();
   await other.account.press("Export data");
-  await other.account.hasHeading("You are signed out");
+  await other.account.expectHeading("You are signed out");
   await visitor.account.reload();
   await expect(visitor.account.events.filter({ hasText: "Data exported" })).toHaveCount(0);
 });
 
-test("\u201cthis was not me\u201d ends every session and freezes changes, which the account says", async ({ visitor, newVisitor, mail }) => {
+test("reporting a change by its email link ends all sessions and freezes the account", async ({ visitor, newVisitor, mail }) => {
   const { account } = visitor;
-  await visitor.signsIn();
-  await visitor.addsApp();
-  const letter = await mail?.read(ADA, /: A factor was added to your account$/);
-  const link = new URL(letter?.text?.match(/^http\S+ticket=\S+$/m)?.[0] ?? "");
+  await visitor.signInByEmail();
+  await visitor.enrolTotp();
+  const email = await mail?.read(ADA, /: A factor was added to your account$/);
+  const link = new URL(email?.text?.match(/^http\S+ticket=\S+$/m)?.[0] ?? "");
 
   const third = await newVisitor();
   const notMe = third.at(link.pathname + link.search);
   await notMe.open();
-  await notMe.hasHeading("Was this you?");
+  await notMe.expectHeading("Was this you?");
   await expect(notMe.page.locator(".facts")).toContainText("Added a factor");
   // Opening the page changes nothing.
   await account.reload();
-  await account.isOf(ADA);
+  await account.expectAddress(ADA);
   await notMe.press("This wasn’t me");
-  await notMe.hasHeading("Your account is frozen");
+  await notMe.expectHeading("Your account is frozen");
   await mail?.read(ADA, /: Your account is frozen for 24 hours$/);
   await account.reload();
-  await account.hasHeading("You are signed out");
+  await account.expectHeading("You are signed out");
 
   // The app was added within the last hour, so it was removed as well.
-  await third.signsIn();
-  await third.account.says(/Changes are frozen until/, "You can still view your account and end sessions.");
+  await third.signInByEmail();
+  await third.account.expectMessage(/Changes are frozen until/, "You can still view your account and end sessions.");
   await expect(third.account.offer).toHaveCount(0);
   for (const gone of ["Rename or remove", "Get recovery codes", "Change email address", "Delete account", "Add another factor"]) {
     await expect(third.account.page.getByText(gone)).toHaveCount(0);
@@ -88,28 +88,28 @@ test("\u201cthis was not me\u201d ends every session and freezes changes, which 
   await expect(third.account.events.filter({ hasText: "\u201cThis wasn\u2019t me\u201d" })).toHaveCount(1);
   // A page that is still open, or is opened by its address, cannot make changes either.
   await third.changeAddress.open();
-  await third.changeAddress.askFor("eve@example.org");
-  await third.account.hasHeading("Your account");
-  await third.account.says(/Changes are frozen until/);
+  await third.changeAddress.requestCode("eve@example.org");
+  await third.account.expectHeading("Your account");
+  await third.account.expectMessage(/Changes are frozen until/);
 });
 
-test("whoever says it in the browser that is signed in is told what came of it, and is signed out", async ({ visitor, mail }) => {
-  await visitor.signsIn();
-  const letter = await mail?.read(ADA, /: Your account was created$/);
-  const link = new URL(letter?.text?.match(/^http\S+ticket=\S+$/m)?.[0] ?? "");
+test("reporting a change from the signed-in browser confirms the freeze and signs out", async ({ visitor, mail }) => {
+  await visitor.signInByEmail();
+  const email = await mail?.read(ADA, /: Your account was created$/);
+  const link = new URL(email?.text?.match(/^http\S+ticket=\S+$/m)?.[0] ?? "");
   const notMe = visitor.at(link.pathname + link.search);
   await notMe.open();
   await notMe.press("This wasn’t me");
-  await notMe.hasHeading("Your account is frozen");
+  await notMe.expectHeading("Your account is frozen");
   await visitor.account.open();
-  await visitor.signIn.hasHeading("Sign in");
+  await visitor.signIn.expectHeading("Sign in");
 });
 
-test("a link in pieces says that it does not work", async ({ visitor }) => {
+test("a truncated report link shows an error", async ({ visitor }) => {
   for (const path of ["/not-me", "/not-me?ticket=", "/not-me?ticket=abc"]) {
     await visitor.at(path).open();
-    await visitor.at(path).hasHeading("This link no longer works");
+    await visitor.at(path).expectHeading("This link no longer works");
   }
   await visitor.account.followLink("Sign in", visitor.page.getByRole("main"));
-  await visitor.signIn.hasHeading("Sign in");
+  await visitor.signIn.expectHeading("Sign in");
 });

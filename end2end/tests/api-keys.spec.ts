@@ -11,94 +11,94 @@ for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
     test.use({ javaScriptEnabled });
 
-    test("a visitor finds the page, proves an address, and gets a key that works until it is disabled", async ({ visitor }) => {
+    test("a confirmed address gets an API key that works until it is disabled", async ({ visitor }) => {
       const { overview, clients, clientSecret, disableClient, page } = visitor;
       await overview.open();
       await overview.followLink("API");
-      await clients.hasHeading("API keys");
-      await clients.askFor(ADA);
-      await clients.type(await visitor.readsCode(clients));
-      await clients.says("Email address confirmed.");
+      await clients.expectHeading("API keys");
+      await clients.requestCode(ADA);
+      await clients.type(await visitor.readCode(clients));
+      await clients.expectMessage("Email address confirmed.");
       await clients.press("Email me a key");
-      await clients.says("We sent you a key.");
-      const key = await visitor.readsKey();
+      await clients.expectMessage("We sent you a key.");
+      const key = await visitor.readKey();
       await clients.activate(key);
-      await clientSecret.hasHeading("Save your API secret");
-      await clientSecret.says("This secret is shown only once.");
+      await clientSecret.expectHeading("Save your API secret");
+      await clientSecret.expectMessage("This secret is shown only once.");
       const pair = await clientSecret.pair();
       expect(pair.key).toBe(key);
       expect(pair.secret).toMatch(SECRET);
       await expect(clientSecret.example).toContainText(`x-mfa-apikey: ${key}`);
       expect(await calls(visitor, pair)).toBe(200);
 
-      await clientSecret.hasBeenKept();
-      await clients.isIn(key, "active");
+      await clientSecret.confirmSaved();
+      await clients.expectState(key, "active");
       await expect(clients.row(key)).toContainText("0 users with an authenticator app, 0 with a security key, no failed attempts");
       await clients.reload();
-      const showing = visitor.watch.answers.filter(({ body }) => body.includes(pair.secret));
+      const showing = visitor.monitor.responses.filter(({ body }) => body.includes(pair.secret));
       expect(showing.map(({ url, method }) => `${method} ${new URL(url).pathname}`)).toEqual(["POST /forms/clients/activate"]);
 
-      await clients.disables(key);
-      await disableClient.hasHeading(`Disable key ${key.slice(0, 8)}…`);
+      await clients.startDisabling(key);
+      await disableClient.expectHeading(`Disable key ${key.slice(0, 8)}…`);
       await expect(page.getByText("You can’t undo this.")).toBeVisible();
       await disableClient.confirm();
-      await clients.says("The key was disabled.");
-      await clients.isIn(key, "disabled");
+      await clients.expectMessage("The key was disabled.");
+      await clients.expectState(key, "disabled");
       expect(await calls(visitor, pair)).toBe(401);
     });
 
-    test("whoever has key and secret disables it, with no address proved", async ({ visitor, newVisitor }) => {
-      await visitor.signsIn();
-      const pair = await visitor.getsKey();
+    test("a key can be disabled with its secret and no confirmed address", async ({ visitor, newVisitor }) => {
+      await visitor.signInByEmail();
+      const pair = await visitor.createApiKey();
       const { clients, disableBySecret, page } = await newVisitor({ javaScriptEnabled });
       await clients.open();
       await clients.followLink("Disable a key");
       await disableBySecret.disable({ ...pair, secret: `${"A".repeat(43)}=` });
-      await disableBySecret.says("The key or the secret is wrong.");
+      await disableBySecret.expectMessage("The key or the secret is wrong.");
       await expect(page.getByLabel("API key")).toHaveValue(pair.key);
       await expect(page.getByLabel("API secret")).toHaveValue("");
       await disableBySecret.disable(pair);
-      await clients.says("The key was disabled.");
+      await clients.expectMessage("The key was disabled.");
       expect(await calls(visitor, pair)).toBe(401);
     });
 
-    test("who has an account signs in and is back where the keys are", async ({ visitor, newVisitor, portal }) => {
-      await visitor.signsIn();
-      const { key } = await visitor.getsKey();
+    test("an address with an account must sign in and then returns to its keys", async ({ visitor, newVisitor, portal }) => {
+      await visitor.signInByEmail();
+      const { key } = await visitor.createApiKey();
       const other = await newVisitor({ javaScriptEnabled });
-      await other.provesAddress();
+      await other.confirmAddress();
       await other.clients.open();
-      await other.clients.hasHeading("Sign in to manage these keys");
+      await other.clients.expectHeading("Sign in to manage these keys");
       await expect(other.clients.rows).toHaveCount(0);
-      await other.clients.arrives(() => other.page.getByRole("main").getByRole("button", { name: "Sign in" }).click());
+      await other.clients.navigate(() => other.page.getByRole("main").getByRole("button", { name: "Sign in" }).click());
       // The code that proved the address was sent moments ago, and the next one can be requested after half a minute.
       portal.clock.advance(COOLDOWN_SECONDS);
-      await other.signIn.askFor(ADA);
-      await other.signIn.hasHeading(texts.enterEmailCode);
-      await other.signIn.type(await other.readsCode(other.signIn));
-      await other.clients.hasHeading("API keys");
-      await other.clients.isIn(key, "secret not saved");
+      await other.signIn.requestCode(ADA);
+      await other.signIn.expectHeading(texts.enterEmailCode);
+      await other.signIn.type(await other.readCode(other.signIn));
+      await other.clients.expectHeading("API keys");
+      await other.clients.expectState(key, "secret not saved");
     });
   });
 }
 
-test("a secret that was not saved is replaced from the list of keys", async ({ visitor }) => {
+test("an unsaved secret can be replaced from the list of keys", async ({ visitor }) => {
   const { clients, clientSecret } = visitor;
-  await visitor.signsIn();
-  const first = await visitor.getsKey();
+  await visitor.signInByEmail();
+  const first = await visitor.createApiKey();
   await clients.open();
-  await clients.isIn(first.key, "secret not saved");
+  await clients.expectState(first.key, "secret not saved");
   await clients.press("Create new secret");
   expect((await clientSecret.pair()).secret).not.toBe(first.secret);
-  await clientSecret.hasBeenKept();
-  await clients.says("Your API key is ready.");
-  await clients.isIn(first.key, "active");
+  await clientSecret.confirmSaved();
+  await clients.expectMessage("Your API key is ready.");
+  await clients.expectState(first.key, "active");
 });
 
-test("secret and key are copied, and the page says so", async ({ visitor }) => {
+test("the copy button puts the secret on the clipboard", async ({ visitor }) => {
   const { rotateClient, page } = visitor;
-  await visitor.signsIn();
-  const pair = await visitor.getsKey();
+  await visitor.signInByEmail();
+  const pair = await visitor.createApiKey();
   await page.getByRole("button", { name: "Copy secret" }).click();
   await expect(page.getByRole("status").filter({ hasText: "Copied." })).toHaveCount(1);
   await rotateClient.open();
@@ -109,30 +109,30 @@ test("secret and key are copied, and the page says so", async ({ visitor }) => {
   await expect(field).toHaveAttribute("type", "password");
 });
 
-test("a key moves to another, and the old one opens nothing from then on", async ({ visitor, portal }) => {
+test("rotating a key moves its users, and the old key gets 401", async ({ visitor, portal }) => {
   await visitor.page.clock.install();
   const { clients, rotateClient, page } = visitor;
-  await visitor.signsIn();
-  const old = await visitor.getsKey();
+  await visitor.signInByEmail();
+  const old = await visitor.createApiKey();
   expect(await calls(visitor, old)).toBe(200);
   await clients.open();
   await clients.press("Email me a key");
-  await clients.says("a moment ago");
+  await clients.expectMessage("a moment ago");
   portal.clock.advance(COOLDOWN_SECONDS);
   await visitor.page.clock.fastForward(COOLDOWN_SECONDS * 1000);
-  await clients.says("You can request another one now.");
+  await clients.expectMessage("You can request another one now.");
   await clients.press("Email me a key");
-  await clients.activate(await visitor.readsKey());
+  await clients.activate(await visitor.readKey());
   const fresh = await visitor.clientSecret.pair();
   await rotateClient.open();
   await rotateClient.rotate(old, old);
-  await rotateClient.says("You can’t replace this key with the other one.");
+  await rotateClient.expectMessage("You can’t replace this key with the other one.");
   await rotateClient.rotate(old, fresh);
-  await rotateClient.hasHeading("Your key was replaced");
+  await rotateClient.expectHeading("Your key was replaced");
   await expect(page.locator(".facts")).toContainText("1 user moved, none left");
   await clients.open();
-  await clients.isIn(old.key, "replaced");
-  await clients.isIn(fresh.key, "active");
+  await clients.expectState(old.key, "replaced");
+  await clients.expectState(fresh.key, "active");
   expect(await calls(visitor, old)).toBe(401);
   expect(await calls(visitor, fresh)).toBe(200);
 });

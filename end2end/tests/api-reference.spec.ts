@@ -5,18 +5,18 @@ import { Reference } from "../pages/reference.ts";
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("the reference shows every operation with its members, and leads to the document", async ({ visitor }) => {
-    const { page, watch } = visitor;
-    const reference = new Reference(page, watch);
+  test("the reference lists every operation of the OpenAPI document", async ({ visitor }) => {
+    const { page, monitor } = visitor;
+    const reference = new Reference(page, monitor);
     await reference.open();
-    await reference.hasHeading("API reference");
+    await reference.expectHeading("API reference");
     const href = await page.getByRole("link", { name: "OpenAPI document" }).getAttribute("href");
     const { openapi, paths } = await (await page.request.get(href ?? "")).json();
     expect(openapi).toBe("3.1.0");
     const operations = Object.values<object>(paths).flatMap((path) => Object.keys(path));
     await expect(reference.operations).toHaveCount(operations.length);
 
-    const operation = await reference.unfolds("Set up an authenticator app");
+    const operation = await reference.expandOperation("Set up an authenticator app");
     for (const part of ["POST /api/v1/totp", "interval", "30 to 60", "otpauth://totp/", "urn:postern:already-enrolled"]) {
       await expect(operation).toContainText(part);
     }
@@ -24,9 +24,9 @@ test.describe("without scripts", () => {
   });
 });
 
-test("a request is sent from the reference, and its response is shown", async ({ visitor }) => {
-  const { page, watch } = visitor;
-  const reference = new Reference(page, watch);
+test("sending a request from the reference shows its response", async ({ visitor }) => {
+  const { page, monitor } = visitor;
+  const reference = new Reference(page, monitor);
   await reference.open();
   expect(await reference.tries("Get the session")).toContain('"level": 0');
   const begun = await reference.tries("Set up an authenticator app");

@@ -6,16 +6,16 @@ const HOST = "calendar.postern.localhost";
 
 test.use({ rules: `[[rule]]\nhosts = "${HOST}"\nlevel = 1\n`, ignoreHTTPSErrors: true });
 
-test("a program opens an application until its app password is removed", async ({ visitor, portal, request }) => {
+test("an app password passes forward auth until it is removed", async ({ visitor, portal, request }) => {
   const { account, appPassword } = visitor;
-  await visitor.signsIn();
+  await visitor.signInByEmail();
   await account.open();
   const section = account.part("App passwords");
   await expect(section).toContainText("You have no app passwords.");
   await account.followLink("Create app password");
   // The only application is chosen already.
   await appPassword.create("Calendar");
-  await appPassword.says("This app password is shown only once.");
+  await appPassword.expectMessage("This app password is shown only once.");
   const password = (await appPassword.value.textContent()) ?? "";
   expect(password).toMatch(/^postern_[\w-]{64}$/);
   await appPassword.followLink("I’ve saved it");
@@ -38,7 +38,7 @@ test("a program opens an application until its app password is removed", async (
   await account.reload();
   await expect(section).toContainText("last used just now from 127.0.0.1");
   await account.press("Remove app password: Calendar");
-  await account.says("The app password has been removed.");
+  await account.expectMessage("The app password has been removed.");
   const refused = await request.get(gate, { headers });
   expect(refused.status()).toBe(401);
   expect(refused.headers()["www-authenticate"]).toContain(`realm="${HOST}"`);

@@ -1,6 +1,6 @@
 // The whole walkthrough by keyboard. The focused element is visible at every step.
 import { type Locator, expect } from "@playwright/test";
-import { App, tokenCode } from "../fixtures/authenticator.ts";
+import { TotpApp, hotpCode } from "../fixtures/authenticator.ts";
 import { test } from "../fixtures/test.ts";
 import type { BasePage } from "../pages/base-page.ts";
 import { QuorumSessionPage } from "../pages/quorum.ts";
@@ -9,22 +9,22 @@ import { texts } from "../pages/texts.ts";
 
 test.use({ javaScriptEnabled: false });
 
-test("the first two doors are passed by keyboard alone", async ({ visitor }) => {
+test("email and TOTP verification work by keyboard", async ({ visitor }) => {
   const { overview, emailCode, outbox, phone, totp, page } = visitor;
   await overview.open();
   await enter(overview, link(texts.toEmailCode));
 
   await tabTo(emailCode, emailCode.address);
   await page.keyboard.type("ada@example.org");
-  await emailCode.arrives(() => page.keyboard.press("Enter"));
-  await emailCode.hasHeading(texts.enterEmailCode);
+  await emailCode.navigate(() => page.keyboard.press("Enter"));
+  await emailCode.expectHeading(texts.enterEmailCode);
   await enter(emailCode, link("outbox"));
   const mailed = await outbox.newestCode();
   await enter(outbox, link(texts.backToEmailCode));
   await tabTo(emailCode, emailCode.code);
   await page.keyboard.type(mailed);
-  await emailCode.arrives(() => page.keyboard.press("Enter"));
-  await emailCode.says(texts.accepted);
+  await emailCode.navigate(() => page.keyboard.press("Enter"));
+  await emailCode.expectMessage(texts.accepted);
 
   await enter(emailCode, link(texts.toTotp));
   await enter(totp, button(texts.showQr));
@@ -34,8 +34,8 @@ test("the first two doors are passed by keyboard alone", async ({ visitor }) => 
   await enter(phone, link(texts.backToTotp));
   await tabTo(totp, totp.code);
   await page.keyboard.type(shown);
-  await totp.arrives(() => page.keyboard.press("Enter"));
-  await totp.isPaired();
+  await totp.navigate(() => page.keyboard.press("Enter"));
+  await totp.expectEnrolled();
 
   const summary = page.locator("summary").filter({ hasText: texts.rename });
   await tabTo(totp, summary);
@@ -43,27 +43,27 @@ test("the first two doors are passed by keyboard alone", async ({ visitor }) => 
   await tabTo(totp, page.getByLabel("New name"));
   await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.type("Pocket");
-  await totp.arrives(() => page.keyboard.press("Enter"));
-  await totp.says(texts.nameSaved);
+  await totp.navigate(() => page.keyboard.press("Enter"));
+  await totp.expectMessage(texts.nameSaved);
   await tabTo(totp, page.locator("summary").filter({ hasText: "End this session" }));
   await page.keyboard.press("Enter");
   await enter(totp, button("Delete and end"));
-  await totp.hasHeading("You ended this session");
+  await totp.expectHeading("You ended this session");
   await enter(totp, button(texts.begin));
-  await overview.hasHeading(texts.walkthrough);
+  await overview.expectHeading(texts.walkthrough);
 });
 
-test("a counter token is paired and caught up by keyboard alone", async ({ visitor: { hotp, phone, page } }) => {
+test("HOTP enrolment and resynchronisation work by keyboard", async ({ visitor: { hotp, phone, page } }) => {
   await hotp.open();
   await enter(hotp, button(texts.showQr));
   await enter(hotp, link(texts.toPhone));
   await enter(phone, button(texts.scanHotp));
-  const first = await phone.tokenCode();
+  const first = await phone.hotpCode();
   await enter(phone, link(texts.backToHotp));
   await tabTo(hotp, hotp.code);
   await page.keyboard.type(first);
-  await hotp.arrives(() => page.keyboard.press("Enter"));
-  await hotp.isPaired();
+  await hotp.navigate(() => page.keyboard.press("Enter"));
+  await hotp.expectEnrolled();
 
   const [one, another] = [await phone.pressToken(20), await phone.pressToken()];
   await hotp.open();
@@ -73,67 +73,67 @@ test("a counter token is paired and caught up by keyboard alone", async ({ visit
   await page.keyboard.type(one);
   await tabTo(hotp, page.getByLabel(texts.secondCode));
   await page.keyboard.type(another);
-  await hotp.arrives(() => page.keyboard.press("Enter"));
-  await hotp.says(texts.inSync);
-  await hotp.expects(22);
+  await hotp.navigate(() => page.keyboard.press("Enter"));
+  await hotp.expectMessage(texts.inSync);
+  await hotp.expectCounter(22);
 });
 
-test("an account is made, gets an app, and is signed in to by keyboard alone", async ({ visitor }) => {
+test("sign-up, enrolment and sign-in work by keyboard", async ({ visitor }) => {
   const { overview, signIn, account, totp, recoveryCodes, page } = visitor;
   await overview.open();
   await enter(overview, link("Sign in"));
-  await passesMail(visitor);
-  await account.says("Your account has been created.");
+  await signInByKeyboard(visitor);
+  await account.expectMessage("Your account has been created.");
   await enter(account, link(texts.setUpTotp));
   await enter(totp, button(texts.showQr));
-  const app = new App(await totp.key());
+  const app = new TotpApp(await totp.key());
   await tabTo(totp, totp.code);
   await page.keyboard.type(app.now());
-  await totp.arrives(() => page.keyboard.press("Enter"));
+  await totp.navigate(() => page.keyboard.press("Enter"));
   await enter(recoveryCodes, link("I’ve saved them"));
-  await account.says("Authenticator app has been added.");
+  await account.expectMessage("Authenticator app has been added.");
   await enter(account, button("Sign out"));
-  await signIn.says("You are signed out.");
+  await signIn.expectMessage("You are signed out.");
 
-  await passesMail(visitor);
-  await signIn.asksForSecondFactor();
+  await signInByKeyboard(visitor);
+  await signIn.expectSecondFactor();
   await tabTo(signIn, signIn.second.code);
   await page.keyboard.type(app.next());
-  await signIn.arrives(() => page.keyboard.press("Enter"));
-  await account.isAt(2, "email and a code, or a trusted browser");
+  await signIn.navigate(() => page.keyboard.press("Enter"));
+  await account.expectLevel(2, "email and a code, or a trusted browser");
 });
 
-test("an API key is asked for, activated and disabled by keyboard alone", async ({ visitor }) => {
+test("requesting, activating and disabling an API key work by keyboard", async ({ visitor }) => {
   const { overview, clients, clientSecret, disableClient, outbox, page } = visitor;
   await overview.open();
   await enter(overview, link("API"));
   await tabTo(clients, clients.address);
   await page.keyboard.type("ada@example.org");
-  await clients.arrives(() => page.keyboard.press("Enter"));
+  await clients.navigate(() => page.keyboard.press("Enter"));
   await enter(clients, link("outbox"));
   const mailed = await outbox.newestCode();
   await enter(outbox, link("API"));
   await tabTo(clients, clients.code);
   await page.keyboard.type(mailed);
-  await clients.arrives(() => page.keyboard.press("Enter"));
+  await clients.navigate(() => page.keyboard.press("Enter"));
   await enter(clients, button("Email me a key"));
   await enter(clients, link("outbox"));
   const key = await outbox.newestKey();
   await enter(outbox, link("API"));
   await tabTo(clients, clients.key);
   await page.keyboard.type(key);
-  await clients.arrives(() => page.keyboard.press("Enter"));
-  await clientSecret.hasHeading("Save your API secret");
+  await clients.navigate(() => page.keyboard.press("Enter"));
+  await clientSecret.expectHeading("Save your API secret");
   await enter(clientSecret, button("I’ve saved it"));
   await tabTo(clients, clients.row(key).locator("summary"));
   await page.keyboard.press("Enter");
   await enter(clients, link(`Disable key ${key.slice(0, 8)}…`));
   await enter(disableClient, button("Disable key permanently"));
-  await clients.isIn(key, "disabled");
+  await clients.expectState(key, "disabled");
 });
 
-test("a secret is dealt, asked for and agreed to by keyboard alone", async ({ visitor, newVisitor }) => {
-  const { overview, quorum, askTogether, watch, page } = visitor;
+test("creating shares, requesting a code and approving work by keyboard", async ({ visitor, newVisitor }) => {
+  const { overview, quorum, quorumRequest, monitor, page } = visitor;
   await overview.open();
   await enter(overview, link("Quorum"));
   await tabTo(quorum, quorum.key);
@@ -145,30 +145,30 @@ test("a secret is dealt, asked for and agreed to by keyboard alone", async ({ vi
   }
   await enter(quorum, button("Create shares"));
   const shares = await page.getByRole("group", { name: "Share" }).allInnerTexts();
-  await askTogether.open();
-  await tabTo(askTogether, askTogether.share);
+  await quorumRequest.open();
+  await tabTo(quorumRequest, quorumRequest.share);
   await page.keyboard.type(shares[0]?.trim() ?? "");
-  await enter(askTogether, button("Request code"));
+  await enter(quorumRequest, button("Request code"));
   const { pathname } = new URL(page.url());
   const other = await newVisitor({ javaScriptEnabled: false });
-  const custodian = new QuorumSessionPage(other.page, watch, pathname);
+  const custodian = new QuorumSessionPage(other.page, monitor, pathname);
   await custodian.open();
   await tabTo(custodian, custodian.share);
   await other.page.keyboard.type(shares[1]?.trim() ?? "");
   await enter(custodian, button("Approve with this share"));
-  await custodian.says("Your share was accepted.");
-  const together = new QuorumSessionPage(page, watch, pathname);
+  await custodian.expectMessage("Your share was accepted.");
+  const together = new QuorumSessionPage(page, monitor, pathname);
   await enter(together, link("Refresh"));
-  const app = new App("GEZDGNBVGY3TQOJQ");
+  const app = new TotpApp("GEZDGNBVGY3TQOJQ");
   expect(app.recent()).toContain(await together.shownCode());
   await enter(together, button("End request"));
-  await together.hasHeading("You ended this request");
+  await together.expectHeading("You ended this request");
 });
 
 test.describe("with scripts", () => {
   test.use({ javaScriptEnabled: true });
 
-  test("a vault is made, filled and searched, and an entry pressed, edited and deleted by keyboard alone", async ({ visitor: { vault, page } }) => {
+  test("creating a vault and managing its entries work by keyboard", async ({ visitor: { vault, page } }) => {
     const enters = async (where: Where) => {
       await tabTo(vault, where(vault));
       await page.keyboard.press("Enter");
@@ -180,17 +180,17 @@ test.describe("with scripts", () => {
     await vault.open();
     await enters(button("Create a vault"));
     await enters(button("I’ve saved it"));
-    await vault.isOpen();
+    await vault.expectOpen();
     await enters(button("Add entry"));
     await type("Setup key", "otpauth://hotp/Bank:ada?secret=GEZDGNBVGY3TQOJQ&issuer=Bank&counter=1");
     await page.keyboard.press("Enter");
-    await vault.told("Added.");
+    await vault.expectStatus("Added.");
     await enters(button("Add entry"));
     await type("Setup key", "otpauth://totp/Shop:ada?secret=GEZDGNBVGY3TQOJQ&issuer=Shop");
     await page.keyboard.press("Enter");
-    await vault.told("Added.");
+    await vault.expectStatus("Added.");
     await enters(button("Next code for Bank"));
-    expect(await vault.code("Bank")).toBe(tokenCode("GEZDGNBVGY3TQOJQ", 1));
+    expect(await vault.code("Bank")).toBe(hotpCode("GEZDGNBVGY3TQOJQ", 1));
     await expect(page.getByRole("button", { name: "Next code for Bank" })).toBeFocused();
     await type("Search", "shop");
     await expect(vault.rows).toHaveCount(1);
@@ -198,16 +198,16 @@ test.describe("with scripts", () => {
     await page.keyboard.press("ControlOrMeta+a");
     await page.keyboard.type("Store");
     await page.keyboard.press("Enter");
-    await vault.told("Saved.");
+    await vault.expectStatus("Saved.");
     await expect(vault.rows).toHaveCount(0);
     await type("Search", "");
     await page.keyboard.press("ControlOrMeta+a");
     await page.keyboard.press("Delete");
     await enters(button("Edit Store"));
     await enters(button("Delete"));
-    await vault.told("Deleted.");
+    await vault.expectStatus("Deleted.");
     await enters(button("Undo"));
-    await vault.told("Restored.");
+    await vault.expectStatus("Restored.");
     await expect(vault.rows).toHaveCount(2);
     await enters(({ page }) => page.locator("summary", { hasText: "More" }));
     await enters(button("Close vault"));
@@ -215,7 +215,7 @@ test.describe("with scripts", () => {
   });
 });
 
-test("the first Tab offers to skip to the page", async ({ visitor: { totp, page } }) => {
+test("the first Tab focuses the skip link", async ({ visitor: { totp, page } }) => {
   await totp.open();
   await page.keyboard.press("Tab");
   const skip = page.getByRole("link", { name: texts.skip });
@@ -227,7 +227,7 @@ test("the first Tab offers to skip to the page", async ({ visitor: { totp, page 
   await expect(button(texts.showQr)(totp)).toBeFocused();
 });
 
-test("the setting is chosen by keyboard", async ({ visitor: { totp, page } }) => {
+test("TOTP settings can be chosen by keyboard", async ({ visitor: { totp, page } }) => {
   await totp.open();
   await tabTo(totp, page.locator("summary").filter({ hasText: "Advanced" }));
   await page.keyboard.press("Enter");
@@ -236,14 +236,14 @@ test("the setting is chosen by keyboard", async ({ visitor: { totp, page } }) =>
   await tabTo(totp, page.getByLabel("6", { exact: true }));
   await page.keyboard.press("ArrowRight");
   await tabTo(totp, page.getByLabel("Seconds between codes"));
-  await totp.arrives(() => page.keyboard.press("Enter"));
+  await totp.navigate(() => page.keyboard.press("Enter"));
   await expect(page.getByText("SHA256, 8 digits, every 30 seconds")).toBeVisible();
 });
 
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
-  test("the menu opens and leads on", async ({ visitor: { overview, page } }) => {
+  test("the menu opens and navigates by keyboard", async ({ visitor: { overview, page } }) => {
     await overview.open();
     const menu = page.locator("summary").filter({ hasText: "Menu" });
     await tabTo(overview, menu);
@@ -254,19 +254,19 @@ test.describe("on a phone", () => {
 });
 
 /** Signs in by email, starting from the sign-in page, with a code from the outbox. */
-async function passesMail({ signIn, outbox, page }: Visitor) {
+async function signInByKeyboard({ signIn, outbox, page }: Visitor) {
   await tabTo(signIn, signIn.address);
   await page.keyboard.type("ada@example.org");
-  await signIn.arrives(() => page.keyboard.press("Enter"));
+  await signIn.navigate(() => page.keyboard.press("Enter"));
   await enter(signIn, link("outbox"));
   const mailed = await outbox.newestCode();
-  await outbox.arrives(() => page.goBack());
+  await outbox.navigate(() => page.goBack());
   await tabTo(signIn, signIn.code);
   await page.keyboard.type(mailed);
-  await signIn.arrives(() => page.keyboard.press("Enter"));
+  await signIn.navigate(() => page.keyboard.press("Enter"));
 }
 
-type Where = (leaf: BasePage) => Locator;
+type Where = (pageObject: BasePage) => Locator;
 
 function link(name: string): Where {
   return ({ page }) => page.getByRole("link", { name, exact: true });
@@ -276,9 +276,9 @@ function button(name: string): Where {
   return ({ page }) => page.getByRole("button", { name, exact: true });
 }
 
-async function enter(leaf: BasePage, where: Where) {
-  await tabTo(leaf, where(leaf));
-  await leaf.arrives(() => leaf.page.keyboard.press("Enter"));
+async function enter(pageObject: BasePage, where: Where) {
+  await tabTo(pageObject, where(pageObject));
+  await pageObject.navigate(() => pageObject.page.keyboard.press("Enter"));
 }
 
 /** Presses Tab until the target has the focus. */

@@ -6,59 +6,59 @@ import { texts } from "../pages/texts.ts";
 
 test.use({ launchOptions: windowed });
 
-test("a passkey is made where the key can, and one without is a choice where it cannot", async ({ visitor: { securityKeys: keys, page } }) => {
+test("a capable key registers as a passkey, and a key without a PIN needs the opt-out", async ({ visitor: { securityKeys: keys, page } }) => {
   const able = await SecurityKey.plugIn(page, { hasResidentKey: true, hasUserVerification: true, isUserVerified: true });
   await keys.open();
   await keys.register();
   expect((await able.credentials()).map((one) => one.isResidentCredential)).toEqual([true]);
-  await able.pullOut();
+  await able.unplug();
   // On a key without user verification Chromium creates neither a passkey nor another credential.
   const unable = await SecurityKey.plugIn(page, { hasResidentKey: true });
-  await keys.registerInVain();
-  await keys.says("No key answered.", texts.withoutPin);
+  await keys.attemptRegistration();
+  await keys.expectMessage("No key answered.", texts.withoutPin);
   await keys.withoutPasskey.check();
   await keys.register("Old key");
-  await keys.says("Old key is registered.");
+  await keys.expectMessage("Old key is registered.");
   expect((await unable.credentials()).map((one) => one.isResidentCredential)).toEqual([false]);
   await keys.try();
-  await keys.says("Old key works.");
+  await keys.expectMessage("Old key works.");
   // Chromium says nothing about the other one.
   await expect(keys.fact("Use")).toHaveText(["signs in without an email"]);
 });
 
 test.describe("an account with a passkey", () => {
-  test.use({ letters: "mail server" });
+  test.use({ mailDelivery: "mail server" });
 
-  test("signs in with the button, and where the browser offers the passkey in the address field", async ({ visitor }) => {
+  test("signs in by conditional UI and by the button", async ({ visitor }) => {
     const { account, securityKeys: keys, signIn, page } = visitor;
-    await visitor.signsIn();
+    await visitor.signInByEmail();
     const key = await SecurityKey.plugIn(page, KINDS["this device"]);
     await keys.open();
     await keys.register("This laptop");
     await account.open();
     await account.signOut();
     // The browser offers the passkey in the field, and the key answers at once.
-    await account.hasHeading("Your account");
-    await account.isAt(3, "email and a security key, or a passkey");
-    await key.isTouched(false);
+    await account.expectHeading("Your account");
+    await account.expectLevel(3, "email and a security key, or a passkey");
+    await key.setUserPresent(false);
     await account.signOut();
-    await signIn.hasHeading("Sign in");
+    await signIn.expectHeading("Sign in");
     await expect(signIn.passkey).toBeVisible();
     await expect(signIn.address).toHaveAttribute("autocomplete", "username webauthn");
-    await key.isTouched(true);
+    await key.setUserPresent(true);
     await signIn.press("Sign in with a passkey");
-    await account.hasHeading("Your account");
+    await account.expectHeading("Your account");
   });
 
-  test("a passkey that was removed from the account disappears from the password manager", async ({ visitor }) => {
+  test("removes the passkey from the password manager when the factor is removed", async ({ visitor }) => {
     const { account, removeFactor, securityKeys: keys, page } = visitor;
-    await visitor.signsIn();
+    await visitor.signInByEmail();
     const key = await SecurityKey.plugIn(page, KINDS["this device"]);
     await keys.open();
     await keys.register("This laptop");
     expect(await key.credentials()).toHaveLength(1);
     await account.open();
-    await account.removes("This laptop");
+    await account.startRemoval("This laptop");
     await removeFactor.confirm();
     await expect.poll(() => key.credentials()).toHaveLength(0);
   });

@@ -1,6 +1,6 @@
 // A secret is split among five custodians. Three of them create its code, and nobody else sees it.
 import { execFileSync } from "node:child_process";
-import { App, scan } from "../fixtures/authenticator.ts";
+import { TotpApp, scan } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { QuorumSessionPage } from "../pages/quorum.ts";
 import type { Visitor } from "../pages/visitor.ts";
@@ -10,13 +10,13 @@ const URI = `otpauth://totp/Cloud:root?secret=${KEY}&issuer=Cloud&algorithm=SHA2
 const AGE = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p";
 const NAMES = ["Ada", "Byron", "Charles", "Dora", "Emma"];
 
-function at({ page, watch }: Visitor, link: string): QuorumSessionPage {
-  return new QuorumSessionPage(page, watch, new URL(link).pathname);
+function at({ page, monitor }: Visitor, link: string): QuorumSessionPage {
+  return new QuorumSessionPage(page, monitor, new URL(link).pathname);
 }
 
 /** Checks the code that is shown. Accepts two codes, because a new time step may begin in between. */
 async function showsTheCode(together: QuorumSessionPage) {
-  const app = App.of(URI);
+  const app = TotpApp.of(URI);
   const shown = await together.shownCode();
   expect(app.recent()).toContain(shown);
 }
@@ -25,8 +25,8 @@ for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
     test.use({ javaScriptEnabled });
 
-    test("three of five custodians, each in a browser of their own, make the code for the one who asked", async ({ visitor, newVisitor }) => {
-      const { overview, quorum, askTogether, watch } = visitor;
+    test("when three of five custodians approve, only the requester sees the code", async ({ visitor, newVisitor }) => {
+      const { overview, quorum, quorumRequest, monitor } = visitor;
       await overview.open();
       await overview.followLink("Quorum");
       await quorum.type({ key: URI, custodians: 5, needed: 3, names: NAMES });
@@ -35,16 +35,16 @@ for (const javaScriptEnabled of [true, false]) {
       await quorum.check();
       await expect(quorum.code).toBeVisible();
       await expect(quorum.names).toHaveValue(NAMES.join("\n"));
-      expect(App.of(URI).recent()).toContain((await quorum.code.innerText()).replace(/\s/gu, ""));
+      expect(TotpApp.of(URI).recent()).toContain((await quorum.code.innerText()).replace(/\s/gu, ""));
       const shares = await quorum.deal();
       expect(shares).toHaveLength(5);
       await expect(quorum.cards.getByRole("heading")).toHaveText(NAMES);
       expect(scan(await quorum.cards.nth(3).locator(".qr").screenshot())).toBe(shares[3]);
 
-      await askTogether.open();
-      await askTogether.ask(shares[4] ?? "", "The domain expires tonight");
+      await quorumRequest.open();
+      await quorumRequest.ask(shares[4] ?? "", "The domain expires tonight");
       const dealer = at(visitor, visitor.page.url());
-      await dealer.hasHeading("Your request for a code");
+      await dealer.expectHeading("Your request for a code");
       const link = await dealer.link.innerText();
       expect(link).toBe(visitor.page.url());
       await expect(dealer.code).toHaveCount(0);
@@ -54,28 +54,28 @@ for (const javaScriptEnabled of [true, false]) {
       const [first, second, late, stranger] = custodians as [QuorumSessionPage, QuorumSessionPage, QuorumSessionPage, QuorumSessionPage];
       for (const custodian of custodians) {
         await custodian.open();
-        await custodian.hasHeading("Someone is requesting a code");
+        await custodian.expectHeading("Someone is requesting a code");
         await expect(custodian.page.getByText("The domain expires tonight")).toBeVisible();
         await expect(custodian.page.getByText("Not verified")).toBeVisible();
       }
       await first.agree(shares[0] ?? "");
-      await first.says("Your share was accepted.");
+      await first.expectMessage("Your share was accepted.");
       // With scripts, the pages of the others are updated automatically.
       for (const other of [dealer, late]) {
         if (!javaScriptEnabled) await other.followLink("Refresh");
         await expect(other.agreed).toHaveText("2 of 3");
       }
       await expect(dealer.code).toHaveCount(0);
-      await second.unfold("Send your share encrypted");
+      await second.expand("Send your share encrypted");
       const tek = await second.tek.innerText();
       const file = execFileSync("age", ["-a", "-r", tek.trim()], { input: shares[2] ?? "", encoding: "utf8" });
       await second.agree(file);
       if (!javaScriptEnabled) {
         // With scripts, the page with this message is soon replaced, because this was the last share needed.
-        await second.says("Your encrypted share was received.");
+        await second.expectMessage("Your encrypted share was received.");
         await dealer.followLink("Refresh");
       }
-      await dealer.hasHeading("Your request was approved");
+      await dealer.expectHeading("Your request was approved");
       await showsTheCode(dealer);
       for (const custodian of [first, second, late, stranger]) {
         if (!javaScriptEnabled) await custodian.followLink("Refresh");
@@ -83,49 +83,49 @@ for (const javaScriptEnabled of [true, false]) {
         await expect(custodian.code).toHaveCount(0);
       }
       await dealer.press("End request");
-      await dealer.hasHeading("You ended this request");
+      await dealer.expectHeading("You ended this request");
       await dealer.open();
-      await dealer.isClosedTo("This request has ended");
+      await dealer.expectClosed("This request has ended");
       for (const one of [first, stranger]) {
         if (!javaScriptEnabled) await one.followLink("Refresh");
-        await one.isClosedTo("This request has ended");
+        await one.expectClosed("This request has ended");
       }
-      expect(watch.answers.filter(({ body, url }) => body.includes(KEY) && !url.endsWith("/quorum"))).toEqual([]);
+      expect(monitor.responses.filter(({ body, url }) => body.includes(KEY) && !url.endsWith("/quorum"))).toEqual([]);
       // With scripts the portal gets neither the key nor the shares.
-      const showing = watch.answers.filter(({ body }) => body.includes(shares[1] ?? ""));
+      const showing = monitor.responses.filter(({ body }) => body.includes(shares[1] ?? ""));
       const expected = javaScriptEnabled ? [] : ["POST /quorum"];
       expect(showing.map(({ method, url }) => `${method} ${new URL(url).pathname}`)).toEqual(expected);
-      expect(watch.answers.filter(({ method, url }) => method === "POST" && url.endsWith("/quorum")).length).toBe(javaScriptEnabled ? 0 : 2);
+      expect(monitor.responses.filter(({ method, url }) => method === "POST" && url.endsWith("/quorum")).length).toBe(javaScriptEnabled ? 0 : 2);
     });
   });
 }
 
-test("the code is followed by the next one, and what a custodian types is not lost when others agree", { tag: "@redis" }, async ({ visitor, newVisitor, portal }) => {
+test("live updates keep a custodian's input, and an expired code is replaced", { tag: "@redis" }, async ({ visitor, newVisitor, portal }) => {
   await visitor.page.clock.install();
-  const { quorum, askTogether } = visitor;
+  const { quorum, quorumRequest } = visitor;
   await quorum.open();
   await quorum.type({ key: `otpauth://totp/A?secret=${KEY}&period=15`, custodians: 3, needed: 2 });
   const shares = await quorum.deal();
-  await askTogether.open();
-  await askTogether.ask(shares[0] ?? "");
+  await quorumRequest.open();
+  await quorumRequest.ask(shares[0] ?? "");
   const dealer = at(visitor, visitor.page.url());
   const [byron, charles] = [at(await newVisitor(), visitor.page.url()), at(await newVisitor(), visitor.page.url())];
   await byron.open();
   await charles.open();
   await byron.agree("half a share");
-  await byron.says("That’s not a share.");
+  await byron.expectMessage("That’s not a share.");
   await charles.agree(shares[2] ?? "");
   await expect(byron.agreed).toHaveText("2 of 2");
   await expect(byron.share).toHaveValue("half a share");
-  const app = new App(KEY, { algorithm: "SHA1", digits: 6, period: 15 });
+  const app = new TotpApp(KEY, { algorithm: "SHA1", digits: 6, period: 15 });
   await expect(async () => expect(await dealer.shownCode()).toBe(app.now())).toPass();
   portal.clock.advance(15);
-  await dealer.arrives(() => visitor.page.clock.fastForward(15_000));
+  await dealer.navigate(() => visitor.page.clock.fastForward(15_000));
   await expect(async () => expect(await dealer.shownCode()).toBe(app.next())).toPass();
 });
 
-test("a key that cannot be split is refused on the page, and the portal splits it only to encrypt the shares", async ({ visitor }) => {
-  const { quorum, page, watch } = visitor;
+test("invalid input is rejected in the browser, and the key is sent only for encrypted shares", async ({ visitor }) => {
+  const { quorum, page, monitor } = visitor;
   await quorum.open();
   await quorum.type({ key: "not a key", custodians: 2, needed: 3 });
   for (const [name, field, title, better] of [
@@ -135,22 +135,22 @@ test("a key that cannot be split is refused on the page, and the portal splits i
     ["Create shares", page.getByLabel("Custodians", { exact: true }), "This portal allows up to 32 custodians.", "3"],
   ] as const) {
     await page.getByRole("button", { name }).click();
-    await quorum.says(title);
+    await quorum.expectMessage(title);
     await expect(field).toBeFocused();
     await field.fill(better);
   }
   await quorum.names.fill("A\nB\nC\nD");
   await page.getByRole("button", { name: "Create shares" }).click();
-  await quorum.says("Check the names.");
+  await quorum.expectMessage("Check the names.");
   await quorum.names.fill("");
-  expect(watch.posts()).toBe(0);
+  expect(monitor.posts()).toBe(0);
 
-  await quorum.unfold("Encrypt each share");
+  await quorum.expand("Encrypt each share");
   await page.getByLabel("Public keys").fill([AGE, AGE, AGE].join("\n"));
   await expect(page.getByText("The portal creates the shares. It sees the key while it does")).toBeVisible();
   const shares = await quorum.deal();
   expect(shares[2]).toContain("BEGIN AGE ENCRYPTED FILE");
-  expect(watch.posts()).toBe(1);
+  expect(monitor.posts()).toBe(1);
 });
 
 test("a double click creates the shares only once", async ({ visitor: { quorum, page } }) => {
@@ -167,7 +167,7 @@ test("a double click creates the shares only once", async ({ visitor: { quorum, 
   expect(await replaced.evaluate((shown) => [...shown].filter(Boolean).length)).toBe(1);
 });
 
-test("custodians answer a drill in their browsers, and no share is sent", async ({ visitor }) => {
+test("answering a drill sends a signature and not the share", async ({ visitor }) => {
   const { quorum, page } = visitor;
   await quorum.open();
   await quorum.type({ key: KEY, custodians: 3, needed: 2, names: ["Ada", "Byron"] });
@@ -194,8 +194,8 @@ test("custodians answer a drill in their browsers, and no share is sent", async 
   expect(posted[0]).not.toContain((shares[1] ?? "").slice(90, 130));
 });
 
-test("a share is copied, saved, printed on a page of its own, and read from a picture", async ({ visitor }) => {
-  const { quorum, askTogether, page } = visitor;
+test("a share can be copied, downloaded, printed and read from an image", async ({ visitor }) => {
+  const { quorum, quorumRequest, page } = visitor;
   await quorum.open();
   await quorum.type({ key: KEY, custodians: 3, needed: 2, names: ["Ada"] });
   const shares = await quorum.deal();
@@ -215,17 +215,17 @@ test("a share is copied, saved, printed on a page of its own, and read from a pi
   const buffer = await card.locator(".qr").screenshot();
   const asks = page.waitForEvent("dialog");
   page.once("dialog", (dialog) => dialog.accept());
-  await askTogether.open();
+  await quorumRequest.open();
   expect((await asks).type()).toBe("beforeunload");
-  await askTogether.share.focus();
+  await quorumRequest.share.focus();
   await page.keyboard.press("ControlOrMeta+v");
-  await expect(askTogether.share).toHaveValue(shares[0] ?? "");
+  await expect(quorumRequest.share).toHaveValue(shares[0] ?? "");
 
-  await askTogether.share.fill("");
+  await quorumRequest.share.fill("");
   const picture = page.getByLabel("Read from an image");
   await picture.setInputFiles({ name: "share.png", mimeType: "image/png", buffer });
-  await expect(askTogether.share).toHaveValue(shares[0] ?? "");
+  await expect(quorumRequest.share).toHaveValue(shares[0] ?? "");
   await picture.setInputFiles({ name: "page.png", mimeType: "image/png", buffer: await page.screenshot() });
   await expect(page.getByText("No QR code found in this image.")).toBeVisible();
-  await expect(askTogether.share).toHaveValue(shares[0] ?? "");
+  await expect(quorumRequest.share).toHaveValue(shares[0] ?? "");
 });

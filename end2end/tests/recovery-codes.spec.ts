@@ -1,6 +1,6 @@
 // Recovery codes: they are created with the first second factor, are shown once, and can be renewed.
 import { readFile } from "node:fs/promises";
-import { App } from "../fixtures/authenticator.ts";
+import { TotpApp } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { ADA } from "../pages/visitor.ts";
 
@@ -10,52 +10,52 @@ for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
     test.use({ javaScriptEnabled });
 
-    test("codes come with the first second factor, and are shown once", async ({ visitor }) => {
+    test("the first second factor creates recovery codes that are shown once", async ({ visitor }) => {
       const { account, recoveryCodes, totp, page } = visitor;
-      await visitor.signsIn();
+      await visitor.signInByEmail();
       await expect(account.part("Recovery codes")).toContainText("You get them when you add a second factor.");
       await expect(page.getByRole("button", { name: "Get recovery codes" })).toHaveCount(0);
       await totp.open();
       await totp.choose();
-      await totp.type(new App(await totp.key()).now());
-      await recoveryCodes.hasHeading("Save your recovery codes");
+      await totp.type(new TotpApp(await totp.key()).now());
+      await recoveryCodes.expectHeading("Save your recovery codes");
       const codes = await recoveryCodes.codes();
       expect(new Set(codes).size).toBe(10);
       for (const code of codes) expect(code).toMatch(SHAPE);
       await expect(page.getByText(`Account: ${ADA}`)).toBeVisible();
-      await recoveryCodes.haveBeenKept();
+      await recoveryCodes.confirmSaved();
       await expect(account.part("Recovery codes")).toContainText("10 of 10 codes left.");
       await expect(account.offer).toHaveCount(0);
       await account.reload();
-      const elsewhere = visitor.watch.answers.filter(({ body }) => codes.some((code) => body.includes(code)));
+      const elsewhere = visitor.monitor.responses.filter(({ body }) => codes.some((code) => body.includes(code)));
       expect(elsewhere.map(({ url, method }) => `${method} ${new URL(url).pathname}`)).toEqual(["POST /forms/totp/check"]);
     });
 
-    test("renewed codes kill the ones before once they are saved", async ({ visitor, newVisitor }) => {
+    test("saving new recovery codes invalidates the old ones", async ({ visitor, newVisitor }) => {
       const { account, recoveryCodes } = visitor;
-      await visitor.signsIn();
-      await visitor.addsApp();
+      await visitor.signInByEmail();
+      await visitor.enrolTotp();
       const [old = ""] = visitor.firstCodes;
       await account.renewCodes();
       const [fresh = ""] = await recoveryCodes.codes();
       expect(fresh).not.toBe(old);
-      await recoveryCodes.haveBeenKept();
+      await recoveryCodes.confirmSaved();
 
       const other = await newVisitor({ javaScriptEnabled });
-      await other.signsIn();
-      await other.signIn.second.takes("Recovery code");
+      await other.signInByEmail();
+      await other.signIn.second.chooseMethod("Recovery code");
       await other.signIn.second.type(old);
-      await other.signIn.says("That recovery code is not correct.", "If you have newer codes, only those work.");
+      await other.signIn.expectMessage("That recovery code is not correct.", "If you have newer codes, only those work.");
       await other.signIn.second.type(fresh);
-      await other.account.says("You signed in with a recovery code.", "You have 9 codes left.");
+      await other.account.expectMessage("You signed in with a recovery code.", "You have 9 codes left.");
     });
   });
 }
 
-test("codes are copied, saved as a file, and printed without the rest of the page", async ({ visitor }) => {
+test("recovery codes can be copied, downloaded and printed without the rest of the page", async ({ visitor }) => {
   const { account, recoveryCodes, page } = visitor;
-  await visitor.signsIn();
-  await visitor.addsApp();
+  await visitor.signInByEmail();
+  await visitor.enrolTotp();
   await account.renewCodes();
   const codes = await recoveryCodes.codes();
   await page.getByRole("button", { name: "Copy codes" }).click();
@@ -79,7 +79,7 @@ test("codes are copied, saved as a file, and printed without the rest of the pag
   await expect(page.getByRole("button", { name: "I’ve saved them" })).toBeHidden();
 
   await page.emulateMedia({ media: null });
-  await recoveryCodes.haveBeenKept();
+  await recoveryCodes.confirmSaved();
   const row = account.factor("Authenticator app");
   await row.locator("summary").click();
   const field = row.getByLabel("New name");
@@ -89,17 +89,17 @@ test("codes are copied, saved as a file, and printed without the rest of the pag
   expect((await field.inputValue()).replaceAll(/\s/g, "")).toBe(codes.join(""));
 });
 
-test("the way back to a page of codes makes no new ones", async ({ visitor }) => {
+test("navigating back to the recovery codes creates no new ones", async ({ visitor }) => {
   const { account, recoveryCodes, page } = visitor;
-  await visitor.signsIn();
-  await visitor.addsApp();
+  await visitor.signInByEmail();
+  await visitor.enrolTotp();
   await account.renewCodes();
-  await recoveryCodes.haveBeenKept();
-  const posts = visitor.watch.posts();
+  await recoveryCodes.confirmSaved();
+  const posts = visitor.monitor.posts();
   // The browser would have to send the form again, and asks first.
   await expect(page.goBack()).rejects.toThrow(/ERR_CACHE_MISS/);
-  const tab = await visitor.inAnotherTab();
+  const tab = await visitor.newTab();
   await tab.account.open();
   await expect(tab.account.events.filter({ hasText: "New recovery codes" })).toHaveCount(2);
-  expect(visitor.watch.posts()).toBe(posts);
+  expect(visitor.monitor.posts()).toBe(posts);
 });

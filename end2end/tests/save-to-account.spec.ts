@@ -1,32 +1,32 @@
 // Creating an account from a visit keeps the selected factors.
-import { tokenCode } from "../fixtures/authenticator.ts";
+import { hotpCode } from "../fixtures/authenticator.ts";
 import { SecurityKey } from "../fixtures/security-key.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { ADA } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
 
-test.use({ letters: "mail server" });
+test.use({ mailDelivery: "mail server" });
 
-test("mail, app and key of a visit are kept in an account, and the same app opens it again", { tag: "@redis" }, async ({ visitor, mail }) => {
+test("saving a session creates an account with its factors, and its app signs in", { tag: "@redis" }, async ({ visitor, mail }) => {
   const { overview, keep, account, signIn, securityKeys: keys, page } = visitor;
   await SecurityKey.plugIn(page);
-  await visitor.provesAddress();
-  const app = await visitor.addsApp();
+  await visitor.confirmAddress();
+  const app = await visitor.enrolTotp();
   await keys.open();
   await keys.register("Blue key");
   await keys.try();
   await overview.open();
   const [before] = await page.context().cookies();
   await overview.followLink("Save to an account");
-  await keep.hasHeading("Save to an account");
+  await keep.expectHeading("Save to an account");
   await expect(page.getByText(`Create an account for ${ADA}`)).toBeVisible();
   await expect(keep.ticks).toHaveCount(2);
   for (const name of [/^Authenticator app/, /^Blue key/]) await expect(keep.tick(name)).toBeChecked();
   await keep.keep();
 
-  await account.says("Your account has been created.");
-  await account.isOf(ADA);
-  await account.isAt(3, "email and a security key, or a passkey");
+  await account.expectMessage("Your account has been created.");
+  await account.expectAddress(ADA);
+  await account.expectLevel(3, "email and a security key, or a passkey");
   await expect(account.factors.getByRole("heading")).toHaveText(["Authenticator app", "Blue key"]);
   await expect(account.offer).toContainText("Get your recovery codes");
   const after = await page.context().cookies();
@@ -34,71 +34,71 @@ test("mail, app and key of a visit are kept in an account, and the same app open
   await mail?.read(ADA, /: Your account was created$/);
 
   await account.signOut();
-  await signIn.says("You are signed out.");
-  await visitor.signsIn();
-  await signIn.asksForSecondFactor();
-  await signIn.second.takes("Authenticator app");
+  await signIn.expectMessage("You are signed out.");
+  await visitor.signInByEmail();
+  await signIn.expectSecondFactor();
+  await signIn.second.chooseMethod("Authenticator app");
   await signIn.second.type(app.next());
-  await account.isOf(ADA);
-  await account.isAt(2, "email and a code, or a trusted browser");
+  await account.expectAddress(ADA);
+  await account.expectLevel(2, "email and a code, or a trusted browser");
 });
 
-test("what is not ticked stays behind", async ({ visitor }) => {
+test("an unselected factor is not saved to the account", async ({ visitor }) => {
   const { keep, account, totp, overview } = visitor;
-  await visitor.provesAddress();
-  await visitor.addsApp();
+  await visitor.confirmAddress();
+  await visitor.enrolTotp();
   await keep.open();
   await keep.tick(/^Authenticator app/).uncheck();
   await keep.keep();
-  await account.says("Your account has been created.");
-  await account.isAt(1, "email only");
+  await account.expectMessage("Your account has been created.");
+  await account.expectLevel(1, "email only");
   await expect(account.factors).toHaveCount(0);
   await totp.open();
-  await totp.hasHeading(texts.setUpTotp);
+  await totp.expectHeading(texts.setUpTotp);
   await overview.open();
   await expect(overview.page.getByRole("link", { name: "Save to an account" })).toHaveCount(0);
 });
 
-test("an address that has an account is told so, and nothing of the visit enters it", async ({ visitor, newVisitor }) => {
-  await visitor.signsIn();
+test("saving to an address with an account is rejected and adds no factors", async ({ visitor, newVisitor }) => {
+  await visitor.signInByEmail();
   const other = await newVisitor();
   const { keep, signIn } = other;
-  await other.provesAddress();
-  await other.addsApp();
+  await other.confirmAddress();
+  await other.enrolTotp();
   await keep.open();
   await keep.keep();
-  await keep.says("An account with this email address already exists.");
+  await keep.expectMessage("An account with this email address already exists.");
   await keep.followLink("Sign in", keep.page.getByRole("main"));
-  await signIn.hasHeading("Sign in");
+  await signIn.expectHeading("Sign in");
   await visitor.account.open();
   await expect(visitor.account.factors).toHaveCount(0);
 });
 
-test("a visit without an address is sent to prove one", async ({ visitor: { keep, emailCode } }) => {
+test("saving without a confirmed address links to email confirmation", async ({ visitor: { keep, emailCode } }) => {
   await keep.open();
-  await keep.says("You have not confirmed an email address yet.");
+  await keep.expectMessage("You have not confirmed an email address yet.");
   await keep.followLink(texts.askForAddress);
-  await emailCode.hasHeading(texts.askForAddress);
+  await emailCode.expectHeading(texts.askForAddress);
 });
 
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("a visit with app and token becomes an account that the token opens", async ({ visitor }) => {
+  test("a saved HOTP token signs in to the new account", async ({ visitor }) => {
     const { overview, keep, account, signIn } = visitor;
-    await visitor.provesAddress();
-    await visitor.addsApp();
-    const token = await visitor.addsToken();
+    await visitor.confirmAddress();
+    await visitor.enrolTotp();
+    const token = await visitor.enrolHotp();
     await overview.open();
     await overview.followLink("Save to an account");
     await keep.keep();
-    await account.says("Your account has been created.");
+    await account.expectMessage("Your account has been created.");
     await expect(account.factors.getByRole("heading")).toHaveText(["Authenticator app", "Counter token"]);
     await account.signOut();
-    await visitor.signsIn();
-    await signIn.second.takes("Counter token");
-    await signIn.second.type(tokenCode(token, 1));
-    await account.isOf(ADA);
-    await account.isAt(2, "email and a code, or a trusted browser");
+    await visitor.signInByEmail();
+    await signIn.second.chooseMethod("Counter token");
+    await signIn.second.type(hotpCode(token, 1));
+    await account.expectAddress(ADA);
+    await account.expectLevel(2, "email and a code, or a trusted browser");
   });
 });

@@ -4,7 +4,7 @@ import { ADA, type Visitor } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
 import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
-test.use({ letters: "mail server" });
+test.use({ mailDelivery: "mail server" });
 
 const otherThan = (code: string) => code.slice(0, -1) + ((Number(code.at(-1)) + 1) % 10);
 
@@ -12,17 +12,17 @@ for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
     test.use({ javaScriptEnabled });
 
-    test("the first sign-in makes an account, and mail alone comes back to it", async ({ visitor, mail }) => {
+    test("the first sign-in creates an account, and the next one returns to it", async ({ visitor, mail }) => {
       const { overview, signIn, account } = visitor;
       await overview.open();
       await overview.followLink("Sign in");
-      await signIn.hasHeading("Sign in");
-      await signIn.askFor("Ada@Example.org");
-      await signIn.hasHeading(texts.enterEmailCode);
+      await signIn.expectHeading("Sign in");
+      await signIn.requestCode("Ada@Example.org");
+      await signIn.expectHeading(texts.enterEmailCode);
       await signIn.type((await mail?.code("Ada@Example.org")) ?? "");
-      await account.says("Your account has been created.", "Sign in with this email address from now on.");
-      await account.isOf("Ada@Example.org");
-      await account.isAt(1, "email only");
+      await account.expectMessage("Your account has been created.", "Sign in with this email address from now on.");
+      await account.expectAddress("Ada@Example.org");
+      await account.expectLevel(1, "email only");
       await expect(account.part("Factors")).toContainText("You have not added a second factor. Anyone who can read your mailbox can sign in.");
       await expect(account.offer).toContainText("Add a second factor");
       await expect(account.sessions).toHaveCount(1);
@@ -30,58 +30,58 @@ for (const javaScriptEnabled of [true, false]) {
       expect((await mail?.read("Ada@Example.org", /: Your account was created$/))?.text).toContain("/not-me?ticket=");
 
       await account.signOut();
-      await signIn.says("You are signed out.", "This browser no longer has access to your account.");
+      await signIn.expectMessage("You are signed out.", "This browser no longer has access to your account.");
       await account.open();
-      await signIn.hasHeading("Sign in");
-      await visitor.signsIn(ADA);
-      await account.isOf("Ada@Example.org");
+      await signIn.expectHeading("Sign in");
+      await visitor.signInByEmail(ADA);
+      await account.expectAddress("Ada@Example.org");
       await expect(account.note).toHaveCount(0);
       await expect(account.events).toContainText(["Signed in with email only", "Signed out", "Account created"]);
     });
   });
 }
 
-test("a wrong code costs a try, one of another browser too; the right one opens", async ({ visitor, newVisitor, mail }) => {
+test("a wrong code and another browser's code are rejected, and the correct one signs in", async ({ visitor, newVisitor, mail }) => {
   const { signIn, account } = visitor;
   await signIn.open();
-  await signIn.askFor("ada");
-  await signIn.says(texts.notAnAddress);
+  await signIn.requestCode("ada");
+  await signIn.expectMessage(texts.notAnAddress);
   await expect(signIn.address).toHaveValue("ada");
-  await signIn.askFor(ADA);
+  await signIn.requestCode(ADA);
   const code = (await mail?.code(ADA)) ?? "";
   await signIn.type("12345");
-  await signIn.says(texts.notAnEmailCode);
+  await signIn.expectMessage(texts.notAnEmailCode);
   await signIn.type(otherThan(code));
-  await signIn.says(texts.wrongCode);
+  await signIn.expectMessage(texts.wrongCode);
   await expect(signIn.page.getByText("4 attempts left.")).toBeVisible();
   const elsewhere = await newVisitor();
   await elsewhere.signIn.open();
-  await elsewhere.signIn.askFor("eve@example.org");
+  await elsewhere.signIn.requestCode("eve@example.org");
   await elsewhere.signIn.type(code);
-  await elsewhere.signIn.says(texts.wrongCode);
+  await elsewhere.signIn.expectMessage(texts.wrongCode);
   await signIn.type(code);
-  await account.isOf(ADA);
+  await account.expectAddress(ADA);
 });
 
-test("another address may be given while a code is on its way, after the same pause", async ({ visitor: { signIn, account }, mail, portal }) => {
+test("changing the address sends no code until the cooldown ends", async ({ visitor: { signIn, account }, mail, portal }) => {
   await signIn.open();
-  await signIn.askFor("nobody@example.org");
+  await signIn.requestCode("nobody@example.org");
   await signIn.useAnotherAddress();
-  await signIn.hasHeading("Sign in");
-  await signIn.askFor(ADA);
-  await signIn.says(texts.sentAMomentAgo);
+  await signIn.expectHeading("Sign in");
+  await signIn.requestCode(ADA);
+  await signIn.expectMessage(texts.sentAMomentAgo);
   await account.open();
-  await signIn.hasHeading("Sign in");
+  await signIn.expectHeading("Sign in");
   portal.clock.advance(COOLDOWN_SECONDS);
-  await signIn.askFor(ADA);
+  await signIn.requestCode(ADA);
   // This would be the wrong code if the refused request had sent an email too.
   await signIn.type((await mail?.code(ADA)) ?? "");
-  await account.isOf(ADA);
+  await account.expectAddress(ADA);
 });
 
-test("nothing on the way tells whether an address is known, until its mail was read", async ({ visitor, newVisitor, mail }) => {
-  await visitor.signsIn(ADA);
-  await visitor.addsApp();
+test("known and unknown addresses get the same pages before verification", async ({ visitor, newVisitor, mail }) => {
+  await visitor.signInByEmail(ADA);
+  await visitor.enrolTotp();
   const seen = [];
   for (const address of [ADA, "alice@example.org"]) seen.push(await asSomebodyElse(await newVisitor(), address, mail));
   expect(seen[0]).toEqual(seen[1]);
@@ -95,7 +95,7 @@ async function asSomebodyElse({ signIn, page }: Visitor, address: string, mail: 
     shown.push(text.replace(/\d+ (minutes?|seconds?)/g, "a while").replaceAll(address, "the address"));
   };
   await signIn.open();
-  await signIn.askFor(address);
+  await signIn.requestCode(address);
   await look();
   const code = (await mail?.code(address)) ?? "";
   await signIn.type(otherThan(code));
@@ -107,17 +107,17 @@ async function asSomebodyElse({ signIn, page }: Visitor, address: string, mail: 
   return shown;
 }
 
-test("somebody who is signed in is led to the account, and a page of accounts leads others to sign in", async ({ visitor }) => {
+test("account pages redirect to sign-in when signed out, and the reverse when signed in", async ({ visitor }) => {
   const { signIn, account, overview } = visitor;
   for (const path of ["/account", "/account/sessions", "/account/address", "/account/delete", "/step-up"]) {
     await visitor.at(path).open();
-    await signIn.hasHeading("Sign in");
+    await signIn.expectHeading("Sign in");
   }
-  await visitor.signsIn();
+  await visitor.signInByEmail();
   await signIn.open();
-  await account.isOf(ADA);
+  await account.expectAddress(ADA);
   await visitor.keep.open();
-  await account.isOf(ADA);
+  await account.expectAddress(ADA);
   await overview.open();
   await expect(overview.page.getByRole("region", { name: "Your account" })).toContainText(`Signed in as ${ADA}`);
 });

@@ -1,31 +1,31 @@
 // The key of an enrolment appears only where it is meant to: in the link, the text and the QR code.
-import { App, scan } from "../fixtures/authenticator.ts";
+import { TotpApp, scan } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
-import type { Answer } from "../fixtures/monitor.ts";
+import type { RecordedResponse } from "../fixtures/monitor.ts";
 
-test("the key stands in the page that shows it, thrice, and in no other answer, header, address or log line", async ({ visitor, portal }) => {
+test("the TOTP key appears only on the enrolment page, and in no other response, URL or log line", async ({ visitor, portal }) => {
   const { overview, totp, phone, page } = visitor;
-  await visitor.provesAddress();
+  await visitor.confirmAddress();
   await totp.open();
   await totp.choose();
-  const app = App.of(await totp.link());
-  const shown = visitor.watch.document(page);
+  const app = TotpApp.of(await totp.link());
+  const shown = visitor.monitor.document(page);
   expect(scan(await page.screenshot({ fullPage: true }))).toContain(app.key);
   expect(count(shown.body, app.key)).toBe(1);
   expect(count(shown.body, `otpauth://totp/Postern:ada@example.org?secret=${app.key}&amp;`)).toBe(1);
   expect(count(text(shown.body), grouped(app.key))).toBe(1);
 
-  const before = visitor.watch.answers.length;
+  const before = visitor.monitor.responses.length;
   await phone.open();
   await phone.scan();
   await phone.open();
   await overview.open();
-  const paired = visitor.watch.answers.length;
+  const paired = visitor.monitor.responses.length;
   await totp.open();
   const code = app.now();
   await totp.type(app.wrong());
   await totp.type(code);
-  await totp.isPaired();
+  await totp.expectEnrolled();
   await totp.type(code);
   await totp.rename("Pocket");
   await totp.open();
@@ -33,30 +33,30 @@ test("the key stands in the page that shows it, thrice, and in no other answer, 
   const toPrograms = await page.request.get("/api/v1/session");
   await overview.open();
   await overview.endSession();
-  await visitor.watch.settled();
+  await visitor.monitor.settled();
 
-  const answers = visitor.watch.answers;
-  const elsewhere = answers.filter((answer, n) => answer.body !== shown.body && ((n >= before && n < paired) || !showsKey(answer)));
+  const responses = visitor.monitor.responses;
+  const elsewhere = responses.filter((answer, n) => answer.body !== shown.body && ((n >= before && n < paired) || !showsKey(answer)));
   expect(elsewhere.length).toBeGreaterThan(20);
   for (const form of formsOf(app.key)) {
     for (const answer of elsewhere) expect(told(answer), answer.url).not.toContain(form);
     expect(await toPrograms.text()).not.toContain(form);
   }
   // The page with the key was loaded again after the refusal, and at no other time.
-  expect(answers.filter(showsKey).map((answer) => new URL(answer.url).pathname)).toEqual(["/totp", "/totp", "/totp"]);
+  expect(responses.filter(showsKey).map((answer) => new URL(answer.url).pathname)).toEqual(["/totp", "/totp", "/totp"]);
 
   for (const form of [...formsOf(app.key), code, "ada@example.org"]) expect(portal.log.toLowerCase()).not.toContain(form);
   const [cookie] = await page.context().cookies();
   expect(cookie).toBeUndefined();
 });
 
-const showsKey = (answer: Answer) => answer.body.includes("otpauth://");
+const showsKey = (answer: RecordedResponse) => answer.body.includes("otpauth://");
 const count = (text: string, what: string) => text.split(what).length - 1;
 const text = (html: string) => html.replaceAll(/<[^>]*>/g, "");
 const grouped = (key: string) => key.match(/.{1,4}/g)?.join(" ") ?? "";
 
 /** Returns the URL, the headers, the body and its text. */
-function told({ url, headers, body }: Answer): string {
+function told({ url, headers, body }: RecordedResponse): string {
   return [url, JSON.stringify(headers), body, text(body)].join("\n").toLowerCase();
 }
 

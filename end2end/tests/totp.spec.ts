@@ -1,145 +1,145 @@
 // All results of a code from an authenticator app, and everything that can be done with the app.
-import { App, USUAL } from "../fixtures/authenticator.ts";
+import { TotpApp, DEFAULT_SETTINGS } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import type { Visitor } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
 import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
-async function pairs({ totp }: Visitor): Promise<App> {
+async function pairs({ totp }: Visitor): Promise<TotpApp> {
   await totp.open();
   await totp.choose();
-  const app = new App(await totp.key());
+  const app = new TotpApp(await totp.key());
   await totp.type(app.now());
-  await totp.isPaired();
+  await totp.expectEnrolled();
   return app;
 }
 
-test("while unconfirmed, a wrong code is told from a clock that is off and a setting that was ignored", async ({ visitor: { totp } }) => {
+test("during enrolment, a wrong code, clock drift and ignored settings get different errors", async ({ visitor: { totp } }) => {
   await totp.open();
   await totp.choose({ algorithm: "SHA256", digits: 6, period: 30 });
-  const app = new App(await totp.key(), { algorithm: "SHA256", digits: 6, period: 30 });
+  const app = new TotpApp(await totp.key(), { algorithm: "SHA256", digits: 6, period: 30 });
   await totp.type("");
-  await totp.says(texts.noCode);
+  await totp.expectMessage(texts.noCode);
   await totp.type("12345");
-  await totp.says("That is not a code from the app.", "6 digits and nothing else");
+  await totp.expectMessage("That is not a code from the app.", "6 digits and nothing else");
   await totp.type(app.wrong());
-  await totp.says(texts.wrongCode);
+  await totp.expectMessage(texts.wrongCode);
   await expect(totp.page.getByText("4 attempts left before you have to wait.")).toBeVisible();
   await totp.type(app.ahead(120));
   // A time step may end between generating the code and judging it.
-  await totp.says(/Your phone’s clock is about (2 minutes|90 seconds) ahead\./);
+  await totp.expectMessage(/Your phone’s clock is about (2 minutes|90 seconds) ahead\./);
   await totp.type(app.ahead(-600));
-  await totp.says(/Your phone’s clock is about 1[01] minutes behind\./);
-  await totp.type(new App(app.key, USUAL).now());
-  await totp.says("Your app does not support these settings: SHA256.", "Start over with SHA1");
+  await totp.expectMessage(/Your phone’s clock is about 1[01] minutes behind\./);
+  await totp.type(new TotpApp(app.key, DEFAULT_SETTINGS).now());
+  await totp.expectMessage("Your app does not support these settings: SHA256.", "Start over with SHA1");
   await totp.type(app.now());
-  await totp.isPaired();
+  await totp.expectEnrolled();
 });
 
-test("five wrong codes begin a wait that is told and counted down; the right one passes after it, not in it", async ({ visitor: { totp, page }, portal }) => {
+test("after five wrong codes, the correct code is rejected until the lockout ends", async ({ visitor: { totp, page }, portal }) => {
   await page.clock.install();
   await totp.open();
   await totp.choose();
-  const app = new App(await totp.key());
+  const app = new TotpApp(await totp.key());
   for (let tries = 0; tries < 5; tries++) await totp.type(app.wrong());
-  await totp.says("Too many wrong codes.", /Wait \d+ seconds/);
+  await totp.expectMessage("Too many wrong codes.", /Wait \d+ seconds/);
   await totp.type(app.now());
-  await totp.says("Too many wrong codes.", /Wait \d+ seconds/);
+  await totp.expectMessage("Too many wrong codes.", /Wait \d+ seconds/);
   portal.clock.advance(COOLDOWN_SECONDS);
   await page.clock.fastForward(COOLDOWN_SECONDS * 1000);
   await expect(page.getByText("You can try again now.")).toBeVisible();
   await totp.type(app.ahead(COOLDOWN_SECONDS));
-  await totp.isPaired();
+  await totp.expectEnrolled();
 });
 
-test("each code opens once, and once paired nothing is told of near codes", async ({ visitor }) => {
+test("after enrolment, a replayed code is rejected and clock drift is not revealed", async ({ visitor }) => {
   const { totp } = visitor;
   await totp.open();
   await totp.choose();
-  const app = new App(await totp.key());
+  const app = new TotpApp(await totp.key());
   const first = app.now();
   await totp.type(first);
-  await totp.says(texts.accepted);
+  await totp.expectMessage(texts.accepted);
   await totp.type(first);
-  await totp.says(texts.usedCode, /Wait about \d+ seconds? for the next one\.|Enter the one that your app shows now\./);
+  await totp.expectMessage(texts.usedCode, /Wait about \d+ seconds? for the next one\.|Enter the one that your app shows now\./);
   await totp.type(app.next());
-  await totp.says(texts.accepted);
+  await totp.expectMessage(texts.accepted);
   await totp.type(app.ahead(300));
-  await totp.says(texts.wrongCode);
+  await totp.expectMessage(texts.wrongCode);
 });
 
-test("a paired app is renamed and removed", async ({ visitor }) => {
+test("an enrolled app can be renamed, and its codes are rejected after removal", async ({ visitor }) => {
   const { totp, overview } = visitor;
   const app = await pairs(visitor);
   await totp.rename("<b>Ada's</b> \"phone\" & more");
-  await totp.says(texts.nameSaved);
+  await totp.expectMessage(texts.nameSaved);
   await expect(totp.fact("Name")).toHaveText("<b>Ada's</b> \"phone\" & more");
   await totp.rename("x".repeat(41));
-  await totp.says("That name can’t be used.");
+  await totp.expectMessage("That name can’t be used.");
   await expect(totp.page.getByLabel("New name")).toHaveValue("x".repeat(41));
   await totp.rename("Pocket");
   await expect(totp.fact("Name")).toHaveText("Pocket");
   await totp.remove();
-  await totp.says(texts.totpRemoved);
-  await totp.hasHeading(texts.setUpTotp);
+  await totp.expectMessage(texts.totpRemoved);
+  await totp.expectHeading(texts.setUpTotp);
   await overview.open();
-  await overview.isAt(0, "no email address confirmed yet");
+  await overview.expectLevel(0, "no email address confirmed yet");
   await totp.open();
   await totp.choose();
   await totp.type(app.now());
-  await totp.says(texts.wrongCode);
+  await totp.expectMessage(texts.wrongCode);
 });
 
-test("starting over makes a new key and forgets the old one", async ({ visitor: { totp } }) => {
+test("restarting enrolment replaces the key", async ({ visitor: { totp } }) => {
   await totp.open();
   await totp.choose();
-  const old = new App(await totp.key());
+  const old = new TotpApp(await totp.key());
   await totp.startOver();
   await totp.choose();
-  const fresh = new App(await totp.key());
+  const fresh = new TotpApp(await totp.key());
   expect(fresh.key).not.toBe(old.key);
   await totp.type(old.now());
-  await totp.says(texts.wrongCode);
+  await totp.expectMessage(texts.wrongCode);
   await totp.type(fresh.now());
-  await totp.isPaired();
+  await totp.expectEnrolled();
 });
 
-test("a setting out of range is refused and stays to be corrected", async ({ visitor: { totp } }) => {
+test("a period out of range is rejected and the form keeps its values", async ({ visitor: { totp } }) => {
   await totp.open();
   for (const period of [29, 61, 0, 999]) {
     await totp.choose({ algorithm: "SHA512", digits: 8, period });
-    await totp.says(texts.badSetting);
+    await totp.expectMessage(texts.badSetting);
     await expect(totp.page.getByLabel("Seconds between codes")).toHaveValue(String(period));
     await expect(totp.page.getByLabel("SHA512")).toBeChecked();
   }
 });
 
-test("a tab that still shows the first page cannot replace an app that another tab paired", async ({ visitor }) => {
+test("a stale tab cannot replace an app that another tab enrolled", async ({ visitor }) => {
   await visitor.totp.open();
-  const late = await visitor.inAnotherTab();
+  const late = await visitor.newTab();
   await late.totp.open();
   const app = await pairs(visitor);
   await late.totp.choose();
-  await late.totp.isPaired();
+  await late.totp.expectEnrolled();
   await late.totp.type(app.next());
-  await late.totp.says(texts.accepted);
+  await late.totp.expectMessage(texts.accepted);
 });
 
-test("two tabs show one and the same key, and the one that comes second with a code is told it is used", async ({ visitor }) => {
+test("two tabs show the same key, and the second use of a code is rejected", async ({ visitor }) => {
   await visitor.totp.open();
   await visitor.totp.choose();
-  const other = await visitor.inAnotherTab();
+  const other = await visitor.newTab();
   await other.totp.open();
   expect(await other.totp.key()).toBe(await visitor.totp.key());
-  const code = new App(await visitor.totp.key()).now();
+  const code = new TotpApp(await visitor.totp.key()).now();
   await visitor.totp.type(code);
-  await visitor.totp.isPaired();
+  await visitor.totp.expectEnrolled();
   await other.totp.type(code);
-  await other.totp.isPaired();
-  await other.totp.says(texts.usedCode);
+  await other.totp.expectEnrolled();
+  await other.totp.expectMessage(texts.usedCode);
 });
 
-test("the key is copied without the spaces it is shown with", async ({ visitor: { totp, page } }) => {
+test("copying the key removes its spaces", async ({ visitor: { totp, page } }) => {
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await totp.open();
   await totp.choose();

@@ -16,16 +16,16 @@ const camera = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-s
 test.use({ launchOptions: { ...chromium.launchOptions, args: [...chromium.launchOptions.args, ...camera] } });
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test("the camera reads the key of an entry, and says what is no vault ID", async ({ visitor }) => {
+test("a setup key scanned by camera fills the entry form and is rejected as a vault ID", async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.do("Scan a QR code");
-  await vault.told("That’s not a vault ID.");
+  await vault.expectStatus("That’s not a vault ID.");
   await expect(vault.idField).toHaveValue(LINK);
   await vault.make();
-  const form = await vault.adding();
+  const form = await vault.openAddDialog();
   await vault.do("Scan a QR code", form);
-  await vault.told("Read.");
+  await vault.expectStatus("Read.");
   await expect(form.getByLabel("Setup key")).toHaveValue("JBSWY3DPEHPK3PXP");
   await expect(form.getByLabel("Service")).toHaveValue("GitHub");
   await expect(page.locator("video")).toBeHidden();

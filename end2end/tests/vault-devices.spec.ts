@@ -1,32 +1,32 @@
 // The vault on the devices of its owner: opened with a security key, and stored for use without a network.
 import type { Page } from "@playwright/test";
-import { App } from "../fixtures/authenticator.ts";
+import { TotpApp } from "../fixtures/authenticator.ts";
 import { KINDS, SecurityKey } from "../fixtures/security-key.ts";
 import { expect, test } from "../fixtures/test.ts";
 
 const KEY = "JBSWY3DPEHPK3PXP";
 const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
-test("a security key of the account opens the vault until it is removed, and its secret stays in the browser", async ({ visitor }) => {
+test("a security key opens the vault until it is removed, and its PRF output is never sent", async ({ visitor }) => {
   const { vault, account, securityKeys: keys, removeFactor, page } = visitor;
   await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
   const sent: string[] = [];
   page.on("request", (request) => sent.push(`${request.url()} ${request.postData() ?? ""}`));
   await vault.open();
   await vault.do("Use security key");
-  await vault.told("None of your security keys opens a vault.");
+  await vault.expectStatus("None of your security keys opens a vault.");
   await vault.make();
   await vault.choose("Open with a security key");
-  await vault.told("You need an account with a security key.");
-  await visitor.signsIn();
-  await visitor.addsApp();
+  await vault.expectStatus("You need an account with a security key.");
+  await visitor.signInByEmail();
+  await visitor.enrolTotp();
   await keys.open();
   await keys.register("Blue key");
   await vault.open();
-  await vault.isOpen();
+  await vault.expectOpen();
   await vault.add({ key: KEY, issuer: "GitHub" });
   await vault.choose("Open with a security key");
-  await vault.told("This security key now opens your vault.");
+  await vault.expectStatus("This security key now opens your vault.");
   await vault.choose("Close vault");
   await vault.do("Use security key");
   await expect(vault.row("GitHub")).toBeVisible();
@@ -36,41 +36,41 @@ test("a security key of the account opens the vault until it is removed, and its
 
   await vault.choose("Close vault");
   await account.open();
-  await account.removes("Blue key");
+  await account.startRemoval("Blue key");
   await removeFactor.confirm();
   await vault.open();
   await vault.do("Use security key");
-  await vault.told("None of your security keys opens a vault.");
+  await vault.expectStatus("None of your security keys opens a vault.");
 });
 
-test("a vault that is stored on the device shows its codes without a network, until its owner signs out", async ({ visitor, watch }) => {
+test("an offline copy shows codes without a network and is deleted at sign-out", async ({ visitor, monitor }) => {
   const { vault, account, page } = visitor;
   const context = page.context();
-  await visitor.signsIn();
+  await visitor.signInByEmail();
   await vault.open();
   await vault.make();
   await vault.add({ key: KEY, issuer: "GitHub" });
-  await vault.told("Added.");
+  await vault.expectStatus("Added.");
   await vault.useOffline(true);
-  await vault.told("You can now open this vault offline.");
+  await vault.expectStatus("You can now open this vault offline.");
   await vault.add({ key: OTHER, issuer: "Later" });
-  await vault.told("Added.");
+  await vault.expectStatus("Added.");
   expect(await storage(page)).toEqual({ workers: 1, caches: 1, databases: 1 });
 
-  watch.allowsLostResponses();
+  monitor.allowsLostResponses();
   await context.setOffline(true);
   await page.reload();
-  await vault.told("We can’t reach the server.", "last stored on this device");
+  await vault.expectStatus("We can’t reach the server.", "last stored on this device");
   await expect(vault.rows).toHaveCount(2);
-  const github = new App(KEY);
+  const github = new TotpApp(KEY);
   await vault.expectCode("GitHub", github);
   await expect(page.getByRole("button", { name: "Sign out" })).toHaveCount(0);
   await vault.edit("Later");
   await vault.do("Delete", vault.dialog);
-  await vault.told("Nothing was changed.");
+  await vault.expectStatus("Nothing was changed.");
   await context.setOffline(false);
   await vault.reload();
-  await vault.isOpen();
+  await vault.expectOpen();
   await expect(vault.rows).toHaveCount(2);
 
   // A page in another language is another version, which replaces the stored one.
@@ -80,7 +80,7 @@ test("a vault that is stored on the device shows its codes without a network, un
   await expect.poll(() => page.evaluate(() => caches.keys())).toEqual([expect.not.stringMatching(before ?? "")]);
   await context.setOffline(true);
   await page.reload();
-  await vault.told("Der Server ist nicht erreichbar.");
+  await vault.expectStatus("Der Server ist nicht erreichbar.");
   await context.setOffline(false);
 
   await account.open();
@@ -88,42 +88,42 @@ test("a vault that is stored on the device shows its codes without a network, un
   await expect.poll(() => storage(page)).toEqual({ workers: 0, caches: 0, databases: 0 });
 });
 
-test("a security key opens the copy on the device too, and clearing the checkbox deletes the copy", async ({ visitor, watch }) => {
+test("a security key opens the offline copy, and clearing the checkbox deletes the copy", async ({ visitor, monitor }) => {
   const { vault, securityKeys: keys, page } = visitor;
   await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
-  await visitor.signsIn();
-  await visitor.addsApp();
+  await visitor.signInByEmail();
+  await visitor.enrolTotp();
   await keys.open();
   await keys.register();
   await vault.open();
   const id = await vault.make();
   await vault.add({ key: KEY, issuer: "GitHub" });
   await vault.useOffline(true);
-  await vault.told("You can now open this vault offline.");
+  await vault.expectStatus("You can now open this vault offline.");
   await vault.choose("Open with a security key");
-  await vault.told("This security key now opens your vault.");
+  await vault.expectStatus("This security key now opens your vault.");
   await vault.choose("Close vault");
   // As after the end of the session.
   await page.context().clearCookies();
   await vault.reload();
   await vault.do("Use security key");
-  await vault.isOpen();
+  await vault.expectOpen();
   await vault.choose("Close vault");
-  watch.allowsLostResponses();
+  monitor.allowsLostResponses();
   await page.context().setOffline(true);
   await page.reload();
   await vault.do("Use security key");
-  await vault.told("We can’t reach the server.");
+  await vault.expectStatus("We can’t reach the server.");
   await expect(vault.row("GitHub")).toBeVisible();
   await page.context().setOffline(false);
-  const { vault: other } = await visitor.inAnotherTab();
+  const { vault: other } = await visitor.newTab();
   await other.open();
   await other.openWith(id);
-  await other.isOpen();
+  await other.expectOpen();
   await vault.useOffline(false);
-  await vault.told("The copy on this device was deleted.");
+  await vault.expectStatus("The copy on this device was deleted.");
   await other.add({ key: OTHER, issuer: "Later" });
-  await other.told("Added.");
+  await other.expectStatus("Added.");
   expect(await storage(page)).toEqual({ workers: 0, caches: 0, databases: 0 });
 });
 

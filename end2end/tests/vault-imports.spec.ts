@@ -8,7 +8,7 @@ import { aegis } from "../../public/tests/exports.js";
 
 const KEY = "JBSWY3DPEHPK3PXP";
 
-test("an encrypted export is named, opens with its password, and is imported without what the vault does not support", async ({ visitor }) => {
+test("an encrypted Aegis export imports with its password and skips unsupported entries", async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.make();
@@ -16,20 +16,20 @@ test("an encrypted export is named, opens with its password, and is imported wit
   const entry = (type: string, issuer: string) => ({ type, name: "ada", issuer, info: { secret: KEY, algo: "SHA1", digits: 6, period: 30 } });
   const file = aegis({ version: 3, entries: [entry("totp", "Shop"), entry("steam", "Steam"), entry("yandex", "Yandex")] }, "correct horse");
   await page.getByLabel("Export of another app").setInputFiles(named("aegis-backup.json", JSON.stringify(file)));
-  await vault.told("This Aegis export is encrypted.");
+  await vault.expectStatus("This Aegis export is encrypted.");
   const password = page.getByLabel("Password of the file");
   await expect(password).toBeFocused();
   await password.fill("wrong horse");
   await vault.do("Import");
-  await vault.told("The password is wrong.");
+  await vault.expectStatus("The password is wrong.");
   await expect(password).toBeFocused();
   await password.fill("correct horse");
   await password.press("Enter");
-  await vault.told("Some entries can’t be imported.");
+  await vault.expectStatus("Some entries can’t be imported.");
   await expect(vault.dialog.getByRole("heading", { name: "Aegis" })).toBeVisible();
   await expect(vault.dialog.getByRole("listitem")).toHaveText(["Yandex: ada This type of code is not supported. A vault can have TOTP, HOTP and Steam codes."]);
   await vault.do("Import");
-  await vault.told("Added.", "New entries: 2.");
+  await vault.expectStatus("Added.", "New entries: 2.");
   await expect(vault.rows).toHaveCount(2);
   const steam = check({ type: "steam", secret: KEY });
   await expect(async () => expect(await vault.code("Steam")).toBe(await hotp(steam, Math.floor(Date.now() / 30_000)))).toPass();
@@ -39,45 +39,45 @@ test("an encrypted export is named, opens with its password, and is imported wit
   await expect(vault.dialog.getByLabel("Digits")).toBeHidden();
 });
 
-test("an export of Google Authenticator waits for all of its QR codes, chosen or pasted", async ({ visitor }) => {
+test("a Google Authenticator export imports once all its QR codes are read", async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.make();
-  const form = await vault.adding();
+  const form = await vault.openAddDialog();
   await form.getByLabel("Setup key").fill(part(0));
   await form.getByLabel("Service").focus();
-  await vault.told("Parts read: 1 of 3.");
+  await vault.expectStatus("Parts read: 1 of 3.");
   const files = page.getByLabel("Export of another app");
   await files.setInputFiles([picture("1.png", part(0)), picture("3.png", part(2))]);
-  await vault.told("Parts read: 2 of 3.");
+  await vault.expectStatus("Parts read: 2 of 3.");
   await page.evaluate((base64) => {
     const bytes = Uint8Array.from(atob(base64), (char) => char.charCodeAt(0));
     const clipboardData = new DataTransfer();
     clipboardData.items.add(new File([bytes], "image.png", { type: "image/png" }));
     document.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
   }, picture("2.png", part(1)).buffer.toString("base64"));
-  await vault.told("Read.");
+  await vault.expectStatus("Read.");
   await expect(vault.dialog.getByText("Entries to import: 3")).toBeVisible();
   await vault.do("Import");
-  await vault.told("New entries: 3.");
+  await vault.expectStatus("New entries: 3.");
 });
 
-test("an encrypted export opens with the age program, and can be imported again", async ({ visitor }) => {
+test("an encrypted export decrypts with age and can be imported again", async ({ visitor }) => {
   const { vault, page } = visitor;
   const links = [`otpauth://totp/Shop:ada?secret=${KEY}&issuer=Shop&algorithm=SHA256&digits=8&period=60`, `steam://${KEY}`];
   await vault.open();
   await vault.make();
   await vault.importLinks(links.join("\n"));
-  await vault.told("New entries: 2.");
-  const exported = await vault.takeOut();
+  await vault.expectStatus("New entries: 2.");
+  const exported = await vault.exportLinks();
   const password = page.getByLabel("New password for the file");
   await password.fill("correct horse");
   await vault.do("Download encrypted file");
-  await vault.told("The password is too short.");
+  await vault.expectStatus("The password is too short.");
   await expect(password).toBeFocused();
   await password.fill("correct horse battery staple");
   const [download] = await Promise.all([page.waitForEvent("download"), vault.do("Download encrypted file")]);
-  await vault.told("The encrypted file was downloaded.");
+  await vault.expectStatus("The encrypted file was downloaded.");
   expect(download.suggestedFilename()).toBe("vault.txt.age");
   const path = await download.path();
   // The program reads the password only from a terminal, which `script` provides.
@@ -90,14 +90,14 @@ test("an encrypted export opens with the age program, and can be imported again"
   await vault.make();
   await vault.choose("Import and export");
   await page.getByLabel("Export of another app").setInputFiles(path);
-  await vault.told("This age export is encrypted.");
+  await vault.expectStatus("This age export is encrypted.");
   await page.getByLabel("Password of the file").fill("correct horse battery staple");
   await vault.do("Import");
-  await vault.told("New entries: 2.");
-  expect(await vault.takeOut()).toEqual(exported);
+  await vault.expectStatus("New entries: 2.");
+  expect(await vault.exportLinks()).toEqual(exported);
 });
 
-test("a file that cannot be read is told as what it is", async ({ visitor }) => {
+test("each kind of unreadable file gets its own error", async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.make();
@@ -112,11 +112,11 @@ test("a file that cannot be read is told as what it is", async ({ visitor }) => 
   };
   for (const [told, files] of Object.entries(cases)) {
     await page.getByLabel("Export of another app").setInputFiles(files);
-    await vault.told(told);
+    await vault.expectStatus(told);
   }
   await page.getByLabel("otpauth links").fill(part(0).slice(0, -20));
   await vault.do("Import");
-  await vault.told("None of the entries can be imported.");
+  await vault.expectStatus("None of the entries can be imported.");
   await expect(vault.dialog.getByRole("listitem")).toHaveText(/^Number 1 This link can’t be read/);
 });
 

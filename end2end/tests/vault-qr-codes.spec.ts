@@ -4,32 +4,32 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
-import { App, tokenCode } from "../fixtures/authenticator.ts";
+import { TotpApp, hotpCode } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 
 const KEY = "JBSWY3DPEHPK3PXP";
 const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
-test("a QR code is read from a picture, a screenshot of an enrolment, and what is pasted", async ({ visitor }) => {
+test("a QR code in a file, a screenshot or the clipboard fills the entry form", async ({ visitor }) => {
   const { vault, totp, page } = visitor;
-  await visitor.provesAddress();
+  await visitor.confirmAddress();
   await totp.open();
   await totp.choose();
   const enrolled = (await totp.key()).replaceAll(" ", "");
   const screenshot = await page.screenshot({ fullPage: true });
   await vault.open();
   await vault.make();
-  const form = await vault.adding();
+  const form = await vault.openAddDialog();
   const picture = form.getByLabel("Read a QR code from a picture");
   await picture.setInputFiles({ name: "screen.png", mimeType: "image/png", buffer: screenshot });
-  await vault.told("Read.");
+  await vault.expectStatus("Read.");
   await expect(form.getByLabel("Setup key")).toHaveValue(enrolled);
   await expect(form.getByLabel("Account")).toHaveValue("ada@example.org");
   await vault.do("Add");
-  await vault.told("Added.");
-  await vault.expectCode("Postern", new App(enrolled));
+  await vault.expectStatus("Added.");
+  await vault.expectCode("Postern", new TotpApp(enrolled));
 
-  await vault.adding();
+  await vault.openAddDialog();
   const uri = `otpauth://totp/ACME%20Co:john@example.com?secret=${OTHER}&issuer=ACME%20Co&algorithm=SHA1&digits=8&period=30`;
   await picture.setInputFiles({ name: "code.png", mimeType: "image/png", buffer: qrencode(uri) });
   await expect(form.getByLabel("Service")).toHaveValue("ACME Co");
@@ -40,17 +40,17 @@ test("a QR code is read from a picture, a screenshot of an enrolment, and what i
   await expect(form.getByLabel("Service")).toHaveValue("Bank");
   await vault.do("Add");
   await vault.do("Next code for Bank");
-  expect(await vault.code("Bank")).toBe(tokenCode(KEY, 41));
+  expect(await vault.code("Bank")).toBe(hotpCode(KEY, 41));
 
   await pastes(page, qrencode("https://example.org/"));
-  await vault.told("This QR code is not for an authenticator app.");
+  await vault.expectStatus("This QR code is not for an authenticator app.");
   await pastes(page, await page.screenshot());
-  await vault.told("No QR code was found.");
+  await vault.expectStatus("No QR code was found.");
   await picture.setInputFiles({ name: "not.png", mimeType: "image/png", buffer: Buffer.from("no picture") });
-  await vault.told("No QR code was found.");
+  await vault.expectStatus("No QR code was found.");
 });
 
-test("an entry is shown as a QR code for another app, in an older browser too", async ({ visitor }) => {
+test("an entry's QR code can be shown and read without newer browser APIs", async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.addInitScript(() => {
     Reflect.deleteProperty(globalThis, "OffscreenCanvas");
@@ -66,7 +66,7 @@ test("an entry is shown as a QR code for another app, in an older browser too", 
   await vault.open();
   await vault.make();
   await vault.add({ key: KEY, issuer: "GitHub", account: "ada" });
-  await vault.told("Added.");
+  await vault.expectStatus("Added.");
   await vault.edit("GitHub");
   await vault.do("Show QR code");
   const picture = await page.getByRole("img", { name: "QR code of this entry" }).screenshot();
@@ -75,18 +75,18 @@ test("an entry is shown as a QR code for another app, in an older browser too", 
   await vault.choose("Close vault");
   await vault.make();
   await pastes(page, picture);
-  await vault.told("Read.");
+  await vault.expectStatus("Read.");
   await vault.do("Add");
   await expect(vault.row("GitHub")).toContainText("ada");
-  await vault.expectCode("GitHub", new App(KEY));
+  await vault.expectCode("GitHub", new TotpApp(KEY));
 });
 
-test("all entries are shown as QR codes, which are all that is printed", async ({ visitor }) => {
+test("the QR codes of all entries print without the rest of the page and can be imported", async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.make();
   await vault.importLinks(["A", "B"].map((name) => `otpauth://totp/${name}:ada?secret=${KEY}${name}A======&issuer=${name}`).join("\n"));
-  await vault.told("New entries: 2.");
+  await vault.expectStatus("New entries: 2.");
   await vault.choose("Import and export");
   await vault.do("Show QR codes");
   const codes = page.getByRole("img", { name: "QR code of this entry" });
@@ -103,7 +103,7 @@ test("all entries are shown as QR codes, which are all that is printed", async (
   await page.getByLabel("Export of another app").setInputFiles(pictures.map((buffer, n) => ({ name: `${n}.png`, mimeType: "image/png", buffer })));
   await expect(vault.dialog.getByText("Entries to import: 2")).toBeVisible();
   await vault.do("Import");
-  await vault.told("Nothing was added.");
+  await vault.expectStatus("Nothing was added.");
 });
 
 /** Returns a picture of a QR code, made by the program `qrencode`. */

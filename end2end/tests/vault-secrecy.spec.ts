@@ -2,7 +2,7 @@
 import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { APIRequestContext, Page, Request } from "@playwright/test";
-import { App } from "../fixtures/authenticator.ts";
+import { TotpApp } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import * as base32 from "../../public/vault/base32.js";
 import * as base58 from "../../public/vault/base58.js";
@@ -16,7 +16,7 @@ const ACCOUNT = "hypatia+alexandria@example.org";
 const TOKEN = "Elf Brücken";
 const NEW_ISSUER = "Dreizehn Türme";
 
-test("nothing of an entry, nor the vault's ID, leaves the browser in any encoding, or is in the store or the log", { tag: "@redis" }, async ({ visitor, portal, redis }) => {
+test("entries and the vault ID appear in no request, store file or log in any encoding", { tag: "@redis" }, async ({ visitor, portal, redis }) => {
   const { vault, page } = visitor;
   const sent: string[] = [];
   const reading: Promise<void>[] = [];
@@ -24,20 +24,20 @@ test("nothing of an entry, nor the vault's ID, leaves the browser in any encodin
   await vault.open();
   const id = await vault.make();
   await vault.add({ key: SECRET, issuer: ISSUER, account: ACCOUNT });
-  await vault.told("Added.");
+  await vault.expectStatus("Added.");
   await vault.add({ key: SECRET, issuer: TOKEN, account: ACCOUNT, type: "hotp", counter: 3 });
-  await vault.told("Added.");
+  await vault.expectStatus("Added.");
   await vault.do(`Next code for ${TOKEN}`);
   await vault.edit(ISSUER);
   await vault.dialog.getByLabel("Service").fill(NEW_ISSUER);
   await vault.do("Save", vault.dialog);
-  await vault.told("Saved.");
-  expect((await vault.takeOut()).join()).toContain(SECRET);
+  await vault.expectStatus("Saved.");
+  expect((await vault.exportLinks()).join()).toContain(SECRET);
   await vault.reload();
-  await vault.isOpen();
+  await vault.expectOpen();
   await vault.choose("Close vault");
   await vault.openWith(id);
-  await vault.isOpen();
+  await vault.expectOpen();
   await expect(vault.rows).toHaveCount(2);
   await Promise.all(reading);
   expect(sent.length).toBeGreaterThan(10);
@@ -53,7 +53,7 @@ test("nothing of an entry, nor the vault's ID, leaves the browser in any encodin
   expect(sent.join("\n")).toContain(own.id);
 });
 
-test("an entry that somebody changed is told to be so, and the others still work", async ({ visitor, newVisitor, request }) => {
+test("tampered entries are marked, and the others still work", async ({ visitor, newVisitor, request }) => {
   const id = newUuid();
   const [{ own }, other] = await Promise.all([identify(id), identify(newUuid())]);
   const good = await seal(own, entry(0));
@@ -80,22 +80,22 @@ test("an entry that somebody changed is told to be so, and the others still work
   await expect(vault.rows).toHaveCount(8);
   await expect(page.locator("li.vault-row.broken")).toHaveCount(7);
   await expect(page.locator("li.vault-row [data-code]:visible")).toHaveCount(1);
-  const app = new App(SECRET);
+  const app = new TotpApp(SECRET);
   await vault.expectCode("Service 0", app);
   await expect(page.getByText("Someone changed it after it was saved")).toHaveCount(5);
   await expect(page.getByText("Its format is unknown")).toHaveCount(2);
-  expect(await vault.takeOut()).toHaveLength(1);
+  expect(await vault.exportLinks()).toHaveLength(1);
   await vault.leave();
   await page.locator("li.vault-row.broken").first().getByRole("button", { name: /^Edit/ }).click();
   await vault.do("Delete", vault.dialog);
-  await vault.told("Deleted.");
+  await vault.expectStatus("Deleted.");
   const elsewhere = await newVisitor();
   await elsewhere.vault.open();
   await elsewhere.vault.openWith(id);
   await expect(elsewhere.vault.rows).toHaveCount(7);
 });
 
-test("of a thousand entries only those in sight are kept up to date, and a search makes none anew", async ({ visitor, request }) => {
+test("with 1,000 entries, only visible rows update and searching creates no elements", async ({ visitor, request }) => {
   const id = newUuid();
   const { own } = await identify(id);
   await keep(request, own.id, await Promise.all([...Array(1000).keys()].map((n) => seal(own, entry(n)))));
@@ -116,7 +116,7 @@ test("of a thousand entries only those in sight are kept up to date, and a searc
   await expect(vault.rows).toHaveCount(11);
   expect(typed.hidden, "each row that does not fit is hidden once").toBe(989);
   expect(typed.made).toBe(0);
-  const app = new App(SECRET);
+  const app = new TotpApp(SECRET);
   await vault.expectCode("Service 731", app);
   await search.fill("");
   await vault.orderBy("newest");
@@ -188,11 +188,11 @@ async function changes(page: Page, act: () => Promise<unknown>): Promise<{ rows:
   return seen.evaluate(({ rows, hidden, made }) => ({ rows: rows.size, hidden, made }));
 }
 
-test("a vault that is closed while an entry is being deleted shows nothing more about it", async ({ visitor: { vault, page } }) => {
+test("closing a vault during a deletion does not reveal the entry afterwards", async ({ visitor: { vault, page } }) => {
   await vault.open();
   await vault.make();
   await vault.add({ key: SECRET, issuer: ISSUER });
-  await vault.told("Added.");
+  await vault.expectStatus("Added.");
   await vault.edit(ISSUER);
   let answer = () => {};
   const asked = new Promise<void>((said) => {
@@ -218,7 +218,7 @@ test("a vault that is closed while an entry is being deleted shows nothing more 
   // The page ignores other actions until the first one has ended.
   await expect(async () => {
     await vault.openWith("mine");
-    await expect(vault.says_).toContainText("That’s not a vault ID.", { timeout: 500 });
+    await expect(vault.message).toContainText("That’s not a vault ID.", { timeout: 500 });
   }).toPass();
   expect(await shown.evaluate(({ name }) => name)).toBe(false);
 });

@@ -3,39 +3,39 @@ import { randomUUID } from "node:crypto";
 import { readFileSync } from "node:fs";
 import type { Locator } from "@playwright/test";
 import * as base32 from "../../public/vault/base32.js";
-import { App, tokenCode } from "../fixtures/authenticator.ts";
+import { TotpApp, hotpCode } from "../fixtures/authenticator.ts";
 import { Open2fa } from "../fixtures/open2fa.ts";
 import { expect, test } from "../fixtures/test.ts";
 
 const KEY = "JBSWY3DPEHPK3PXP";
 const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
-test("a vault is made, filled and opened in another browser by its ID, which is shown once", async ({ visitor, newVisitor }) => {
+test("a new vault shows its ID once and opens with it in another browser", async ({ visitor, newVisitor }) => {
   const { vault, overview, page } = visitor;
   await overview.open();
   await overview.followLink("Vault", page.getByRole("navigation").first());
-  await vault.hasHeading("Your vault");
+  await vault.expectHeading("Your vault");
   const id = await vault.make();
   expect(id).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
   await expect(page.locator("body")).not.toContainText(id);
   await vault.add({ key: "jbsw y3dp ehpk 3pxp", issuer: "GitHub", account: "ada" });
-  await vault.told("Added.", "New entries: 1.");
+  await vault.expectStatus("Added.", "New entries: 1.");
   await vault.add({ key: `otpauth://totp/Registrar:ada?secret=${OTHER}&issuer=Registrar&algorithm=SHA256&digits=8&period=60` });
   const codes = async ({ vault }: typeof visitor) => {
-    const [github, registrar] = [new App(KEY), new App(OTHER, { algorithm: "SHA256", digits: 8, period: 60 })];
+    const [github, registrar] = [new TotpApp(KEY), new TotpApp(OTHER, { algorithm: "SHA256", digits: 8, period: 60 })];
     await expect(async () => {
       expect([await vault.code("GitHub"), await vault.code("Registrar")]).toEqual([github.now(), registrar.now()]);
     }).toPass();
   };
   await codes(visitor);
   await vault.reload();
-  await vault.isOpen();
+  await vault.expectOpen();
   await codes(visitor);
 
   const other = await newVisitor();
   await other.vault.open();
   await other.vault.openWith(id.toUpperCase().replaceAll("-", ""));
-  await other.vault.isOpen();
+  await other.vault.expectOpen();
   await codes(other);
   await other.vault.choose("Close vault");
   await expect(other.vault.rows).toHaveCount(0);
@@ -44,29 +44,29 @@ test("a vault is made, filled and opened in another browser by its ID, which is 
   await expect(other.page.getByRole("button", { name: "Create a vault" })).toBeVisible();
 });
 
-test("a code is copied, and the one after it is shown before it ends", async ({ visitor }) => {
+test("the current code can be copied, and the next one appears shortly before it expires", async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.clock.install();
   await vault.open();
   await vault.make();
   await vault.add({ key: KEY, issuer: "GitHub", account: "ada", period: 15 });
-  await vault.told("Added.");
+  await vault.expectStatus("Added.");
   // TOTP is HOTP with the time step as the counter (RFC 6238, section 4.2).
   const step = Math.floor(Date.now() / 15_000) + 4;
   await page.clock.pauseAt(step * 15_000 + 1_000);
-  await expect.poll(() => vault.code("GitHub")).toBe(tokenCode(KEY, step));
+  await expect.poll(() => vault.code("GitHub")).toBe(hotpCode(KEY, step));
   const next = vault.row("GitHub").locator("[data-next-code]");
   await expect(next).toBeEmpty();
   await vault.do(/^Copy code/);
-  await vault.told("Copied.", "GitHub");
+  await vault.expectStatus("Copied.", "GitHub");
   await page.clock.fastForward(11_000);
-  await expect(next).toHaveText(`next: ${tokenCode(KEY, step + 1).replace(/^.../u, "$& ")}`);
-  const field = (await vault.adding()).getByLabel("Setup key");
+  await expect(next).toHaveText(`next: ${hotpCode(KEY, step + 1).replace(/^.../u, "$& ")}`);
+  const field = (await vault.openAddDialog()).getByLabel("Setup key");
   await field.press("ControlOrMeta+v");
-  await expect(field).toHaveValue(tokenCode(KEY, step));
+  await expect(field).toHaveValue(hotpCode(KEY, step));
 });
 
-test("where the device's clock is wrong the page says so, and shows the right codes", async ({ visitor }) => {
+test("a wrong device clock shows a warning and correct codes", async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.addInitScript(() => {
     const now = Date.now.bind(Date);
@@ -74,18 +74,18 @@ test("where the device's clock is wrong the page says so, and shows the right co
   });
   await vault.open();
   await vault.make();
-  await vault.told("The clock of this device is 3 minutes fast.");
+  await vault.expectStatus("The clock of this device is 3 minutes fast.");
   await vault.add({ key: KEY, issuer: "GitHub" });
-  const github = new App(KEY);
+  const github = new TotpApp(KEY);
   await vault.expectCode("GitHub", github);
 });
 
-test("what was searched for in one vault hides nothing in the next one", async ({ visitor }) => {
+test("closing a vault clears the search filter", async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.make();
   await vault.importLinks(["A", "B"].map((name) => `otpauth://totp/${name}:ada?secret=${KEY}${name}A======&issuer=${name}`).join("\n"));
-  await vault.told("New entries: 2.");
+  await vault.expectStatus("New entries: 2.");
   await page.getByLabel("Search").fill("nothing");
   await expect(page.getByText("No entries found")).toBeVisible();
   await vault.choose("Close vault");
@@ -94,12 +94,12 @@ test("what was searched for in one vault hides nothing in the next one", async (
   await expect(vault.rows).toHaveCount(1);
 });
 
-test("an entry is edited, deleted and brought back, and what another device did meanwhile is not overwritten", async ({ visitor, newVisitor }) => {
+test("a conflicting edit from another device is reported, and a deletion can be undone", async ({ visitor, newVisitor }) => {
   const { vault } = visitor;
   await vault.open();
   const id = await vault.make();
   await vault.add({ key: KEY, issuer: "GitHub", account: "ada" });
-  await vault.told("Added.");
+  await vault.expectStatus("Added.");
   const other = await newVisitor();
   await other.vault.open();
   await other.vault.openWith(id);
@@ -108,71 +108,71 @@ test("an entry is edited, deleted and brought back, and what another device did 
   await vault.edit("GitHub");
   await vault.dialog.getByLabel("Service").fill("Forge");
   await vault.do("Save", vault.dialog);
-  await vault.told("Saved.");
+  await vault.expectStatus("Saved.");
   await expect(vault.row("Forge")).toBeVisible();
 
   await other.vault.edit("GitHub");
   await other.vault.dialog.getByLabel("Service").fill("Mine");
   await other.vault.do("Save", other.vault.dialog);
-  await other.vault.told("This entry was changed on another device.");
+  await other.vault.expectStatus("This entry was changed on another device.");
   await expect(other.vault.dialog.getByLabel("Service")).toHaveValue("Forge");
   await other.vault.dialog.getByLabel("Service").fill("Mine");
   await other.vault.do("Save", other.vault.dialog);
-  await other.vault.told("Saved.");
+  await other.vault.expectStatus("Saved.");
   await expect(other.vault.row("Mine")).toBeVisible();
   await vault.choose("Refresh");
   await expect(vault.row("Mine")).toBeVisible();
 
   await vault.edit("Mine");
   await vault.do("Delete", vault.dialog);
-  await vault.told("Deleted.", "Mine was deleted.");
+  await vault.expectStatus("Deleted.", "Mine was deleted.");
   await expect(vault.rows).toHaveCount(0);
   await vault.do("Undo");
-  await vault.told("Restored.");
+  await vault.expectStatus("Restored.");
   await expect(vault.row("Mine")).toBeVisible();
   expect(await vault.code("Mine")).toMatch(/^\d{6}$/);
   await other.vault.choose("Refresh");
   await expect(other.vault.row("Mine")).toBeVisible();
 });
 
-test("a change whose response is lost is looked up, and a deletion can still be undone", async ({ visitor }) => {
+test("a change whose response is lost is reconciled, and a deletion can still be undone", async ({ visitor }) => {
   const { vault } = visitor;
   await vault.open();
   await vault.make();
   await vault.add({ key: OTHER, issuer: "Token", type: "hotp", counter: 0 });
-  await vault.told("Added.");
+  await vault.expectStatus("Added.");
   await vault.losingResponse(async () => {
     await vault.do("Next code for Token");
-    expect(await vault.code("Token")).toBe(tokenCode(OTHER, 0));
+    expect(await vault.code("Token")).toBe(hotpCode(OTHER, 0));
   });
   const remove = async () => {
     await vault.edit("Token");
     await vault.do("Delete", vault.dialog);
   };
   const undo = async () => {
-    await vault.told("Deleted.", "Token was deleted.");
+    await vault.expectStatus("Deleted.", "Token was deleted.");
     await expect(vault.rows).toHaveCount(0);
     await vault.do("Undo");
-    await vault.told("Restored.");
+    await vault.expectStatus("Restored.");
     await expect(vault.row("Token")).toBeVisible();
   };
   await vault.losingResponse(async () => {
     await remove();
-    await vault.told("Deleted.");
+    await vault.expectStatus("Deleted.");
   });
   await undo();
 
   await vault.losingResponse(async () => {
     await remove();
-    await vault.told("We don’t know whether your change was saved.");
+    await vault.expectStatus("We don’t know whether your change was saved.");
   }, { staysAway: true });
   await vault.choose("Refresh");
   await undo();
   await vault.do("Next code for Token");
-  await expect(async () => expect(await vault.code("Token")).toBe(tokenCode(OTHER, 1))).toPass();
+  await expect(async () => expect(await vault.code("Token")).toBe(hotpCode(OTHER, 1))).toPass();
 });
 
-test("the browser asks before a new vault ID is lost that was not saved yet", async ({ visitor }) => {
+test("leaving the page with an unsaved vault ID asks for confirmation", async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.do("Create a vault");
@@ -186,17 +186,17 @@ test("the browser asks before a new vault ID is lost that was not saved yet", as
   await expect.poll(() => asked).toEqual(["beforeunload"]);
   await expect(vault.newId).toHaveText(id);
   await vault.do("I’ve saved it");
-  await vault.isOpen();
+  await vault.expectOpen();
   await vault.press("Deutsch");
   await expect(page.getByRole("button", { name: "Neu", exact: true })).toBeVisible();
   expect(asked).toHaveLength(1);
 });
 
-test("two browsers press for the codes of one token at random, and never get the same one", async ({ visitor, newVisitor }) => {
+test("concurrent HOTP requests from two browsers never get the same code", async ({ visitor, newVisitor }) => {
   await visitor.vault.open();
   const id = await visitor.vault.make();
   await visitor.vault.add({ key: OTHER, issuer: "Token", type: "hotp", counter: 0 });
-  await visitor.vault.told("Added.");
+  await visitor.vault.expectStatus("Added.");
   const other = await newVisitor();
   await other.vault.open();
   await other.vault.openWith(id);
@@ -212,11 +212,11 @@ test("two browsers press for the codes of one token at random, and never get the
     return got;
   };
   const both = await Promise.all([presses(visitor, 10), presses(other, 10)]);
-  const expected = [...Array(20).keys()].map((counter) => tokenCode(OTHER, counter));
+  const expected = [...Array(20).keys()].map((counter) => hotpCode(OTHER, counter));
   expect(both.flat().sort()).toEqual(expected.sort());
 });
 
-test("of a list the valid entries are imported, and what is exported is the same again", async ({ visitor, newVisitor }) => {
+test("importing links skips invalid ones, and the export matches the valid ones", async ({ visitor, newVisitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.make();
@@ -226,18 +226,18 @@ test("of a list the valid entries are imported, and what is exported is the same
     `otpauth://hotp/C:three?secret=${OTHER}&issuer=C&algorithm=SHA1&digits=6&counter=7`,
   ];
   await vault.importLinks([...lines, "otpauth://totp/D?secret=1", "nonsense"].join("\n"));
-  await vault.told("Nothing was imported.", "Some entries can’t be imported.");
+  await vault.expectStatus("Nothing was imported.", "Some entries can’t be imported.");
   await expect(vault.dialog.getByText("Entries to import: 3")).toBeVisible();
   await expect(vault.dialog.getByRole("listitem")).toHaveText([/^D That’s not a valid setup key/, /^Number 5 That’s not a valid otpauth link/]);
   await expect(vault.rows).toHaveCount(0);
   await vault.do("Import");
-  await vault.told("Added.", "New entries: 3.");
+  await vault.expectStatus("Added.", "New entries: 3.");
   await vault.choose("Import and export");
   await page.getByLabel("Export of another app").setInputFiles({ name: "all.txt", mimeType: "text/plain", buffer: Buffer.from(["", "# mine", ...lines].join("\r\n")) });
-  await vault.told("Read.");
+  await vault.expectStatus("Read.");
   await vault.do("Import");
-  await vault.told("Nothing was added.");
-  expect(await vault.takeOut()).toEqual(lines);
+  await vault.expectStatus("Nothing was added.");
+  expect(await vault.exportLinks()).toEqual(lines);
   const download = page.waitForEvent("download");
   await vault.do("Download", page.locator("[data-out]"));
   const file = readFileSync(await (await download).path(), "utf8");
@@ -249,16 +249,16 @@ test("of a list the valid entries are imported, and what is exported is the same
   await elsewhere.vault.open();
   await elsewhere.vault.make();
   await elsewhere.vault.importLinks(file);
-  await elsewhere.vault.told("New entries: 3.");
-  expect(await elsewhere.vault.takeOut()).toEqual(lines);
+  await elsewhere.vault.expectStatus("New entries: 3.");
+  expect(await elsewhere.vault.exportLinks()).toEqual(lines);
 });
 
-test("a mistyped vault ID opens no vault, and the field is marked and has the focus", async ({ visitor, newVisitor }) => {
+test("a mistyped vault ID is rejected, and its field is marked and focused", async ({ visitor, newVisitor }) => {
   const { vault } = visitor;
   await vault.open();
   const id = await vault.make();
   await vault.add({ key: KEY, issuer: "GitHub" });
-  await vault.told("Added.");
+  await vault.expectStatus("Added.");
   const other = await newVisitor();
   await other.vault.open();
   const typed = `${id.slice(0, -1)}${id.endsWith("0") ? "1" : "0"}`;
@@ -266,7 +266,7 @@ test("a mistyped vault ID opens no vault, and the field is marked and has the fo
   const cases = { "not an id": "That’s not a vault ID.", [typed]: "This vault ID has a typing mistake.", [randomUUID()]: "Nothing is stored under this ID." };
   for (const [text, told] of Object.entries(cases)) {
     await other.vault.openWith(text);
-    await other.vault.told(told);
+    await other.vault.expectStatus(told);
     await expect(other.vault.idField).toHaveValue(text);
     await expect(other.vault.idField).toHaveAttribute("aria-invalid", "true");
     await expect(other.vault.idField).toBeFocused();
@@ -276,14 +276,14 @@ test("a mistyped vault ID opens no vault, and the field is marked and has the fo
   await expect(other.vault.row("GitHub")).toBeVisible();
 });
 
-test("a long list leaves everything in reach, and after a deletion the focus goes on to the next entry", async ({ visitor }) => {
+test("a long list keeps its controls at the top, and deleting an entry focuses its neighbour", async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.setViewportSize({ width: 390, height: 780 });
   await vault.open();
   await vault.make();
   const names = [...Array(40).keys()].map((n) => `Service ${String(n).padStart(2, "0")}`);
   await vault.importLinks(names.map((name, n) => `otpauth://totp/${name}:ada?secret=${secretOf(n)}&issuer=${name}`).join("\n"));
-  await vault.told("New entries: 40.");
+  await vault.expectStatus("New entries: 40.");
   await page.evaluate(() => scrollTo(0, 0));
   const bottom = async (it: Locator) => ((await it.boundingBox())?.y ?? NaN) + ((await it.boundingBox())?.height ?? NaN);
   expect(await bottom(vault.row("Service 00").locator("[data-code]")), "the first code").toBeLessThanOrEqual(300 + (await height(page.locator(".demo"))));
@@ -292,47 +292,47 @@ test("a long list leaves everything in reach, and after a deletion the focus goe
   for (const button of buttons) expect(await bottom(button)).toBeLessThan(300);
   await vault.edit("Service 20");
   await vault.do("Delete", vault.dialog);
-  await vault.told("Deleted.");
+  await vault.expectStatus("Deleted.");
   await expect(vault.row("Service 21").locator("[data-code]")).toBeFocused();
   await vault.edit("Service 39");
   await vault.do("Delete", vault.dialog);
   await expect(vault.row("Service 38").locator("[data-code]")).toBeFocused();
 });
 
-test("what does not fit is told, and nothing typed is lost", async ({ visitor }) => {
+test("invalid input shows an error and stays in the form", async ({ visitor }) => {
   const { vault } = visitor;
   await vault.open();
   await vault.openWith("not an id");
-  await vault.told("That’s not a vault ID.");
+  await vault.expectStatus("That’s not a vault ID.");
   await expect(vault.idField).toHaveValue("not an id");
   await vault.openWith("8f14e45f-ceea-467f-a0e6-8f14e45fceea");
-  await vault.told("Nothing is stored under this ID.");
+  await vault.expectStatus("Nothing is stored under this ID.");
   await vault.do("Create a vault with this ID");
-  await vault.isOpen();
-  const form = await vault.adding();
+  await vault.expectOpen();
+  const form = await vault.openAddDialog();
   await vault.add({ key: "not base 32!", issuer: "Here" });
-  await vault.told("That’s not a valid setup key.");
+  await vault.expectStatus("That’s not a valid setup key.");
   await expect(form.getByLabel("Service")).toHaveValue("Here");
   await vault.add({ key: "otpauth://other/x?secret=AAAA" });
-  await vault.told("This type of code is not supported.");
+  await vault.expectStatus("This type of code is not supported.");
   await vault.add({ key: "otpauth:totp/x" });
-  await vault.told("That’s not a valid otpauth link.");
+  await vault.expectStatus("That’s not a valid otpauth link.");
   await form.getByLabel("Setup key").fill(KEY);
   await form.getByText("Advanced settings").click();
   await form.getByLabel("Seconds for each code").fill("7");
   await vault.do("Add");
-  await vault.told("A setting is not valid.");
+  await vault.expectStatus("A setting is not valid.");
   await form.getByLabel("Seconds for each code").fill("60");
   await form.getByLabel("Save it for the open2fa program").check();
   await vault.do("Add");
-  await vault.told("The open2fa program can’t use this entry.");
+  await vault.expectStatus("The open2fa program can’t use this entry.");
   await expect(vault.rows).toHaveCount(0);
   await form.getByLabel("Save it for the open2fa program").uncheck();
   await vault.do("Add");
   await expect(vault.row("Here")).toBeVisible();
 });
 
-test("without scripts the page says why the vault needs them", async ({ newVisitor }) => {
+test("without scripts, the vault shows a notice and no controls", async ({ newVisitor }) => {
   const { vault, page } = await newVisitor({ javaScriptEnabled: false });
   await vault.open();
   await expect(page.locator("noscript .note-title")).toHaveText("The vault needs JavaScript");
@@ -349,12 +349,12 @@ async function height(it: Locator): Promise<number> {
   return (await it.count()) > 0 ? ((await it.boundingBox())?.height ?? 0) : 0;
 }
 
-test("what the open2fa program pushed is read here, and what is added in its format it pulls", { tag: "@slow" }, async ({ visitor, portal }) => {
+test("entries synchronise with the open2fa program in both directions", { tag: "@slow" }, async ({ visitor, portal }) => {
   const { vault, page } = visitor;
   await vault.open();
   const id = await vault.make();
   await vault.add({ key: OTHER, issuer: "Sealed", account: "ada" });
-  await vault.told("Added.");
+  await vault.expectStatus("Added.");
   const [laptop, phone] = [new Open2fa(portal.origin, id), new Open2fa(portal.origin, id)];
   try {
     laptop.run("remote", "init");
@@ -363,18 +363,18 @@ test("what the open2fa program pushed is read here, and what is added in its for
     await vault.choose("Refresh");
     await expect(vault.rows).toHaveCount(2);
     await expect(vault.row("Shop").getByText("open2fa")).toBeVisible();
-    const shop = new App(KEY);
+    const shop = new TotpApp(KEY);
     await vault.expectCode("Shop", shop);
 
     await vault.add({ key: "MFRGGZDFMZTWQ2LK", account: "Game", old: true });
-    await vault.told("Added.");
+    await vault.expectStatus("Added.");
     phone.run("remote", "init");
     phone.run("remote", "pull");
     expect(phone.list()).toEqual({ Shop: KEY, Game: "MFRGGZDFMZTWQ2LK" });
 
     await vault.edit("Shop");
     await vault.do("Convert", vault.dialog);
-    await vault.told("Converted.");
+    await vault.expectStatus("Converted.");
     await expect(vault.row("Shop").getByText("open2fa")).toBeHidden();
     await vault.expectCode("Shop", shop);
     expect(laptop.list("remote")).toEqual({ Game: "MFRGGZDFMZTWQ2LK" });
@@ -384,10 +384,10 @@ test("what the open2fa program pushed is read here, and what is added in its for
     await expect(vault.rows).toHaveCount(2);
 
     await vault.add({ key: "MFRGGZDFMZTWQ2LK", account: "Third", old: true });
-    await vault.told("Added.");
+    await vault.expectStatus("Added.");
     await vault.choose("Import and export");
     await vault.do("Convert all");
-    await vault.told("Converted entries: 1.");
+    await vault.expectStatus("Converted entries: 1.");
     await expect(page.getByText("open2fa", { exact: true }).locator("visible=true")).toHaveCount(0);
   } finally {
     laptop.end();
@@ -402,7 +402,7 @@ test("an entry in the open2fa format keeps its code when it is converted", async
   await expect(vault.row("Shop").getByText("open2fa")).toBeVisible();
   await vault.edit("Shop");
   await vault.do("Convert", vault.dialog);
-  await vault.told("Converted.");
+  await vault.expectStatus("Converted.");
   await expect(vault.row("Shop").getByText("open2fa")).toBeHidden();
-  await vault.expectCode("Shop", new App(KEY));
+  await vault.expectCode("Shop", new TotpApp(KEY));
 });

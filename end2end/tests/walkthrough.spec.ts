@@ -1,16 +1,16 @@
 // The whole walkthrough with all four factors, to the overview afterwards, and back to the start.
-import { App, scan, tokenCode } from "../fixtures/authenticator.ts";
+import { TotpApp, scan, hotpCode } from "../fixtures/authenticator.ts";
 import { SecurityKey } from "../fixtures/security-key.ts";
 import { expect, test } from "../fixtures/test.ts";
 import type { Visitor } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
 
-test("four doors are passed with the demo's own helpers and a key, and the walk starts over", async ({ visitor }) => {
+test("the walkthrough with the demo tools reaches level 3 and can be restarted", async ({ visitor }) => {
   const { overview, emailCode, outbox, totp, hotp, phone, securityKeys: keys } = visitor;
   await SecurityKey.plugIn(visitor.page);
   await overview.open();
-  await overview.leadsOnTo(texts.toEmailCode);
-  await emailCode.askFor("ada@example.org");
+  await overview.continueTo(texts.toEmailCode);
+  await emailCode.requestCode("ada@example.org");
   await emailCode.followLink("outbox");
   const mailed = await outbox.newestCode();
   await outbox.followLink(texts.backToEmailCode);
@@ -28,41 +28,41 @@ test("four doors are passed with the demo's own helpers and a key, and the walk 
   await hotp.choose();
   await hotp.followLink(texts.toPhone);
   await phone.scanToken();
-  const first = await phone.tokenCode();
+  const first = await phone.hotpCode();
   await phone.followLink(texts.backToHotp);
   await hotp.type(first);
 
   await hotp.followLink(texts.toSecurityKey);
   await keys.register();
   await keys.try();
-  await keys.says("works.");
+  await keys.expectMessage("works.");
   await overview.open();
   await isComplete(visitor);
   await startsOver(visitor);
 });
 
-test.describe("with other people's parts", () => {
-  test.use({ letters: "mail server" });
+test.describe("with external programs", () => {
+  test.use({ mailDelivery: "mail server" });
 
-  test("four doors are passed by mail, camera, oathtool and a U2F key, and the walk starts over", { tag: "@redis" }, async ({ visitor, mail }) => {
+  test("the walkthrough with SMTP, zbarimg, oathtool and a U2F key reaches level 3 and can be restarted", { tag: "@redis" }, async ({ visitor, mail }) => {
     const { overview, emailCode, totp, hotp, securityKeys: keys, page } = visitor;
     await SecurityKey.plugIn(page, { protocol: "u2f" });
     await overview.open();
-    await overview.leadsOnTo(texts.toEmailCode);
-    await emailCode.askFor("ada@example.org");
-    await expect.poll(() => mail?.letters.length).toBe(1);
+    await overview.continueTo(texts.toEmailCode);
+    await emailCode.requestCode("ada@example.org");
+    await expect.poll(() => mail?.emails.length).toBe(1);
     await emailCode.type(mail?.to("ada@example.org")?.subject?.match(/\d{6}/)?.[0] ?? "");
 
     await emailCode.followLink(texts.toTotp);
     await totp.choose();
-    const app = App.of(scan(await page.screenshot({ fullPage: true })));
+    const app = TotpApp.of(scan(await page.screenshot({ fullPage: true })));
     await totp.type(app.now());
 
     await totp.followLink(texts.toHotp);
     await hotp.choose();
     const seen = new URL(scan(await page.screenshot({ fullPage: true })));
     expect(seen.searchParams.get("counter")).toBe("0");
-    await hotp.type(tokenCode(seen.searchParams.get("secret") ?? "", 0));
+    await hotp.type(hotpCode(seen.searchParams.get("secret") ?? "", 0));
 
     await hotp.followLink(texts.toSecurityKey);
     await keys.register();
@@ -73,23 +73,23 @@ test.describe("with other people's parts", () => {
   });
 });
 
-const DOORS = ["Email code", "Authenticator app", "Counter token", "Security key"] as const;
+const METHODS = ["Email code", "Authenticator app", "Counter token", "Security key"] as const;
 
 async function isComplete({ overview }: Visitor) {
-  await overview.hasHeading(texts.allPassed);
-  for (const door of DOORS) await expect(overview.door(door)).toContainText(/Verified at \d\d:\d\d/);
+  await overview.expectHeading(texts.allPassed);
+  for (const method of METHODS) await expect(overview.method(method)).toContainText(/Verified at \d\d:\d\d/);
   await expect(overview.page.getByRole("region", { name: "Your session" })).toContainText("Level 3 of 3");
-  for (const door of DOORS) await expect(overview.protection.getByRole("rowheader", { name: door })).toBeVisible();
+  for (const method of METHODS) await expect(overview.protection.getByRole("rowheader", { name: method })).toBeVisible();
 }
 
 /** Deletes the session, and checks that nothing of it is left. */
 async function startsOver({ overview, totp, page }: Visitor) {
   const before = await page.context().cookies();
   await overview.startOver();
-  await overview.hasHeading(texts.walkthrough);
-  await overview.isAt(0, "no email address confirmed yet");
-  await expect(overview.door("Email code")).toContainText("Next step");
-  for (const door of DOORS.slice(1)) await expect(overview.door(door)).toContainText(texts.notSetUp);
+  await overview.expectHeading(texts.walkthrough);
+  await overview.expectLevel(0, "no email address confirmed yet");
+  await expect(overview.method("Email code")).toContainText("Next step");
+  for (const method of METHODS.slice(1)) await expect(overview.method(method)).toContainText(texts.notSetUp);
   await expect(overview.protection).toHaveCount(0);
   expect((await page.context().cookies())[0]?.value).not.toBe(before[0]?.value);
   await totp.open();

@@ -1,9 +1,9 @@
-// Walks through the pages that need applications behind the gate.
+// Scenarios for the pages that need applications behind the gate.
 import { type Browser, type BrowserContext, type Route, expect } from "@playwright/test";
 import type { Postern } from "../fixtures/postern.ts";
-import { Watch } from "../fixtures/monitor.ts";
+import { Monitor } from "../fixtures/monitor.ts";
 import { Visitor } from "../pages/visitor.ts";
-import type { Seen } from "./walks.ts";
+import type { Checkpoint } from "./scenarios.ts";
 
 export const RULES = `
 [[rule]]
@@ -21,27 +21,27 @@ hosts = ["calendar.postern.localhost", "*.apps.postern.localhost"]
 level = 1
 `;
 
-export async function appPasswordWalk(visitor: Visitor, seen: Seen) {
+export async function appPasswordScenario(visitor: Visitor, checkpoint: Checkpoint) {
   const { account, appPassword } = visitor;
-  await visitor.signsIn();
-  await visitor.addsApp();
+  await visitor.signInByEmail();
+  await visitor.enrolTotp();
   await account.open();
-  await seen("account-no-app-password");
+  await checkpoint("account-no-app-password");
   await appPassword.open();
-  await seen("app-password-new");
+  await checkpoint("app-password-new");
   await appPassword.create("Calendar");
-  await seen("app-password-no-application");
+  await checkpoint("app-password-no-application");
   await appPassword.create("x".repeat(41), "calendar.postern.localhost", "*.apps.postern.localhost");
-  await seen("app-password-bad-name");
+  await checkpoint("app-password-bad-name");
   await appPassword.create("Calendar on a phone with a long name");
-  await seen("app-password-created");
+  await checkpoint("app-password-created");
   await account.open();
-  await seen("account-app-password");
+  await checkpoint("account-app-password");
   for (let count = 1; count <= 20; count++) {
     await appPassword.open();
     await appPassword.create(`Program ${count}`, "calendar.postern.localhost");
   }
-  await seen("app-password-too-many");
+  await checkpoint("app-password-too-many");
 }
 
 /** Stands in for the applications and their reverse proxy, which asks the portal about each request. */
@@ -76,26 +76,26 @@ class Proxy {
   }
 }
 
-/** From an application to the sign-in and back, and through everything that can go wrong. `seen` gets the browser. */
-export async function applicationWalk(browser: Browser, portal: Postern, seenBy: (visitor: Visitor) => Seen) {
+/** From an application to the sign-in and back, and through everything that can go wrong. `checkpoint` gets the browser. */
+export async function applicationScenario(browser: Browser, portal: Postern, checkpointFor: (visitor: Visitor) => Checkpoint) {
   const context = await browser.newContext({ baseURL: portal.origin, ignoreHTTPSErrors: true });
   const proxy = new Proxy(context, portal);
   await proxy.start();
   // Unlike the other pages, these have a style of their own, as applications show them too.
-  const visitor = new Visitor(await context.newPage(), new Watch(portal.origin));
-  const [page, seen] = [visitor.page, seenBy(visitor)];
+  const visitor = new Visitor(await context.newPage(), new Monitor(portal.origin));
+  const [page, checkpoint] = [visitor.page, checkpointFor(visitor)];
   const opens = async (url: string, heading: string | RegExp, state: string) => {
     await page.goto(`https://${url}`);
     await expect(page.getByRole("heading", { level: 1 })).toHaveText(heading);
-    await seen(state);
+    await checkpoint(state);
   };
 
   await opens("other.postern.localhost/", "This page is not available", "gate-no-rule");
   await opens("calendar.postern.localhost/%61dmin", "This page is not available", "gate-ambiguous-path");
   await opens("calendar.postern.localhost/week", /Sign in/, "gate-sign-in");
-  await visitor.signIn.askFor("ada@example.org");
-  await visitor.signIn.type(await visitor.readsCode(visitor.signIn));
-  await seen("account-new-from-application");
+  await visitor.signIn.requestCode("ada@example.org");
+  await visitor.signIn.type(await visitor.readCode(visitor.signIn));
+  await checkpoint("account-new-from-application");
 
   const heading = page.getByRole("heading", { level: 1 });
   await visitor.account.followLink(/calendar/);
@@ -115,6 +115,6 @@ export async function applicationWalk(browser: Browser, portal: Postern, seenBy:
   proxy.passesCookies = false;
   await opens("calendar.postern.localhost/", /does not recognise you/, "gate-cookie-not-passed-on");
   await page.goto("/gate?ticket=old");
-  await seen("gate-expired");
+  await checkpoint("gate-expired");
   await context.close();
 }

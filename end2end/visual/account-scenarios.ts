@@ -1,0 +1,199 @@
+// Scenarios for the pages of an account, in every state that a person can reach within minutes.
+import { hotpCode } from "../fixtures/authenticator.ts";
+import { SecurityKey } from "../fixtures/security-key.ts";
+import { ADA, type Visitor } from "../pages/visitor.ts";
+import type { Scenario } from "./scenarios.ts";
+import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
+
+export const accountScenarios: Record<string, Scenario> = {
+  async "sign-up"(visitor, checkpoint) {
+    const { signIn, account, stepUp } = visitor;
+    await signIn.open();
+    await checkpoint("sign-in-ask");
+    await signIn.requestCode("ada");
+    await checkpoint("sign-in-ask-no-address");
+    await signIn.requestCode(ADA);
+    await checkpoint("sign-in-sent");
+    const code = await visitor.readCode(signIn);
+    await signIn.type("");
+    await checkpoint("sign-in-code-missing");
+    await signIn.type(otherThan(code));
+    await checkpoint("sign-in-code-wrong");
+    await signIn.resend();
+    await checkpoint("sign-in-too-soon");
+    await signIn.type(code);
+    await checkpoint("account-made");
+    await account.open();
+    await checkpoint("account-empty");
+    await visitor.overview.open();
+    await checkpoint("overview-signed-in");
+    await visitor.totp.open();
+    await checkpoint("totp-choose-signed-in");
+    await stepUp.open();
+    await checkpoint("step-up-mail");
+    await account.open();
+    await account.signOut();
+    await checkpoint("sign-in-signed-out");
+  },
+
+  async "invalidated sign-in code"(visitor, checkpoint) {
+    const { signIn } = visitor;
+    await signIn.open();
+    await signIn.requestCode(ADA);
+    const code = await visitor.readCode(signIn);
+    for (let tries = 0; tries < 5; tries++) await signIn.type(otherThan(code));
+    await checkpoint("sign-in-void");
+  },
+
+  async "second factor"(visitor, checkpoint) {
+    const { account, recoveryCodes, signIn, securityKeys: keys, page } = visitor;
+    await SecurityKey.plugIn(page);
+    await visitor.signInByEmail("ada.byron.lovelace.of.the.analytical.engine+postern@mathematics.example.org");
+    const app = await visitor.enrolTotp();
+    await checkpoint("account-app-added");
+    const token = await visitor.enrolHotp();
+    await keys.open();
+    await checkpoint("keys-signed-in");
+    await keys.register("The blue key in the upper drawer");
+    await checkpoint("account-key-added");
+    await account.renewCodes();
+    await checkpoint("recovery-codes");
+    const [recovery = ""] = await recoveryCodes.codes();
+    await recoveryCodes.confirmSaved();
+    await checkpoint("account-full");
+    await account.part("Recovery codes").locator("summary").click();
+    await account.factor("Counter token").locator("summary").click();
+    await checkpoint("account-full-unfolded");
+    await account.open();
+    await account.rename("Authenticator app", "x".repeat(41));
+    await checkpoint("account-bad-name");
+    await account.rename("Authenticator app", "The phone with the broken glass");
+    await checkpoint("account-renamed");
+    await visitor.totp.open();
+    await checkpoint("totp-paired-signed-in");
+    await keys.open();
+    await checkpoint("keys-of-account");
+    await visitor.stepUp.open();
+    await checkpoint("step-up-key");
+    await visitor.stepUp.chooseMethod("Authenticator app");
+    await checkpoint("step-up-totp");
+    await account.open();
+    await account.signOut();
+
+    await visitor.signInByEmail("ada.byron.lovelace.of.the.analytical.engine+postern@mathematics.example.org");
+    await checkpoint("sign-in-key");
+    await signIn.second.chooseMethod("Authenticator app");
+    await checkpoint("sign-in-totp");
+    await signIn.second.type("");
+    await checkpoint("sign-in-totp-missing");
+    await signIn.second.type(app.wrong());
+    await checkpoint("sign-in-totp-wrong");
+    for (let tries = 0; tries < 4; tries++) await signIn.second.type(app.wrong());
+    await checkpoint("sign-in-totp-throttled");
+    await signIn.second.chooseMethod("Counter token");
+    await checkpoint("sign-in-hotp");
+    await signIn.second.type(hotpCode(token, 0));
+    await checkpoint("sign-in-hotp-spent");
+    await signIn.second.chooseMethod("Recovery code");
+    await checkpoint("sign-in-recovery");
+    await signIn.second.type("not one");
+    await checkpoint("sign-in-recovery-malformed");
+    await signIn.second.type(recovery.slice(0, -4) + "2222");
+    await checkpoint("sign-in-recovery-wrong");
+    await signIn.second.type(recovery);
+    await checkpoint("account-recovered");
+  },
+
+  async "account action"(visitor, checkpoint, portal) {
+    const { account, removeFactor, endSessions, changeAddress, deleteAccount, signIn } = visitor;
+    await visitor.signInByEmail();
+    await changeAddress.open();
+    await changeAddress.requestCode("grace@example.org");
+    await changeAddress.expectMessage("We sent a code a moment ago.");
+    await checkpoint("address-too-soon");
+    await visitor.enrolTotp();
+    await visitor.enrolHotp();
+    await account.startRemoval("Counter token");
+    await checkpoint("remove");
+    await removeFactor.confirm();
+    await checkpoint("account-removed");
+    await account.startRemoval("Authenticator app");
+    await checkpoint("remove-last");
+    await endSessions.open();
+    await checkpoint("end-sessions-none");
+    await changeAddress.open();
+    await checkpoint("address-ask");
+    await changeAddress.requestCode(ADA);
+    await checkpoint("address-same");
+    portal.clock.advance(COOLDOWN_SECONDS);
+    await changeAddress.requestCode("grace@example.org");
+    await checkpoint("address-sent");
+    await changeAddress.type("000");
+    await checkpoint("address-code-malformed");
+    await deleteAccount.open();
+    await checkpoint("delete");
+    await deleteAccount.type("eve@example.org");
+    await checkpoint("delete-refused");
+    await deleteAccount.type(ADA);
+    await checkpoint("sign-in-deleted");
+    await signIn.open();
+  },
+
+  async "save to account"(visitor, checkpoint) {
+    const { keep, overview, totp, page } = visitor;
+    await keep.open();
+    await checkpoint("keep-no-address");
+    await visitor.confirmAddress();
+    await keep.open();
+    await checkpoint("keep-nothing");
+    await SecurityKey.plugIn(page);
+    await visitor.enrolTotp();
+    await visitor.securityKeys.open();
+    await visitor.securityKeys.register("Blue key");
+    await totp.open();
+    await overview.open();
+    await checkpoint("overview-keep");
+    await keep.open();
+    await checkpoint("keep");
+    await keep.keep();
+    await checkpoint("account-kept");
+  },
+
+  async "existing account"(visitor, checkpoint) {
+    const { keep, account } = visitor;
+    await visitor.signInByEmail();
+    await account.signOut();
+    await visitor.confirmAddress();
+    await keep.open();
+    await keep.keep();
+    await checkpoint("keep-exists");
+  },
+
+  async "account freeze"(visitor, checkpoint) {
+    const { outbox, account } = visitor;
+    await visitor.at("/not-me?ticket=abc").open();
+    await checkpoint("not-me-gone");
+    await visitor.signInByEmail();
+    await visitor.enrolTotp();
+    await outbox.open();
+    await checkpoint("outbox-news");
+    const notMe = visitor.at(await linkIn(visitor));
+    await notMe.open();
+    await checkpoint("not-me");
+    await notMe.press("This wasn’t me");
+    await checkpoint("not-me-done");
+    await account.open();
+    await checkpoint("message-signed-out");
+  },
+};
+
+/** Returns the link in the newest notification. */
+async function linkIn({ outbox }: Visitor): Promise<string> {
+  const text = await outbox.page.getByRole("main").innerText();
+  const { pathname, search } = new URL(text.match(/http\S+\/not-me\?ticket=\S+/)?.[0] ?? "");
+  return pathname + search;
+}
+
+function otherThan(code: string): string {
+  return code.slice(0, -1) + ((Number(code.at(-1)) + 1) % 10);
+}
