@@ -33,7 +33,7 @@ test("the libraries that decrypt exports are the packages that end2end/package.j
   }
 });
 
-test("the types of every module of ours are checked, and none makes code of text or keeps anything in the browser", () => {
+test("every module is type-checked and uses neither eval nor browser storage", () => {
   const modules = readdirSync(new URL("..", import.meta.url), { recursive: true, encoding: "utf8" }).filter((path) => /^(?:vault|qr|quorum)\/.*\.js$/u.test(path));
   assert.ok(modules.length > 15, modules.join());
   for (const path of modules) {

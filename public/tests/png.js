@@ -14,10 +14,11 @@ export function pixelsOfPng(file) {
   const [palette, alpha] = [chunks.get("PLTE") ?? [], chunks.get("tRNS") ?? []];
   const rows = rowsOf(inflateSync(chunks.get("IDAT") ?? Buffer.alloc(0)), Math.ceil(width / 8), height);
   const data = new Uint8ClampedArray(width * height * 4);
+  const colors = [0, 1].map((color) => Uint8ClampedArray.of(...palette.slice(color * 3, color * 3 + 3), alpha[color] ?? 255));
   for (let at = 0; at < width * height; at += 1) {
     const [x, y] = [at % width, Math.floor(at / width)];
     const color = (rows[y][x >> 3] >> (7 - (x & 7))) & 1;
-    data.set([...palette.slice(color * 3, color * 3 + 3), alpha[color] ?? 255], at * 4);
+    data.set(colors[color], at * 4);
   }
   return { data, width, height };
 }

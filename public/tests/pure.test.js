@@ -9,21 +9,21 @@ import { file } from "../save.js";
 
 const LONG = ["1 second", "{n} seconds", "1 minute", "{n} minutes"];
 
-test("short spans are told in seconds and long ones in minutes rounded up", () => {
+test("short time spans are shown in seconds, long ones in minutes rounded up", () => {
   assert.equal(span(1, LONG), "1 second");
   assert.equal(span(90, LONG), "90 seconds");
   assert.equal(span(91, LONG), "2 minutes");
   assert.equal(span(0, LONG), "0 seconds");
 });
 
-test("what is over stays over, unless it begins again", () => {
+test("a finished countdown stays at zero unless it repeats", () => {
   assert.deepEqual(remaining(17, 0.2, 0), { secs: 17, over: false });
   assert.deepEqual(remaining(17, 17, 0), { secs: 0, over: true });
   assert.deepEqual(remaining(17, 17, 30), { secs: 30, over: false });
   assert.deepEqual(remaining(17, 48.5, 30), { secs: 29, over: false });
 });
 
-test("times are the viewer's, with the date only on another day", () => {
+test("times use the viewer's time zone, with a date only on another day", () => {
   const moment = new Date("2026-09-21T21:52:00Z");
   assert.equal(inWords(moment, new Date("2026-09-21T21:58:00Z"), "Europe/Paris", "en-GB"), "23:52");
   assert.equal(inWords(moment, new Date("2026-09-22T22:10:00Z"), "Europe/Paris", "en-GB"), "21 Sept, 23:52");
@@ -34,7 +34,7 @@ test("a key is copied without the spaces it is shown with", () => {
   assert.equal(withoutSpaces("JBSW Y3DP \n EHPK"), "JBSWY3DPEHPK");
 });
 
-test("a file has one line each, and an empty one between groups", () => {
+test("a saved file has one line per item and an empty line between groups", () => {
   const [head, codes] = [{}, {}];
   const lines = [
     { text: "Recovery codes\n for  Postern", group: head },

@@ -67,7 +67,7 @@ test("codes of qrencode are read at every size and level", async () => {
   }
 });
 
-test("a code is read whichever way it lies, and as light on dark", async () => {
+test("a rotated or inverted QR code is read", async () => {
   const picture = qrencode(LONG, "--size=4");
   const { width, height } = picture;
   const ways = {
@@ -104,14 +104,14 @@ test("a code that a camera saw askew and noisy is read", async () => {
   assert.equal(await read(colored(askew, (value) => value * 0.6 + 40 + noise())), SHORT);
 });
 
-test("what is transparent is paper", async () => {
+test("transparent pixels are read as white", async () => {
   const picture = qrencode(SHORT, "--size=4", "--background=00000000", "--foreground=000000ff");
   assert.equal(picture.data[3], 0, "the margin is transparent");
   assert.equal(await read(picture), SHORT);
   assert.deepEqual([...onWhite({ data: Uint8ClampedArray.of(0, 100, 255, 51), width: 1, height: 1 }).data], [204, 224, 255, 255]);
 });
 
-test("a picture without a code has none, and is not changed", async () => {
+test("an image without a QR code returns nothing and is not modified", async () => {
   const noise = Uint8ClampedArray.from({ length: 300 * 200 * 4 }, (_, at) => (at * at * 31) % 256);
   const before = noise.slice();
   assert.equal(await read({ data: noise, width: 300, height: 200 }), null);
@@ -119,7 +119,7 @@ test("a picture without a code has none, and is not changed", async () => {
   assert.equal(await read({ data: new Uint8ClampedArray(4), width: 1, height: 1 }), null);
 });
 
-test("what is drawn begins at its corner, without a quiet zone, and is read by other readers too", async () => {
+test("a drawn QR code has no quiet zone and is read by other decoders", async () => {
   for (const text of [SHORT, LONG, "5dae9a2e-8f0b-4f5a-9d5e-1f2a3b4c5d6e"]) {
     const { size, isDark } = await draw(text);
     assert.equal(size % 4, 1, "17 modules and four a version");
@@ -137,7 +137,7 @@ test("what is drawn begins at its corner, without a quiet zone, and is read by o
   await assert.rejects(draw("x".repeat(3000)));
 });
 
-test("a picture is made larger by squares", () => {
+test("scaling an image up repeats each pixel", () => {
   const large = enlarged({ data: Uint8ClampedArray.of(0, 0, 0, 255, 200, 100, 50, 255), width: 2, height: 1 }, 2);
   assert.deepEqual([large.width, large.height], [4, 2]);
   const row = [0, 0, 0, 255, 0, 0, 0, 255, 200, 100, 50, 255, 200, 100, 50, 255];

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { publicKeyOf, sign } from "../quorum/drill-key.js";
 import { read } from "../quorum/share.js";
 
-const { prefix, shares, drill } = JSON.parse(readFileSync(new URL("../../app/tests/quorum/shares.json", import.meta.url), "utf8"));
+const { prefix, shares, drill } = JSON.parse(readFileSync(new URL("../../app/tests/integration/quorum/shares.json", import.meta.url), "utf8"));
 
 test("the key and the signature of a share are those of the example", async () => {
   const share = await read(shares[0]);

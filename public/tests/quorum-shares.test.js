@@ -9,7 +9,7 @@ import { split } from "../quorum/shamir.js";
 import { deal } from "../quorum/share.js";
 import { flaw } from "./flaws.js";
 
-const example = JSON.parse(readFileSync(new URL("../../app/tests/quorum/shares.json", import.meta.url), "utf8"));
+const example = JSON.parse(readFileSync(new URL("../../app/tests/integration/quorum/shares.json", import.meta.url), "utf8"));
 
 const KEY = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
@@ -24,7 +24,7 @@ test("a key is split into the shares of the example", async () => {
   assert.deepEqual(await deal(readSecret(secret), { threshold, size: shares.length }, sequence()), { prefix, shares });
 });
 
-test("no two deals have anything in common, and every coefficient is random", async () => {
+test("two splits share no values, and every coefficient is random", async () => {
   const [one, other] = [await deal(readSecret(KEY), { threshold: 2, size: 2 }), await deal(readSecret(KEY), { threshold: 2, size: 2 })];
   assert.notEqual(one.prefix, other.prefix);
   /** @type {number[]} */

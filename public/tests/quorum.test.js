@@ -7,12 +7,12 @@ import { move } from "../quorum.js";
 const complete = { complete: true };
 const incomplete = { complete: false };
 
-test("what the page was made with changes nothing", () => {
+test("an event with the state already shown changes nothing", () => {
   assert.equal(move(complete, true, true, false), "nothing");
   assert.equal(move(incomplete, true, false, false), "nothing");
 });
 
-test("whoever asked sees the whole page anew, as there may be a code", () => {
+test("a progress event reloads the requester's page", () => {
   assert.equal(move(incomplete, false, true, false), "reload");
   assert.equal(move(complete, false, true, false), "reload");
 });

@@ -21,7 +21,7 @@ test("parameters go where they belong, and empty headers are left out", () => {
   });
 });
 
-test("an empty body is none", () => {
+test("an empty body is omitted", () => {
   const { init } = request("POST", "/hotp", [{ name: "body", in: "body", value: " " }]);
   assert.deepEqual(init, { method: "POST", headers: {} });
 });

@@ -6,7 +6,7 @@ import { Refused, Unreachable, answer, decode, encode, forVaults, options, reach
 
 const bytes = (...numbers) => Uint8Array.from(numbers).buffer;
 
-test("bytes travel as unpadded base64url and come back", () => {
+test("bytes round-trip through unpadded base64url", () => {
   assert.equal(encode(bytes(0xfb, 0xff)), "-_8");
   assert.equal(encode(bytes()), "");
   assert.deepEqual([...decode("-_8")], [0xfb, 0xff]);
@@ -15,7 +15,7 @@ test("bytes travel as unpadded base64url and come back", () => {
   assert.equal(encode(all.subarray(1, 3)), "AQI");
 });
 
-test("options for a new key get their bytes, and keep the rest", () => {
+test("creation options have their binary fields decoded and the rest unchanged", () => {
   const made = options({
     challenge: "AQI",
     rp: { id: "localhost", name: "Postern" },
@@ -31,7 +31,7 @@ test("options for a new key get their bytes, and keep the rest", () => {
   assert.equal(made.timeout, 300000);
 });
 
-test("options for a known key get theirs", () => {
+test("request options have their binary fields decoded", () => {
   const made = options({ challenge: "AQI", rpId: "localhost", allowCredentials: [{ type: "public-key", id: "BA" }] });
   assert.deepEqual([...made.allowCredentials[0].id], [4]);
   assert.equal("user" in made, false);
@@ -44,12 +44,12 @@ test("without a passkey nothing else about the options changes", () => {
   assert.equal(asked.authenticatorSelection.residentKey, "preferred");
 });
 
-test("a new key is asked to open vaults too, beside other extensions", () => {
+test("registration requests PRF and keeps other extensions", () => {
   assert.deepEqual(forVaults({ extensions: { appidExclude: "https://a.example" } }).extensions, { appidExclude: "https://a.example", credProps: true, prf: {} });
   assert.deepEqual(forVaults({}).extensions, { credProps: true, prf: {} });
 });
 
-test("what a key returns for extensions is not passed on, because it can be a secret", () => {
+test("extension results are not sent, because they can be secret", () => {
   const response = { clientDataJSON: bytes(2), attestationObject: bytes(3) };
   const results = { credProps: { rk: true }, prf: { results: { first: bytes(4) } } };
   const made = answer({ ...credential, response, getClientExtensionResults: () => results, clientExtensionResults: results });
@@ -64,7 +64,7 @@ const credential = {
   getClientExtensionResults: () => ({}),
 };
 
-test("a new key's answer has its transports, if the browser tells them", () => {
+test("an attestation includes transports if the browser reports them", () => {
   const response = { clientDataJSON: bytes(2), attestationObject: bytes(3) };
   const told = answer({ ...credential, response: { ...response, getTransports: () => ["usb", "nfc"] } });
   assert.deepEqual(told.response, { clientDataJSON: "Ag", attestationObject: "Aw", transports: ["usb", "nfc"] });
@@ -73,7 +73,7 @@ test("a new key's answer has its transports, if the browser tells them", () => {
   assert.deepEqual(answer({ ...credential, response }).response.transports, []);
 });
 
-test("a known key's answer has a user handle or none, never an empty one", () => {
+test("an assertion never has an empty user handle", () => {
   const response = { clientDataJSON: bytes(2), authenticatorData: bytes(3), signature: bytes(4) };
   const handle = (userHandle) => answer({ ...credential, response: { ...response, userHandle } }).response.userHandle;
   assert.equal(handle(bytes(5)), "BQ");
@@ -82,7 +82,7 @@ test("a known key's answer has a user handle or none, never an empty one", () =>
   assert.equal(handle(bytes()), null);
 });
 
-test("every refusal has its sentence", () => {
+test("every WebAuthn error maps to a message", () => {
   const named = (name) => sentence(Object.assign(new Error(name), { name }));
   assert.equal(named("NotAllowedError"), "cancelled");
   assert.equal(named("AbortError"), "cancelled");
@@ -94,21 +94,21 @@ test("every refusal has its sentence", () => {
   assert.equal(sentence(undefined), "failed");
 });
 
-test("a ceremony that gives nothing or throws a TypeError was cancelled, and the portal did answer", () => {
+test("a ceremony that returns null or throws a TypeError counts as cancelled", () => {
   assert.equal(sentence(new TypeError("Cannot read properties of undefined")), "cancelled");
   for (const nothing of [null, undefined, {}, { response: null }]) {
     assert.throws(() => answer(nothing), (error) => sentence(error) === "cancelled");
   }
 });
 
-test("a portal that cannot be reached, or answers what cannot be read, is away", async () => {
+test("a network error or unreadable response counts as an outage", async () => {
   for (const act of [async () => { throw new TypeError("Failed to fetch"); }, async () => JSON.parse("<html>"), async () => options(undefined)]) {
     await assert.rejects(reached(act), (error) => error instanceof Unreachable && sentence(error) === "away");
   }
   assert.equal(await reached(async () => 7), 7);
 });
 
-test("what the portal refuses is told by the page itself, but for haste and outages", () => {
+test("server errors are left to the page, except rate limits and outages", () => {
   for (const status of [401, 404, 409]) assert.equal(sentence(new Refused(status)), null);
   assert.equal(sentence(new Refused(429)), "often");
   assert.equal(sentence(new Refused(503)), "away");

@@ -18,7 +18,7 @@ function whole({ uri: _, counter, ...given }) {
   return { issuer: "", account: "", secret: "JBSWY3DPEHPK3PXP", algorithm: "SHA1", digits: 6, ...moves, ...given };
 }
 
-test("keys are read in every spelling, and what is no base32 is refused", () => {
+test("keys are parsed in every spelling, and invalid base32 is rejected", () => {
   for (const { typed, secret } of table["accepted keys"]) assert.equal(check({ secret: typed }).secret, secret, typed);
   for (const typed of table["refused keys"]) assert.equal(flaw(() => check({ secret: typed })), "secret", typed);
 });

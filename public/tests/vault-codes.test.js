@@ -69,13 +69,13 @@ test("Steam codes are those of the package steam-totp 2.1.2 for the same key", a
   for (const [seconds, code] of Object.entries(codes)) assert.equal(await totp(otp, Number(seconds)), code, seconds);
 });
 
-test("a step tells what is left of it, to the fraction", () => {
+test("a time step reports its remaining time with fractions", () => {
   assert.deepEqual(step({ period: 30 }, 59), { counter: 1, left: 1 });
   assert.deepEqual(step({ period: 30 }, 60), { counter: 2, left: 30 });
   assert.deepEqual(step({ period: 60 }, 89.75), { counter: 1, left: 30.25 });
 });
 
-test("codes that are kept are those that are made", async () => {
+test("cached codes equal computed codes", async () => {
   const codes = new Codes();
   const otp = check({ type: "hotp", secret: SEEDS.SHA1, counter: 0 });
   for (const counter of [0, 1, 1, 2, 0, 9, 8, 9]) assert.equal(await codes.at(otp, counter), await hotp(otp, counter));

@@ -20,7 +20,7 @@ class Copies {
   read = async () => this.lists;
 }
 
-test("the copy follows each change, and opens while the server is away", async () => {
+test("the offline copy follows each change and opens during an outage", async () => {
   const [fake, copies, uuid] = [new FakeVaultServer(), new Copies(), newUuid()];
   const server = new Server(fake.fetch);
   const vault = await Vault.open(uuid, server);

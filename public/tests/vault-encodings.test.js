@@ -17,14 +17,14 @@ test("base32 is that of RFC 4648, section 10, without padding", () => {
   }
 });
 
-test("base32 of every byte and length comes back", () => {
+test("base32 round-trips for every byte and length", () => {
   for (let length = 0; length < 64; length += 1) {
     const some = Uint8Array.from({ length }, (_, at) => (at * 89 + length * 7) % 256);
     assert.deepEqual(base32.decode(base32.encode(some)), some);
   }
 });
 
-test("what no bytes encode to is no base32", () => {
+test("invalid base32 is rejected", () => {
   for (const text of ["A", "ABC", "ABCDEF", "ABCDEFGHA", "M1", "M0", "M8", "M9", "my", "MY======", "M Y", "ÄÄ", "M\u0130"]) {
     assert.equal(base32.decode(text), null, text);
   }
@@ -33,7 +33,7 @@ test("what no bytes encode to is no base32", () => {
 });
 
 // draft-msporny-base58-03, section 5, and the vectors of Bitcoin Core's base58_encode_decode.json.
-test("base58 is Bitcoin's", () => {
+test("base58 matches Bitcoin's encoding", () => {
   const vectors = [
     ["", ""],
     ["48656c6c6f20576f726c6421", "2NEpo7TZRRrLZSi2U"],
@@ -54,7 +54,7 @@ test("base58 is Bitcoin's", () => {
   for (const text of ["0", "O", "I", "l", "a b", "2g=", "ä", "😀"]) assert.equal(base58.decode(text), null, text);
 });
 
-test("base64url has one text for the same bytes", () => {
+test("base64url accepts only the canonical encoding", () => {
   assert.equal(base64url.encode(hex("fbff")), "-_8");
   assert.deepEqual(base64url.decode("-_8"), hex("fbff"));
   for (let length = 0; length < 32; length += 1) {

@@ -178,7 +178,7 @@ for (const [name, [file, otps]] of Object.entries(encrypted)) {
   });
 }
 
-test("CSV of Bitwarden is read, and its export for one account is told", async () => {
+test("Bitwarden CSV is read, and an account-bound export is rejected", async () => {
   const csv = `folder,favorite,type,name,notes,fields,reprompt,login_uri,login_username,login_password,login_totp\r\n,,login,Shop,"a, b",,0,,ada,word,${SHOP_LINK}\r\n,,note,None,,,0,,,,\r\n`;
   assert.equal(formatOf(content(csv)).name, "Bitwarden");
   assert.deepEqual(await attempt(csv), { otps: [SHOP], refusals: [] });
@@ -186,14 +186,14 @@ test("CSV of Bitwarden is read, and its export for one account is told", async (
   assert.equal(await attempt(bound), "account-bound");
 });
 
-test("a file with many empty lines or columns is read in time, and an empty column at its end is one", async () => {
+test("a file with very many empty lines or columns is parsed, including a trailing empty column", async () => {
   assert.equal(await attempt("\n".repeat(1e6)), "unknown");
   const csv = `${",".repeat(1e5)}login_totp\n${"\n".repeat(1e5)}`;
   assert.deepEqual(await attempt(csv), { otps: [], refusals: [] });
   assert.equal(formatOf(content("login_totp,")).name, "Bitwarden");
 });
 
-test("an export of Google Authenticator is named", () => {
+test("a Google Authenticator export is recognised", () => {
   assert.equal(formatOf(content("otpauth-migration://offline?data=AA")).name, "Google Authenticator");
 });
 
@@ -211,7 +211,7 @@ test("a file that would take hours or all memory is refused before a password is
   assert.equal(await attempt({ ...bank, kdfIterations: 1e9 }), "costly");
 });
 
-test("an age file that was changed or cut off after it was encrypted is told to be damaged", async () => {
+test("a modified or truncated age file is reported as damaged", async () => {
   const file = age(LINKS, PASSWORD);
   const changed = Buffer.from(file);
   changed[file.length - 1] ^= 1;
@@ -221,7 +221,7 @@ test("an age file that was changed or cut off after it was encrypted is told to 
   }
 });
 
-test("decryption tells how far it is, and stops when it is told to", async () => {
+test("decryption reports progress and can be aborted", async () => {
   const read = content(await aegis(AEGIS, PASSWORD));
   /** @type {number[]} */
   const seen = [];
@@ -233,7 +233,7 @@ test("decryption tells how far it is, and stops when it is told to", async () =>
   await assert.rejects(async () => formatOf(read).read(read, { password: PASSWORD, onProgress: stop }), { message: "closed" });
 });
 
-test("more entries than a vault has are refused, and so is what is no list or no file of any app", async () => {
+test("too many entries and unknown formats are rejected", async () => {
   const db = { entries: Array(1001).fill(AEGIS.entries[0]) };
   const file = (/** @type {unknown} */ inside) => ({ version: 1, header: { slots: null }, db: inside });
   assert.equal(await attempt(file(db)), "too-many");

@@ -10,12 +10,12 @@ import { flaw } from "./flaws.js";
 const KEY = "JBSWY3DPEHPK3PXP";
 const USUAL = { type: "totp", issuer: "", account: "", secret: KEY, algorithm: "SHA1", digits: 6, period: 30 };
 
-test("a URI is told from a key, whatever a paste puts before it", () => {
+test("a URI is distinguished from a key despite pasted leading characters", () => {
   for (const uri of ["otpauth://totp/a", "steam://A", "\ufeff OTPAUTH://totp/a", "\u200botpauth-migration://offline?data=AA"]) assert.ok(isUri(uri), uri);
   for (const key of ["", KEY, "otpauth", "https://example.org"]) assert.ok(!isUri(key), key);
 });
 
-test("what is no URI, or has a period that no app knows, is named", () => {
+test("an invalid URI or unsupported period gets a specific error", () => {
   const bad = [
     ["", "scheme"],
     ["https://example.org/", "scheme"],
@@ -26,7 +26,7 @@ test("what is no URI, or has a period that no app knows, is named", () => {
   for (const [uri, code] of bad) assert.equal(flaw(() => parse(uri)), code, uri);
 });
 
-test("what we write reads back as it was", () => {
+test("a written URI parses to the same entry", () => {
   const names = ["", "ada", "ada lovelace", "a+b@example.org", "100% & more = ?#/\\", "Zoë 🔑 名前", "it's (really) *me*!", "%41", "a,b;c", '"quoted"'];
   for (const issuer of [...names, "Foo: Bar", "a:b:c"]) {
     for (const account of [...names, ...(issuer ? ["ada:work", ":", "a%3Ab"] : [])]) {
@@ -55,7 +55,7 @@ test("typed fields are taken as pages show them", () => {
   }
 });
 
-test("a list is read line by line, and its flaws are told by line", () => {
+test("errors in a list are reported by line", () => {
   const lines = ["# exported", "", `otpauth://totp/a?secret=${KEY}`, "   ", "nonsense", `  otpauth://hotp/b?secret=${KEY}&counter=3`, "otpauth://totp/c", "otpauth-migration://offline?data=AA"];
   for (const end of ["\n", "\r\n", "\r"]) {
     const { otps, refusals } = read({ text: lines.join(end) });
@@ -72,7 +72,7 @@ const long = (/** @type {number} */ number, /** @type {number[] | string} */ byt
 const short = (/** @type {number} */ number, /** @type {number} */ value) => [number * 8, value];
 const exported = (/** @type {number[][]} */ ...entries) => EXPORT + encodeURIComponent(Buffer.from(entries.flatMap((entry) => long(1, entry))).toString("base64"));
 
-test("an export of Google Authenticator is a list, too", () => {
+test("a Google Authenticator export is parsed as a list", () => {
   // Published examples of such exports, with their contents.
   const published = [
     `${EXPORT}CjEKCkhlbGxvId6tvu8SGEV4YW1wbGU6YWxpY2VAZ29vZ2xlLmNvbRoHRXhhbXBsZTAC`,
@@ -84,7 +84,7 @@ test("an export of Google Authenticator is a list, too", () => {
   assert.deepEqual(read({ text: published[1].replaceAll("%2B", "+") }).otps, [pi]);
 });
 
-test("of an export each entry counts for itself", () => {
+test("each entry of an export is validated separately", () => {
   const secret = long(1, "Hello!");
   const uri = exported(
     [...secret, ...long(2, "Bank:token"), ...short(4, 3), ...short(5, 2), ...short(6, 1), ...short(7, 41)],
@@ -118,7 +118,7 @@ test("of an export in several QR codes, the missing parts are counted", () => {
 
 const UNREADABLE = [{ name: "", place: 1, code: "migration" }];
 
-test("what is no such export is told, whatever it is cut off or changed to", () => {
+test("a truncated or modified export is reported as invalid", () => {
   const whole = exported([...long(1, "Hello!"), ...short(6, 2)]);
   const bytes = Buffer.from(decodeURIComponent(whole.slice(EXPORT.length)), "base64");
   for (let length = 0; length < bytes.length; length += 1) {

@@ -59,7 +59,7 @@ test("HKDF is that of RFC 5869, appendix A.3: no salt, no info", async () => {
   );
 });
 
-test("the id of our list is what HMAC alone makes of the UUID", async () => {
+test("the list id matches an independent HMAC derivation from the UUID", async () => {
   // RFC 5869, section 2: extract with a salt of zeros, then one block of expand.
   const extracted = createHmac("sha256", Buffer.alloc(32)).update(hex(UUID.replaceAll("-", ""))).digest();
   const expanded = createHmac("sha256", extracted).update("postern vault v2 id\u0001").digest();
@@ -71,7 +71,7 @@ test("the id of our list is what HMAC alone makes of the UUID", async () => {
 
 // From `open2fa` 1.4.6 on PyPI: `from open2fa.common import O2FAUUID; O2FAUUID(UUID).o2fa_id`. The SHA-256 of the last
 // one starts with a zero byte.
-test("the id of the old list is open2fa's", async () => {
+test("the legacy list id matches open2fa's", async () => {
   const ids = {
     [UUID]: "QEVYgrYrB1Tmu9WV1ho3qy",
     "00000000-0000-0000-0000-000000000000": "7puKp14GHe7xUQZe3X4Rz7",
@@ -113,7 +113,7 @@ test("one wrong digit of a new UUID is noticed, and so are two that are swapped"
   for (const text of typed) if (text !== uuid) await assert.rejects(identify(text), flaw("mistyped"), `${text} for ${uuid}`);
 });
 
-test("an entry comes back as it was sealed", async () => {
+test("a sealed entry decrypts to the original", async () => {
   const { own } = await identify(UUID);
   const { counter: _, ...common } = ENTRY;
   for (const entry of [ENTRY, { ...common, type: "totp", period: 45 }, { ...ENTRY, counter: Number.MAX_SAFE_INTEGER }]) {
@@ -137,7 +137,7 @@ test("1,000 seals have 1,000 nonces", async () => {
   assert.equal(new Set(blobs.map((blob) => blob.slice(3, 3 + 16))).size, 1000);
 });
 
-test("a blob with any bit of it changed is a flaw, never an entry", async () => {
+test("a blob with any flipped bit is rejected", async () => {
   const { own } = await identify(UUID);
   const bytes = base64url.decode((await seal(own, ENTRY)).slice(3));
   for (let at = 0; at < bytes.length; at += 1) {
@@ -149,7 +149,7 @@ test("a blob with any bit of it changed is a flaw, never an entry", async () => 
   }
 });
 
-test("a blob with any character changed, missing or too many is a flaw", async () => {
+test("a blob with a changed, missing or extra character is rejected", async () => {
   const { own } = await identify(UUID);
   const blob = await seal(own, ENTRY);
   for (let at = 0; at < blob.length; at += 1) {
@@ -167,7 +167,7 @@ test("another vault's blob does not open, under one's own key either", async () 
   await assert.rejects(open(mine.own, await seal({ ...mine.own, id: other.own.id }, ENTRY)), flaw("changed"));
 });
 
-test("what is no blob of ours, and what we do not know in one, is told apart", async () => {
+test("an unknown blob format and unknown content get different errors", async () => {
   const { own } = await identify(UUID);
   for (const blob of ["", "v2.", "v1.AAAA", "V2.AAAA", "v2.AAAA", "v2.!", "4vJguvVeXhcPYCuKR25gF8DeXEoDP3aBf226fQJaubxM"]) {
     await assert.rejects(open(own, blob), flaw("shape"), blob);
@@ -184,7 +184,7 @@ test("what is no blob of ours, and what we do not know in one, is told apart", a
 });
 
 // The output of `O2FAUUID(UUID).remote.encrypt(secret)` in `open2fa` 1.4.6.
-test("old entries are open2fa's, byte for byte", async () => {
+test("legacy entries match open2fa's byte for byte", async () => {
   const { old } = await identify(UUID);
   const kept = {
     JBSWY3DPEHPK3PXP: "4vJguvVeXhcPYCuKR25gF8DeXEoDP3aBf226fQJaubxM",
@@ -200,7 +200,7 @@ test("old entries are open2fa's, byte for byte", async () => {
   assert.equal(await openOld(old, "5SaKGyQ1idQ1p2uG8ceRWmHNhJjeCaYaMh6dQEPLbBQD"), "JBSWY3DPEHPK3PXP");
 });
 
-test("what is no old entry is a flaw", async () => {
+test("an invalid legacy entry is rejected", async () => {
   const { old } = await identify(UUID);
   const other = await identify(newUuid());
   const foreign = await sealOld(other.old, "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ");

@@ -50,7 +50,7 @@ test("a request has the hash in its header, goes without cookies, and asks no ca
   });
 });
 
-test("what the server does not do has a kind", async () => {
+test("each server error maps to an error kind", async () => {
   const kept = new FakeVaultServer();
   const server = new Server(kept.fetch);
   const fates = [
@@ -70,7 +70,7 @@ test("what the server does not do has a kind", async () => {
   }
 });
 
-test("an answer that is none is a fault of the server", async () => {
+test("a malformed response is a server error", async () => {
   const bodies = ["", "<html>", "null", "[]", "{}", '{"totps":7}', '{"totps":[7]}', '{"totps":[{"enc_secret":7}]}', '{"deleted":"1"}'];
   for (const text of bodies) {
     const server = new Server(async () => new Response(text));
@@ -86,7 +86,7 @@ test("an answer that is none is a fault of the server", async () => {
   assert.deepEqual(await named.list("me"), [{ enc_secret: "a", name: null }]);
 });
 
-test("a clock that is right is heard to be, within what one answer can tell", () => {
+test("a correct clock has an offset within the uncertainty of one response", () => {
   const clock = new Clock();
   assert.deepEqual([clock.offset, clock.uncertainty], [0, Infinity]);
   const noon = Date.parse("2026-11-22T12:00:00Z");
@@ -97,7 +97,7 @@ test("a clock that is right is heard to be, within what one answer can tell", ()
   assert.ok(Math.abs(clock.offset) < 1e-6);
 });
 
-test("several answers tell more than one, and a clock that is set is heard anew", () => {
+test("more responses narrow the clock offset, and a clock change resets it", () => {
   const late = -93.25;
   const clock = new Clock();
   const noon = Date.parse("2026-11-22T12:00:00Z");
@@ -112,7 +112,7 @@ test("several answers tell more than one, and a clock that is set is heard anew"
   assert.ok(clock.uncertainty < 0.6);
 });
 
-test("every answer is listened to for its time", async () => {
+test("every response's Date header updates the clock offset", async () => {
   const server = new Server(async () => Response.json({ totps: [] }, { headers: { date: new Date(Date.now() + 3_600_000).toUTCString() } }));
   assert.equal(server.uncertainty, Infinity);
   await server.list("me");

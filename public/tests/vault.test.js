@@ -73,7 +73,7 @@ test("no request has a name, a secret or the UUID in it", async () => {
   }
 });
 
-test("doubles are skipped and counted, in the list itself too", async () => {
+test("duplicates are skipped and counted, also within one import", async () => {
   const { vault } = await filled();
   const renamed = { ...github, issuer: "Elsewhere" };
   const fresh = check({ issuer: "New", secret: KEYS[3] });
@@ -84,7 +84,7 @@ test("doubles are skipped and counted, in the list itself too", async () => {
   assert.equal(vault.entries.length, 5);
 });
 
-test("entries stand by issuer, then account, whatever their case", async () => {
+test("entries sort by issuer, then account, ignoring case", async () => {
   const vault = await open(new FakeVaultServer());
   const list = [["b", "x"], ["A", "10"], ["a", "9"], ["", "z"], ["Ä", "0"], ["B", "a"]];
   await vault.add(list.map(([issuer, account], at) => check({ issuer, account, secret: `MFRGGZDFMZTWQ2${"ABCDEF"[at]}A` })));
@@ -124,7 +124,7 @@ test("a change is the next revision, and keeps the entry's key and id", async ()
   await assert.rejects(vault.change(after, { ...github, secret: "?" }), isFlaw("secret"));
 });
 
-test("of two changes to one entry the second is told of the first", async () => {
+test("the second of two changes to one entry gets a conflict", async () => {
   const { kept, vault } = await filled();
   const other = await open(kept);
   const seen = named(other, "GitHub");
@@ -137,7 +137,7 @@ test("of two changes to one entry the second is told of the first", async () => 
   await assert.rejects(other.change(named(other, "GitHub"), github), isConflict(true));
 });
 
-test("what is removed is gone, and comes back as it was", async () => {
+test("a removed entry can be restored unchanged", async () => {
   const { kept, vault } = await filled();
   const entry = named(vault, "Bank");
   await vault.remove(entry);
@@ -148,7 +148,7 @@ test("what is removed is gone, and comes back as it was", async () => {
   assert.deepEqual(names(await open(kept)), ["AWS/ops", "Bank/token", "GitHub/ada"]);
 });
 
-test("what another device changed or removed is not removed unseen", async () => {
+test("removing an entry that another device changed or removed gets a conflict", async () => {
   const { kept, vault } = await filled();
   const other = await open(kept);
   await vault.press(named(vault, "Bank"));
@@ -162,13 +162,12 @@ test("what another device changed or removed is not removed unseen", async () =>
   await assert.rejects(third.remove(seen), isConflict(true));
 });
 
-test("twenty presses on two devices at random are twenty different counters", async () => {
+test("twenty concurrent presses on two devices use twenty different counters", async () => {
   const { kept, vault } = await filled();
   const other = await open(kept);
   const pressed = await Promise.all(
-    Array.from({ length: 20 }, async () => {
-      const device = Math.random() < 0.5 ? vault : other;
-      await new Promise((resolve) => setTimeout(resolve, Math.random() * 20));
+    Array.from({ length: 20 }, (_, n) => {
+      const device = n % 2 === 0 ? vault : other;
       return device.press(named(device, "Bank"));
     }),
   );
@@ -193,7 +192,7 @@ test("a code is shown only when its counter is used up on the server", async () 
   assert.equal((await vault.press(entry)).counter, 7);
 });
 
-test("a press gives up when others are always first, and at the last counter", async () => {
+test("a press fails after repeated conflicts and at the maximum counter", async () => {
   const { kept, vault } = await filled();
   kept.next = Array.from({ length: 40 }, (_, at) => (at % 2 === 0 ? 409 : undefined));
   const before = kept.asked.length;
@@ -208,7 +207,7 @@ test("a press gives up when others are always first, and at the last counter", a
   await assert.rejects(vault.press({ ...named(vault, "AWS"), key: "gone" }), isConflict(true));
 });
 
-test("what is asked at once is done one after the other", async () => {
+test("concurrent operations run in sequence", async () => {
   const { kept, vault } = await filled();
   const fresh = check({ issuer: "New", secret: KEYS[3] });
   const both = await Promise.all([vault.add([fresh]), vault.add([fresh])]);
@@ -223,7 +222,7 @@ test("what is asked at once is done one after the other", async () => {
   assert.deepEqual(kept.asked.slice(before).map(({ method }) => method), ["PUT"]);
 });
 
-test("what was done although the answer got lost is not done twice", async () => {
+test("a write whose response was lost is not applied twice", async () => {
   const { kept, vault } = await filled();
   const fresh = check({ issuer: "New", secret: KEYS[3] });
   kept.next = ["lost", "away"];
@@ -236,7 +235,7 @@ test("what was done although the answer got lost is not done twice", async () =>
   assert.equal((await open(kept)).entries.length, 4);
 });
 
-test("a write whose answer got lost is looked up, and ends as if it had been answered", async () => {
+test("a write whose response was lost is confirmed by reloading", async () => {
   const { kept, vault } = await filled();
   const lost = (/** @type {() => Promise<any>} */ act) => {
     kept.next = ["lost"];
@@ -292,7 +291,7 @@ test("an entry that another device changed is not taken for deleted when the ans
   assert.equal(named(vault, "Bank").rev, 2);
 });
 
-test("the browser asks before it leaves the page only while it is told to", () => {
+test("the beforeunload prompt appears only while it is enabled", () => {
   const tab = /** @type {any} */ ({ onbeforeunload: null });
   askBeforeLeaving(true, tab);
   assert.equal(tab.onbeforeunload(), true, "any value but null makes the browser ask");
@@ -300,7 +299,7 @@ test("the browser asks before it leaves the page only while it is told to", () =
   assert.equal(tab.onbeforeunload, null);
 });
 
-test("a tampered entry says so, and the others still work", async () => {
+test("a tampered entry is marked, and the others still work", async () => {
   const { kept, vault } = await filled();
   const list = kept.lists.get(vault.identity.own.id) ?? [];
   const good = named(vault, "GitHub");
@@ -332,7 +331,7 @@ test("a tampered entry says so, and the others still work", async () => {
   assert.equal(again.entries.length, 3);
 });
 
-test("a past revision that comes back is no entry beside the last one", async () => {
+test("a replayed revision does not become a second entry", async () => {
   const { kept, vault } = await filled();
   const past = named(vault, "Bank");
   await vault.press(past);
@@ -346,7 +345,7 @@ test("a past revision that comes back is no entry beside the last one", async ()
   assert.equal((await vault.press(past)).counter, 6);
 });
 
-test("a past revision in the place of the last one is noticed where the last one was seen", async () => {
+test("a rollback is detected on a device that saw the newer revision", async () => {
   const { kept, vault } = await filled();
   const past = structuredClone(kept.lists.get(vault.identity.own.id) ?? []);
   const { key } = named(vault, "Bank");
@@ -372,7 +371,7 @@ test("entries that stay keep their keys and are the same objects", async () => {
   assert.deepEqual(after.map((entry, at) => entry === before[at]), [true, true, false, true]);
 });
 
-test("in open2fa's format only what it makes the same codes of is added", async () => {
+test("the open2fa format accepts only settings that open2fa supports", async () => {
   const kept = new FakeVaultServer();
   const vault = await open(kept);
   for (const otp of [aws, token, { ...github, digits: 8 }, { ...github, period: 60 }]) {
@@ -388,7 +387,7 @@ test("in open2fa's format only what it makes the same codes of is added", async 
   assert.deepEqual(await vault.add([github]), { added: [], doubles: 1 });
 });
 
-test("of an old entry the name can be changed, and it can be removed and brought back", async () => {
+test("a legacy entry can be renamed, removed and restored", async () => {
   const kept = new FakeVaultServer();
   const vault = await open(kept);
   await vault.add([github], { old: true });
@@ -409,7 +408,7 @@ test("of an old entry the name can be changed, and it can be removed and brought
   assert.equal(other.isNew, true);
 });
 
-test("old entries stand beside own ones, and one that cannot be read beside both", async () => {
+test("legacy, current and unreadable entries are listed together", async () => {
   const { kept, vault } = await filled();
   const blob = "4vJguvVeXhcPYCuKR25gF8DeXEoDP3aBf226fQJaubxM";
   kept.lists.set(vault.identity.old.id, [{ enc_secret: blob, name: null }, { enc_secret: "junk", name: "Broken" }]);
@@ -429,7 +428,7 @@ test("an old name of any length and kind is shown, and never keeps an entry from
   assert.deepEqual(vault.entries.map(({ otp, name }) => [otp?.account, name]), [["a b", "a\u0000\n b"], ["n".repeat(200), long]]);
 });
 
-test("what is converted is added before the old one goes, under both its names", async () => {
+test("conversion adds the new entry, with both names, before removing the legacy one", async () => {
   const kept = new FakeVaultServer();
   const vault = await open(kept);
   const plain = check({ account: "mail", secret: KEYS[1] });
@@ -444,7 +443,7 @@ test("what is converted is added before the old one goes, under both its names",
   assert.deepEqual(names(vault), ["/mail", "/stays", "GitHub/ada"]);
 });
 
-test("a conversion that broke off can be taken up again", async () => {
+test("an interrupted conversion can be resumed", async () => {
   const kept = new FakeVaultServer();
   const vault = await open(kept);
   await vault.add([github], { old: true });
@@ -455,14 +454,14 @@ test("a conversion that broke off can be taken up again", async () => {
   assert.deepEqual(vault.entries.map(({ format, otp }) => [format, otp]), [["own", github]]);
 });
 
-test("a code comes with the next one and what is left of it", async () => {
+test("a code is returned with the next code and its remaining time", async () => {
   const { vault } = await filled();
   const entry = named(vault, "AWS");
   assert.deepEqual(await vault.codeOf(entry, 1763800031.5), { code: await totp(aws, 1763800031), next: await totp(aws, 1763800091), left: 48.5 });
   await assert.rejects(vault.codeOf(named(vault, "Bank"), 0), isFlaw("type"));
 });
 
-test("what is exported is what can be added to another vault", async () => {
+test("exported entries can be added to another vault", async () => {
   const { vault } = await filled();
   const uris = vault.entries.flatMap(({ otp }) => (otp ? format(otp) : []));
   const other = await Vault.open(newUuid(), new Server(new FakeVaultServer().fetch));
