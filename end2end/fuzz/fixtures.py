@@ -1,0 +1,300 @@
+"""Creates the credentials and resources that operations need to succeed, through the portal's own routes."""
+
+import base64
+import email.policy
+import functools
+import ipaddress
+import itertools
+import os
+import queue
+import re
+from dataclasses import dataclass, field
+
+import pyotp
+import requests
+from aiosmtpd.controller import Controller
+from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
+
+from authenticator import Authenticator, base64url
+
+ORIGIN = os.environ["PORTAL"]
+TIMEOUT_SECONDS = 60
+ADMIN = {"Authorization": "Basic " + base64.b64encode(b"admin:correct horse").decode()}
+# The gate refuses requests to the public host of the portal.
+GATE_HOST = {"Host": "127.0.0.1"}
+SHOP = "https://shop.example"
+RELYING_PARTY = {"x-mfa-RPID": "shop.example", "x-mfa-RPOrigin": SHOP}
+NAMES = {"x-mfa-RPDisplayName": "Shop", "x-mfa-Username": "ada", "x-mfa-UserDisplayName": "Ada"}
+
+serial = itertools.count(1)
+inboxes: dict[str, queue.Queue[str]] = {}
+
+
+class MailHandler:
+    async def handle_DATA(self, server, session, envelope):
+        if inbox := inboxes.get(envelope.rcpt_tos[0]):
+            message = email.message_from_bytes(envelope.content, policy=email.policy.default)
+            inbox.put(message.get_body(("plain",)).get_content())
+        return "250 OK"
+
+
+Controller(MailHandler(), "127.0.0.1", int(os.environ["MAIL_PORT"]), ready_timeout=TIMEOUT_SECONDS).start()
+
+
+def new_address() -> str:
+    address = f"fuzz{next(serial)}@example.org"
+    inboxes[address] = queue.Queue()
+    return address
+
+
+def read_email(address: str, pattern: str = r"\b\d{3} ?\d{3}\b") -> str:
+    return re.search(pattern, inboxes[address].get(timeout=TIMEOUT_SECONDS))[0]
+
+
+def new_network() -> dict[str, str]:
+    """Returns an unused client address. Rate limits by network are tested elsewhere."""
+    return {"X-Forwarded-For": str(ipaddress.ip_address("10.0.0.0") + next(serial))}
+
+
+def call(method: str, path: str, body=None, *, headers=None, cookies=None, form=None):
+    """Sends a request that must succeed, updates `cookies` and returns the JSON of the response, if any."""
+    response = requests.request(
+        method,
+        f"{ORIGIN}/{'forms' if form else 'api/v1'}{path}",
+        json=body,
+        data=form,
+        headers={"Origin": ORIGIN} | new_network() | (headers or {}),
+        cookies=cookies,
+        allow_redirects=False,
+        timeout=TIMEOUT_SECONDS,
+    )
+    if not response.ok:
+        raise RuntimeError(f"fixture request {method} {path} got {response.status_code}: {response.text}")
+    if cookies is not None:
+        cookies.update(response.cookies)
+    return response.json() if "json" in response.headers.get("Content-Type", "") else None
+
+
+@dataclass
+class Fixture:
+    """The parts of a successful request that cannot be generated from the OpenAPI document."""
+
+    cookies: dict = field(default_factory=dict)
+    path: dict = field(default_factory=dict)
+    headers: dict = field(default_factory=dict)
+    body: dict = field(default_factory=dict)
+
+
+FACTORIES = {}
+
+
+def fixture(*operations: str, **arguments):
+    """Registers a function that creates the fixture of operations. Paths are relative to `/api/v1`."""
+
+    def register(factory):
+        for operation in operations:
+            FACTORIES[operation.replace(" ", " /api/v1")] = functools.partial(factory, **arguments)
+        return factory
+
+    return register
+
+
+# Sessions
+
+
+def new_session(signed_in: bool = False) -> dict:
+    cookies = {}
+    call("GET", "/session", cookies=cookies)
+    if signed_in:
+        address = new_address()
+        call("POST", "/sign-in/send", form={"address": address}, cookies=cookies)
+        call("POST", "/sign-in/check", form={"code": read_email(address)}, cookies=cookies)
+    return cookies
+
+
+@fixture("POST /otp", "POST /mfa/api-key")
+def unused_address():
+    return Fixture(new_session(), body={"email": new_address()})
+
+
+@fixture("POST /otp/verify")
+def email_code():
+    cookies, address = new_session(), new_address()
+    call("POST", "/otp", {"email": address}, cookies=cookies)
+    return Fixture(cookies, body={"otp": read_email(address)})
+
+
+@fixture("POST /totp/verify", "DELETE /totp")
+def totp():
+    cookies = new_session()
+    return Fixture(cookies, body={"otp": pyotp.TOTP(call("POST", "/totp", {}, cookies=cookies)["secret"]).now()})
+
+
+@fixture("POST /hotp/verify", "POST /hotp/resync", "DELETE /hotp")
+def hotp():
+    cookies = new_session()
+    codes = pyotp.HOTP(call("POST", "/hotp", {"initial_count": 0}, cookies=cookies)["secret"])
+    call("POST", "/hotp/verify", {"otp": codes.at(0)}, cookies=cookies)
+    return Fixture(cookies, body={"otp": codes.at(1), "next_otp": codes.at(2)})
+
+
+@fixture("PUT /security-keys/registration")
+def key_registration(key=None, signed_in=False):
+    cookies = new_session(signed_in)
+    options = call("POST", "/security-keys/registration", {}, cookies=cookies)["publicKey"]
+    return Fixture(cookies, body=(key or Authenticator(ORIGIN)).create(options))
+
+
+@fixture("POST /security-keys/authentication", "PATCH /security-keys/{id}", "DELETE /security-keys/{id}")
+def security_key(key=None, signed_in=False):
+    registration = key_registration(key, signed_in)
+    registered = call("PUT", "/security-keys/registration", registration.body, cookies=registration.cookies)
+    return Fixture(registration.cookies, path={"id": registered["id"]})
+
+
+@fixture("PUT /security-keys/authentication")
+def key_assertion():
+    key = Authenticator(ORIGIN)
+    cookies = security_key(key).cookies
+    return Fixture(cookies, body=key.get(call("POST", "/security-keys/authentication", cookies=cookies)["publicKey"]))
+
+
+@fixture("PUT /passkeys/authentication")
+def passkey_assertion():
+    key, cookies = Authenticator(ORIGIN), {}
+    security_key(key, signed_in=True)
+    return Fixture(cookies, body=key.get(call("POST", "/passkeys/authentication", cookies=cookies)["publicKey"]))
+
+
+@fixture("GET /security-keys/vault-ids", "PUT /security-keys/vault-ids")
+@functools.cache
+def account_key():
+    key = Authenticator(ORIGIN)
+    return Fixture(security_key(key, signed_in=True).cookies, body={"credential_id": base64url(key.id)})
+
+
+# API clients
+
+
+@fixture("POST /mfa/api-key/activate")
+def inactive_api_key():
+    address = new_address()
+    call("POST", "/mfa/api-key", {"email": address})
+    return Fixture(body={"email": address, "apiKey": read_email(address, r"\b[0-9a-f]{40}\b")})
+
+
+def new_api_key() -> tuple[str, str]:
+    body = inactive_api_key().body
+    return body["apiKey"], call("POST", "/mfa/api-key/activate", body)["apiSecret"]
+
+
+@functools.cache
+def client() -> dict[str, str]:
+    return dict(zip(("x-mfa-apikey", "x-mfa-apisecret"), new_api_key()))
+
+
+@fixture("POST /mfa/api-key/rotate")
+def two_api_keys():
+    names = ("oldKeyId", "oldKeySecret", "newKeyId", "newKeySecret")
+    return Fixture(body=dict(zip(names, new_api_key() + new_api_key())))
+
+
+@fixture("POST /mfa/totp/{uuid}/validate", "POST /mfa/totp/{uuid}/unblock", "DELETE /mfa/totp/{uuid}")
+def totp_user():
+    user = call("POST", "/mfa/totp", {}, headers=client())
+    return Fixture(path={"uuid": user["uuid"]}, body={"code": pyotp.TOTP(user["totpKey"]).now()})
+
+
+@fixture("POST /mfa/webauthn/register")
+def relying_party():
+    return Fixture(headers=RELYING_PARTY)
+
+
+@fixture("PUT /mfa/webauthn/register")
+def webauthn_registration(key=None):
+    user = call("POST", "/mfa/webauthn/register", headers=client() | NAMES | RELYING_PARTY)
+    body = (key or Authenticator(SHOP)).create(user["publicKey"])
+    return Fixture(headers=NAMES | RELYING_PARTY | {"x-mfa-UserUUID": user["uuid"]}, body=body)
+
+
+@fixture("POST /mfa/webauthn/login", "DELETE /mfa/webauthn/user", "DELETE /mfa/webauthn/credential/{key_handle_hash}")
+def webauthn_user(key=None):
+    registration = webauthn_registration(key)
+    registered = call("PUT", "/mfa/webauthn/register", registration.body, headers=client() | registration.headers)
+    return Fixture(path=registered, headers=registration.headers)
+
+
+@fixture("PUT /mfa/webauthn/login")
+def webauthn_assertion():
+    key = Authenticator(SHOP)
+    headers = webauthn_user(key).headers
+    options = call("POST", "/mfa/webauthn/login", headers=client() | headers)["publicKey"]
+    return Fixture(headers=headers, body=key.get(options))
+
+
+@fixture("PUT /mfa/u2f/{uuid}")
+def u2f_registration(key=None):
+    user = call("POST", "/mfa/u2f", {"appId": SHOP}, headers=client())
+    return Fixture(path={"uuid": user["uuid"]}, body=(key or Authenticator(SHOP)).register_u2f(user["challenge"]))
+
+
+@fixture("POST /mfa/u2f/{uuid}/auth", "PUT /mfa/u2f/{uuid}/auth", "DELETE /mfa/u2f/{uuid}")
+def u2f_assertion():
+    key = Authenticator(SHOP)
+    registration = u2f_registration(key)
+    path = f"/mfa/u2f/{registration.path['uuid']}"
+    call("PUT", path, registration.body, headers=client())
+    return Fixture(path=registration.path, body=key.sign_u2f(call("POST", f"{path}/auth", headers=client())))
+
+
+# Vault, quorum, gate and admin
+
+
+@fixture("GET /vault/totps", "POST /vault/totps")
+@fixture("PUT /vault/totps", replaces="entry")
+@fixture("DELETE /vault/totps", totps=[{"enc_secret": "entry"}])
+def vault(**body):
+    headers = {"X-User-Hash": f"fuzz{next(serial)}"}
+    call("POST", "/vault/totps", {"totps": [{"enc_secret": "entry"}]}, headers=headers)
+    return Fixture(headers=headers, body=body)
+
+
+@functools.cache
+def shares(threshold: int, count: int, **options) -> list[str]:
+    body = {"secret_key": "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP", "shares": count, "threshold": threshold}
+    return call("POST", "/quorum/shares", body | options)["shares"]
+
+
+@fixture("GET /quorum/sessions/{id}", "POST /quorum/sessions/{id}/shares", complete=False)
+@fixture("POST /quorum/sessions/{id}/totp", "DELETE /quorum/sessions/{id}", complete=True)
+def quorum_session(complete):
+    first, second = shares(2, 2)
+    session = call("POST", "/quorum/sessions", {"first_share": first})
+    if complete:
+        call("POST", f"/quorum/sessions/{session['id']}/shares", {"share": second})
+    return Fixture(path={"id": session["id"]}, body={"private": session["private"]} if complete else {"share": second})
+
+
+@fixture("GET /quorum/drills/{id}", "POST /quorum/drills/{id}/restart", "POST /quorum/drills/{id}/answers")
+def quorum_drill():
+    keys = [Ed25519PrivateKey.generate() for _ in range(2)]
+    custodians = [base64url(key.public_key().public_bytes_raw()) for key in keys]
+    drill = call("POST", "/quorum/drills", {"prefix": "XMHPQ3YK", "threshold": 2, "custodians": custodians})
+    signature = keys[0].sign(f"postern quorum drill v1 {drill['id']} {drill['challenge']}".encode())
+    return Fixture(path={"id": drill["id"]}, body={"public_key": custodians[0], "signature": base64url(signature)})
+
+
+@fixture("GET /forward-auth")
+def forwarded_request():
+    parts = {"Method": "GET", "Proto": "https", "Host": "wiki.example.org", "Uri": "/"}
+    return Fixture(headers=GATE_HOST | {f"X-Forwarded-{name}": value for name, value in parts.items()})
+
+
+@fixture("GET /auth-request")
+def original_request():
+    return Fixture(headers=GATE_HOST | {"X-Original-Method": "GET", "X-Original-URL": "https://wiki.example.org/"})
+
+
+@fixture("PUT /admin/logging")
+def log_level():
+    return Fixture(body={"level": "info"})
