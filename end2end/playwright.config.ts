@@ -21,6 +21,7 @@ export default defineConfig<Options>({
   reporter: [["list"], ["html", { open: "never" }]],
   use: {
     ...chromium,
+    actionTimeout: 30_000,
     // Every test is recorded, so the costly parts are left out. `--trace on` adds DOM snapshots and the network.
     trace: { mode: "retain-on-failure", screenshots: false, snapshots: false, sources: false },
     screenshot: "only-on-failure",

@@ -3,6 +3,7 @@ import type { Page } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
+import { t } from "./i18n.ts";
 
 export class RemoveFactor extends BasePage {
   async confirm() {
@@ -26,7 +27,7 @@ export class ChangeAddress extends BasePage {
   }
 
   get address() {
-    return this.page.getByLabel("New email address");
+    return this.page.getByLabel(t("New email address"));
   }
 
   async requestCode(address: string) {
@@ -35,7 +36,7 @@ export class ChangeAddress extends BasePage {
   }
 
   async type(code: string) {
-    await this.submitCode(this.page.getByLabel(texts.emailCode), code);
+    await this.submitCode(this.page.getByLabel(t(texts.emailCode)), code);
   }
 }
 
@@ -45,7 +46,7 @@ export class DeleteAccount extends BasePage {
   }
 
   async type(address: string) {
-    await this.page.getByLabel(/^Enter .* to confirm$/).fill(address);
+    await this.page.getByLabel(t(/^Enter .* to confirm$/)).fill(address);
     await this.press("Delete account");
   }
 }

@@ -1,6 +1,7 @@
 import { type Locator, type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
+import { t } from "./i18n.ts";
 
 type Part = "Factors" | "Recovery codes" | "Sessions" | "App passwords" | "Activity" | "Your data";
 
@@ -10,7 +11,7 @@ export class Account extends BasePage {
   }
 
   part(name: Part): Locator {
-    return this.page.getByRole("region", { name, exact: true });
+    return this.page.getByRole("region", { name: t(name), exact: true });
   }
 
   get factors() {
@@ -18,7 +19,7 @@ export class Account extends BasePage {
   }
 
   factor(name: string) {
-    return this.factors.filter({ has: this.page.getByRole("heading", { name, exact: true }) });
+    return this.factors.filter({ has: this.page.getByRole("heading", { name: t(name), exact: true }) });
   }
 
   /** The sessions of the account, the current one first. */
@@ -49,31 +50,31 @@ export class Account extends BasePage {
 
   async rename(name: string, to: string) {
     const row = this.factor(name);
-    if (!(await row.getByLabel("New name").isVisible())) await row.locator("summary").click();
-    await this.fillUnrestricted(row.getByLabel("New name"), to);
-    await this.navigate(() => row.getByRole("button", { name: /^Save name/ }).click());
+    if (!(await row.getByLabel(t("New name")).isVisible())) await row.locator("summary").click();
+    await this.fillUnrestricted(row.getByLabel(t("New name")), to);
+    await this.navigate(() => row.getByRole("button", { name: t(/^Save name/) }).click());
   }
 
   /** Opens the page that confirms the removal. */
   async startRemoval(name: string) {
     const row = this.factor(name);
     await row.locator("summary").click();
-    await this.navigate(() => row.getByRole("link", { name: `Remove factor: ${name}` }).click());
+    await this.navigate(() => row.getByRole("link", { name: `${t("Remove factor")}: ${t(name)}` }).click());
   }
 
   async renewCodes() {
-    const button = this.page.getByRole("button", { name: "Show 10 new codes" });
+    const button = this.page.getByRole("button", { name: t("Show 10 new codes") });
     if (!(await button.isVisible())) await this.part("Recovery codes").locator("summary").click();
     await this.navigate(() => button.click());
   }
 
   async endSession(nth: number) {
-    await this.navigate(() => this.sessions.nth(nth).getByRole("button", { name: /^End session/ }).click());
+    await this.navigate(() => this.sessions.nth(nth).getByRole("button", { name: t(/^End session/) }).click());
   }
 
   /** On a phone the button is in the menu. */
   async signOut() {
-    const button = this.page.getByRole("button", { name: "Sign out" });
+    const button = this.page.getByRole("button", { name: t("Sign out") });
     if ((await button.count()) === 0) await this.expand("Menu");
     await this.navigate(() => button.first().click());
   }

@@ -1,6 +1,7 @@
 // The common parts of all pages: navigation, messages and buttons.
 import { type Locator, type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
+import { t } from "./i18n.ts";
 
 export class BasePage {
   readonly heading: Locator;
@@ -25,7 +26,7 @@ export class BasePage {
   }
 
   async press(name: string | RegExp) {
-    await this.navigate(() => this.page.getByRole("button", { name }).click());
+    await this.navigate(() => this.page.getByRole("button", { name: t(name) }).click());
   }
 
   /**
@@ -41,11 +42,11 @@ export class BasePage {
   }
 
   async followLink(name: string | RegExp, within: Page | Locator = this.page) {
-    await this.navigate(() => within.getByRole("link", { name, exact: true }).click());
+    await this.navigate(() => within.getByRole("link", { name: t(name), exact: true }).click());
   }
 
   async expand(summary: string | RegExp) {
-    await this.page.locator("summary").filter({ hasText: summary }).click();
+    await this.page.locator("summary").filter({ hasText: t(summary) }).click();
   }
 
   /** Fills in more characters than the field allows, as a program could send them. */
@@ -55,11 +56,11 @@ export class BasePage {
   }
 
   async expectMessage(...parts: (string | RegExp)[]) {
-    for (const part of parts) await expect(this.note).toContainText(part);
+    for (const part of parts) await expect(this.note).toContainText(t(part));
   }
 
   async expectHeading(heading: string | RegExp) {
-    await expect(this.heading).toHaveText(heading);
+    await expect(this.heading).toHaveText(t(heading));
   }
 
   /** Runs an action that leads to another page, and waits until that page is loaded and its response was read. */

@@ -2,12 +2,13 @@
 import type { Locator } from "@playwright/test";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
+import { t } from "./i18n.ts";
 
 export type Method = "Security key" | "Authenticator app" | "Counter token" | "Recovery code" | "Email code";
 
 export class Challenge extends BasePage {
   get code() {
-    return this.page.getByLabel(/^(Code from the app|Next code from the token|Recovery code|Code from the email)$/);
+    return this.page.getByLabel(t(/^(Code from the app|Next code from the token|Recovery code|Code from the email)$/));
   }
 
   /** The factor that is requested. */
@@ -16,11 +17,11 @@ export class Challenge extends BasePage {
   }
 
   get others(): Locator {
-    return this.page.getByRole("region", { name: "Other ways to confirm" }).getByRole("listitem");
+    return this.page.getByRole("region", { name: t("Other ways to confirm") }).getByRole("listitem");
   }
 
   async chooseMethod(method: Method) {
-    await this.navigate(() => this.others.getByRole("link", { name: new RegExp(`^${method}`) }).click());
+    await this.navigate(() => this.others.getByRole("link", { name: new RegExp(`^${t(method)}`) }).click());
   }
 
   async type(code: string) {
@@ -32,6 +33,6 @@ export class Challenge extends BasePage {
   }
 
   async attemptTouch() {
-    await this.page.getByRole("button", { name: texts.useKey }).click();
+    await this.page.getByRole("button", { name: t(texts.useKey) }).click();
   }
 }

@@ -3,6 +3,7 @@ import { type Locator, type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
+import { t } from "./i18n.ts";
 
 export interface Pair {
   key: string;
@@ -15,15 +16,15 @@ export class Clients extends BasePage {
   }
 
   get address() {
-    return this.page.getByLabel("Email address");
+    return this.page.getByLabel(t("Email address"));
   }
 
   get code() {
-    return this.page.getByLabel(texts.emailCode);
+    return this.page.getByLabel(t(texts.emailCode));
   }
 
   get key() {
-    return this.page.getByLabel("Key from the email");
+    return this.page.getByLabel(t("Key from the email"));
   }
 
   get rows() {
@@ -57,7 +58,7 @@ export class Clients extends BasePage {
   async startDisabling(key: string) {
     const row = this.row(key);
     await row.locator("summary").click();
-    await this.navigate(() => row.getByRole("link", { name: /^Disable key/ }).click());
+    await this.navigate(() => row.getByRole("link", { name: t(/^Disable key/) }).click());
   }
 }
 
@@ -68,11 +69,11 @@ export class ClientSecret extends BasePage {
   }
 
   get secret() {
-    return this.page.getByRole("group", { name: "API secret" });
+    return this.page.getByRole("group", { name: t("API secret") });
   }
 
   get key() {
-    return this.page.getByRole("group", { name: "API key" });
+    return this.page.getByRole("group", { name: t("API key") });
   }
 
   get example() {
@@ -90,7 +91,7 @@ export class ClientSecret extends BasePage {
 
 export class DisableClient extends BasePage {
   get code() {
-    return this.page.getByLabel(texts.emailCode);
+    return this.page.getByLabel(t(texts.emailCode));
   }
 
   async confirm() {
@@ -104,8 +105,8 @@ export class DisableBySecret extends BasePage {
   }
 
   async disable({ key, secret }: Pair) {
-    await this.page.getByLabel("API key").fill(key);
-    await this.page.getByLabel("API secret").fill(secret);
+    await this.page.getByLabel(t("API key")).fill(key);
+    await this.page.getByLabel(t("API secret")).fill(secret);
     await this.press("Disable key permanently");
   }
 }
@@ -116,10 +117,10 @@ export class RotateClient extends BasePage {
   }
 
   async rotate(old: Pair, fresh: Pair) {
-    await this.page.getByLabel("Old API key").fill(old.key);
-    await this.page.getByLabel("Old API secret").fill(old.secret);
-    await this.page.getByLabel("New API key").fill(fresh.key);
-    await this.page.getByLabel("New API secret").fill(fresh.secret);
+    await this.page.getByLabel(t("Old API key")).fill(old.key);
+    await this.page.getByLabel(t("Old API secret")).fill(old.secret);
+    await this.page.getByLabel(t("New API key")).fill(fresh.key);
+    await this.page.getByLabel(t("New API secret")).fill(fresh.secret);
     await this.press("Replace key");
   }
 }

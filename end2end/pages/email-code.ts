@@ -2,6 +2,7 @@ import type { Page } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
+import { t } from "./i18n.ts";
 
 export class EmailCode extends BasePage {
   constructor(page: Page, monitor: Monitor) {
@@ -9,11 +10,11 @@ export class EmailCode extends BasePage {
   }
 
   get address() {
-    return this.page.getByLabel("Email address");
+    return this.page.getByLabel(t("Email address"));
   }
 
   get code() {
-    return this.page.getByLabel(texts.emailCode);
+    return this.page.getByLabel(t(texts.emailCode));
   }
 
   async requestCode(address: string) {

@@ -2,6 +2,7 @@ import { type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
+import { t } from "./i18n.ts";
 
 export class Hotp extends BasePage {
   constructor(page: Page, monitor: Monitor) {
@@ -9,15 +10,15 @@ export class Hotp extends BasePage {
   }
 
   get code() {
-    return this.page.getByLabel("Code from the app");
+    return this.page.getByLabel(t("Code from the app"));
   }
 
   /** Accepts the default settings, or sets another first counter and look-ahead under "Advanced". */
   async choose(counter?: string, lookAhead = "10") {
     if (counter !== undefined) {
-      if (!(await this.page.getByLabel("First counter").isVisible())) await this.expand("Advanced");
-      await this.fillUnrestricted(this.page.getByLabel("First counter"), counter);
-      await this.page.getByLabel("Codes that may be skipped").fill(lookAhead);
+      if (!(await this.page.getByLabel(t("First counter")).isVisible())) await this.expand("Advanced");
+      await this.fillUnrestricted(this.page.getByLabel(t("First counter")), counter);
+      await this.page.getByLabel(t("Codes that may be skipped")).fill(lookAhead);
     }
     await this.press(texts.showQr);
   }
@@ -28,7 +29,7 @@ export class Hotp extends BasePage {
   }
 
   async link(): Promise<string> {
-    return (await this.page.getByRole("link", { name: "Open in an app" }).getAttribute("href")) ?? "";
+    return (await this.page.getByRole("link", { name: t("Open in an app") }).getAttribute("href")) ?? "";
   }
 
   async type(code: string) {
@@ -36,9 +37,9 @@ export class Hotp extends BasePage {
   }
 
   async resynchronise(first: string, second: string) {
-    if (!(await this.page.getByLabel("First code").isVisible())) await this.expand(texts.outOfSync);
-    await this.page.getByLabel("First code").fill(first);
-    await this.page.getByLabel(texts.secondCode).fill(second);
+    if (!(await this.page.getByLabel(t("First code")).isVisible())) await this.expand(texts.outOfSync);
+    await this.page.getByLabel(t("First code")).fill(first);
+    await this.page.getByLabel(t(texts.secondCode)).fill(second);
     await this.press("Synchronize");
   }
 
@@ -48,11 +49,11 @@ export class Hotp extends BasePage {
   }
 
   async expectEnrolled() {
-    await expect(this.heading).toHaveText("Your counter token is set up");
+    await expect(this.heading).toHaveText(t("Your counter token is set up"));
   }
 
   async expectCounter(counter: number) {
-    const fact = this.page.locator(".facts div").filter({ has: this.page.getByText("Next counter", { exact: true }) });
+    const fact = this.page.locator(".facts div").filter({ has: this.page.getByText(t("Next counter"), { exact: true }) });
     await expect(fact.locator("dd")).toHaveText(String(counter));
   }
 }

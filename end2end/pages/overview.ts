@@ -1,6 +1,7 @@
 import { type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
+import { t } from "./i18n.ts";
 
 type Method = "Email code" | "Authenticator app" | "Counter token" | "Security key";
 
@@ -11,11 +12,11 @@ export class Overview extends BasePage {
   }
 
   method(name: Method) {
-    return this.page.getByRole("list", { name: "Methods" }).getByRole("listitem").filter({ has: this.page.getByRole("heading", { name }) });
+    return this.page.getByRole("list", { name: t("Methods") }).getByRole("listitem").filter({ has: this.page.getByRole("heading", { name: t(name) }) });
   }
 
   async expectLevel(level: number, meaning: string) {
-    await expect(this.page.getByRole("region", { name: "Your session" })).toContainText(`Level ${level} of 3: ${meaning}.`);
+    await expect(this.page.getByRole("region", { name: t("Your session") })).toContainText(`Level ${level} of 3: ${meaning}.`);
   }
 
   async continueTo(name: string) {
@@ -23,7 +24,7 @@ export class Overview extends BasePage {
   }
 
   get protection() {
-    return this.page.getByRole("region", { name: "Compare the methods" });
+    return this.page.getByRole("region", { name: t("Compare the methods") });
   }
 
   async startOver() {
@@ -33,7 +34,7 @@ export class Overview extends BasePage {
 
   /** Confirms the deletion if something was set up in the session. */
   async endSession() {
-    const fold = this.page.locator("summary").filter({ hasText: "End this session" });
+    const fold = this.page.locator("summary").filter({ hasText: t("End this session") });
     if ((await fold.count()) === 0) return this.press("End this session");
     await fold.click();
     await this.press("Delete and end");

@@ -2,6 +2,8 @@ import type { Page } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
+import { t } from "./i18n.ts";
+import { FormClient } from "../fixtures/form-client.ts";
 
 export class Phone extends BasePage {
   constructor(page: Page, monitor: Monitor) {
@@ -9,7 +11,7 @@ export class Phone extends BasePage {
   }
 
   get entries() {
-    return this.page.getByRole("list", { name: "Entries" }).getByRole("listitem");
+    return this.page.getByRole("list", { name: t("Entries") }).getByRole("listitem");
   }
 
   async scan() {
@@ -33,12 +35,12 @@ export class Phone extends BasePage {
     return this.token.locator(".digits").innerText();
   }
 
-  /** Returns the code after pressing the token `times` times. */
+  /** Returns the code after pressing the token `times` times. Only the last press is made in the browser. */
   async pressToken(times = 1): Promise<string> {
+    const forms = new FormClient(this.page, this.monitor.origin);
+    for (let press = 1; press < times; press++) await forms.submit(await forms.get(this.path), "/forms/phone/press");
     await this.open();
-    for (let press = 0; press < times; press++) {
-      await this.navigate(() => this.token.getByRole("button", { name: /^Create the next code/ }).click());
-    }
+    await this.navigate(() => this.token.getByRole("button", { name: t(/^Create the next code/) }).click());
     return this.hotpCode();
   }
 }

@@ -2,6 +2,7 @@
 import { type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
+import { t } from "./i18n.ts";
 
 export interface ShareOptions {
   key: string;
@@ -16,11 +17,11 @@ export class Quorum extends BasePage {
   }
 
   get key() {
-    return this.page.getByLabel("Setup key");
+    return this.page.getByLabel(t("Setup key"));
   }
 
   get names() {
-    return this.page.getByLabel("Names of the custodians");
+    return this.page.getByLabel(t("Names of the custodians"));
   }
 
   get code() {
@@ -33,22 +34,22 @@ export class Quorum extends BasePage {
 
   async type({ key, custodians, needed, names = [] }: ShareOptions) {
     await this.key.fill(key);
-    await this.page.getByLabel("Custodians", { exact: true }).fill(String(custodians));
-    await this.page.getByLabel("Needed for a code").fill(String(needed));
+    await this.page.getByLabel(t("Custodians"), { exact: true }).fill(String(custodians));
+    await this.page.getByLabel(t("Needed for a code")).fill(String(needed));
     await this.names.fill(names.join("\n"));
   }
 
   /** With scripts, this and the next one load no other page. */
   async check() {
-    await this.page.getByRole("button", { name: "Check the key" }).click();
+    await this.page.getByRole("button", { name: t("Check the key") }).click();
   }
 
   /** Creates the shares and returns them in their order. Stays on their page. */
   async deal(): Promise<string[]> {
-    await this.page.getByRole("button", { name: "Create shares" }).click();
+    await this.page.getByRole("button", { name: t("Create shares") }).click();
     await this.expectHeading("Give out these shares now");
     await this.monitor.settled();
-    return (await this.page.getByRole("group", { name: "Share" }).allInnerTexts()).map((share) => share.trim());
+    return (await this.page.getByRole("group", { name: t("Share") }).allInnerTexts()).map((share) => share.trim());
   }
 }
 
@@ -58,13 +59,13 @@ export class QuorumRequest extends BasePage {
   }
 
   get share() {
-    return this.page.getByLabel("Your share");
+    return this.page.getByLabel(t("Your share"));
   }
 
   async ask(share: string, why = "", lasts = "1 hour") {
     await this.share.fill(share);
-    await this.page.getByLabel("Reason").fill(why);
-    await this.page.getByLabel(lasts).check();
+    await this.page.getByLabel(t("Reason")).fill(why);
+    await this.page.getByLabel(t(lasts)).check();
     await this.press("Request code");
   }
 }
@@ -76,7 +77,7 @@ export class QuorumSessionPage extends BasePage {
   }
 
   get share() {
-    return this.page.getByLabel("Your share for this group");
+    return this.page.getByLabel(t("Your share for this group"));
   }
 
   get agreed() {
@@ -88,11 +89,11 @@ export class QuorumSessionPage extends BasePage {
   }
 
   get link() {
-    return this.page.getByRole("group", { name: "Link for the other custodians" });
+    return this.page.getByRole("group", { name: t("Link for the other custodians") });
   }
 
   get tek() {
-    return this.page.getByRole("group", { name: "Public key of this request" });
+    return this.page.getByRole("group", { name: t("Public key of this request") });
   }
 
   async agree(share: string) {

@@ -1,6 +1,7 @@
 import type { Page } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
+import { t } from "./i18n.ts";
 
 /** This page has no path of its own: it is the response to the form that creates the codes. */
 export class RecoveryCodes extends BasePage {
@@ -9,7 +10,7 @@ export class RecoveryCodes extends BasePage {
   }
 
   get list() {
-    return this.page.getByRole("list", { name: "Codes" }).getByRole("listitem");
+    return this.page.getByRole("list", { name: t("Codes") }).getByRole("listitem");
   }
 
   async codes(): Promise<string[]> {
@@ -18,7 +19,7 @@ export class RecoveryCodes extends BasePage {
 
   async confirmSaved() {
     // Codes that replace others are activated by a form.
-    const replaces = await this.page.getByRole("button", { name: "I’ve saved them" }).count();
+    const replaces = await this.page.getByRole("button", { name: t("I’ve saved them") }).count();
     await (replaces ? this.press("I’ve saved them") : this.followLink("I’ve saved them"));
   }
 }

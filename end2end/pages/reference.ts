@@ -2,6 +2,7 @@
 import { type Locator, type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
+import { t } from "./i18n.ts";
 
 export class Reference extends BasePage {
   constructor(page: Page, monitor: Monitor) {
@@ -21,8 +22,8 @@ export class Reference extends BasePage {
   /** Sends the request with its prefilled values, and returns the response. */
   async tries(summary: string): Promise<string> {
     const operation = await this.expandOperation(summary);
-    await operation.locator("summary").filter({ hasText: "Try it" }).click();
-    await operation.getByRole("button", { name: "Send request" }).click();
+    await operation.locator("summary").filter({ hasText: t("Try it") }).click();
+    await operation.getByRole("button", { name: t("Send request") }).click();
     const response = operation.getByRole("status");
     await expect(response).toContainText(/\d{3}/);
     return response.innerText();

@@ -1,6 +1,7 @@
 import type { Page } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
+import { t } from "./i18n.ts";
 
 export class SaveToAccount extends BasePage {
   constructor(page: Page, monitor: Monitor) {
@@ -8,11 +9,11 @@ export class SaveToAccount extends BasePage {
   }
 
   get ticks() {
-    return this.page.getByRole("group", { name: "Second factors to save" }).getByRole("checkbox");
+    return this.page.getByRole("group", { name: t("Second factors to save") }).getByRole("checkbox");
   }
 
   tick(name: string | RegExp) {
-    return this.page.getByRole("checkbox", { name });
+    return this.page.getByRole("checkbox", { name: t(name) });
   }
 
   async keep() {

@@ -2,6 +2,7 @@ import { type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
+import { t } from "./i18n.ts";
 
 const REGISTER = texts.registerKey;
 const TRY = /^(Try it now|Verify with a key)$/;
@@ -12,15 +13,15 @@ export class SecurityKeys extends BasePage {
   }
 
   get name() {
-    return this.page.getByLabel("Name of the key");
+    return this.page.getByLabel(t("Name of the key"));
   }
 
   get withoutPasskey() {
-    return this.page.getByLabel(/^Use this key without a PIN/);
+    return this.page.getByLabel(t(/^Use this key without a PIN/));
   }
 
   get keys() {
-    return this.page.getByRole("list", { name: "Registered keys" }).getByRole("listitem");
+    return this.page.getByRole("list", { name: t("Registered keys") }).getByRole("listitem");
   }
 
   /** Registers the key that is plugged in. */
@@ -37,13 +38,13 @@ export class SecurityKeys extends BasePage {
   /** Tries to register a key that the browser refuses, which leaves the page open. */
   async attemptRegistration() {
     await this.expandRegistration();
-    await this.page.getByRole("button", { name: REGISTER }).click();
-    await expect(this.note).not.toContainText("Your browser is asking for the key.");
+    await this.page.getByRole("button", { name: t(REGISTER) }).click();
+    await expect(this.note).not.toContainText(t("Your browser is asking for the key."));
   }
 
   async attemptVerification() {
-    await this.page.getByRole("button", { name: TRY }).click();
-    await expect(this.note).not.toContainText("Your browser is asking for the key.");
+    await this.page.getByRole("button", { name: t(TRY) }).click();
+    await expect(this.note).not.toContainText(t("Your browser is asking for the key."));
   }
 
   /** Stops after the portal has answered and before the browser asks for the key. Returns a function that continues. */
@@ -71,15 +72,15 @@ export class SecurityKeys extends BasePage {
 
   async rename(key: string, name: string) {
     const card = this.keys.filter({ has: this.page.getByRole("heading", { name: key, exact: true }) });
-    if (!(await card.getByLabel("New name").isVisible())) await card.locator("summary", { hasText: texts.rename }).click();
-    await this.fillUnrestricted(card.getByLabel("New name"), name);
-    await this.navigate(() => card.getByRole("button", { name: /^Save name/ }).click());
+    if (!(await card.getByLabel(t("New name")).isVisible())) await card.locator("summary", { hasText: t(texts.rename) }).click();
+    await this.fillUnrestricted(card.getByLabel(t("New name")), name);
+    await this.navigate(() => card.getByRole("button", { name: t(/^Save name/) }).click());
   }
 
   async remove(key: string) {
     const card = this.keys.filter({ has: this.page.getByRole("heading", { name: key, exact: true }) });
-    await card.locator("summary", { hasText: "Remove" }).click();
-    await this.navigate(() => card.getByRole("button", { name: /^Remove key/ }).click());
+    await card.locator("summary", { hasText: t("Remove") }).click();
+    await this.navigate(() => card.getByRole("button", { name: t(/^Remove key/) }).click());
   }
 
   fact(name: string) {

@@ -3,6 +3,7 @@ import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { Challenge } from "./challenge.ts";
 import { texts } from "./texts.ts";
+import { t } from "./i18n.ts";
 
 export class SignIn extends BasePage {
   readonly second: Challenge;
@@ -13,11 +14,11 @@ export class SignIn extends BasePage {
   }
 
   get address() {
-    return this.page.getByLabel("Email address");
+    return this.page.getByLabel(t("Email address"));
   }
 
   get code() {
-    return this.page.getByLabel(texts.emailCode);
+    return this.page.getByLabel(t(texts.emailCode));
   }
 
   async requestCode(address: string) {
@@ -26,7 +27,7 @@ export class SignIn extends BasePage {
   }
 
   get passkey() {
-    return this.page.getByRole("button", { name: "Sign in with a passkey" });
+    return this.page.getByRole("button", { name: t("Sign in with a passkey") });
   }
 
   async type(code: string) {
@@ -47,6 +48,6 @@ export class SignIn extends BasePage {
   }
 
   async expectSecondFactor() {
-    await expect(this.heading).toHaveText("Confirm your second factor");
+    await expect(this.heading).toHaveText(t("Confirm your second factor"));
   }
 }

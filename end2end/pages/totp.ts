@@ -3,6 +3,7 @@ import { type TotpSettings, DEFAULT_SETTINGS } from "../fixtures/authenticator.t
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";
+import { t } from "./i18n.ts";
 
 export class Totp extends BasePage {
   constructor(page: Page, monitor: Monitor) {
@@ -10,11 +11,11 @@ export class Totp extends BasePage {
   }
 
   get code() {
-    return this.page.getByLabel("Code from the app");
+    return this.page.getByLabel(t("Code from the app"));
   }
 
   get qr() {
-    return this.page.getByRole("img", { name: /^QR code/ });
+    return this.page.getByRole("img", { name: t(/^QR code/) });
   }
 
   get shownKey() {
@@ -25,10 +26,10 @@ export class Totp extends BasePage {
   async choose(setting: TotpSettings = DEFAULT_SETTINGS) {
     if (setting !== DEFAULT_SETTINGS) {
       const { algorithm, digits, period } = setting;
-      if (!(await this.page.getByLabel("Seconds between codes").isVisible())) await this.expand("Advanced");
+      if (!(await this.page.getByLabel(t("Seconds between codes")).isVisible())) await this.expand("Advanced");
       await this.page.getByLabel(algorithm, { exact: true }).check({ force: true });
       await this.page.getByLabel(String(digits), { exact: true }).check({ force: true });
-      await this.page.getByLabel("Seconds between codes").fill(String(period));
+      await this.page.getByLabel(t("Seconds between codes")).fill(String(period));
     }
     await this.press(texts.showQr);
   }
@@ -37,7 +38,7 @@ export class Totp extends BasePage {
   async addAnother(name: string) {
     await this.open();
     await this.expand("Add another app");
-    await this.fillUnrestricted(this.page.getByLabel("Name of the app"), name);
+    await this.fillUnrestricted(this.page.getByLabel(t("Name of the app")), name);
     await this.press(texts.showQr);
   }
 
@@ -47,7 +48,7 @@ export class Totp extends BasePage {
   }
 
   async link(): Promise<string> {
-    return (await this.page.getByRole("link", { name: "Open in an app" }).getAttribute("href")) ?? "";
+    return (await this.page.getByRole("link", { name: t("Open in an app") }).getAttribute("href")) ?? "";
   }
 
   async type(code: string) {
@@ -60,8 +61,8 @@ export class Totp extends BasePage {
   }
 
   async rename(name: string) {
-    if (!(await this.page.getByLabel("New name").isVisible())) await this.expand(texts.rename);
-    await this.fillUnrestricted(this.page.getByLabel("New name"), name);
+    if (!(await this.page.getByLabel(t("New name")).isVisible())) await this.expand(texts.rename);
+    await this.fillUnrestricted(this.page.getByLabel(t("New name")), name);
     await this.press("Save name");
   }
 
@@ -71,7 +72,7 @@ export class Totp extends BasePage {
   }
 
   async expectEnrolled() {
-    await expect(this.heading).toHaveText("Your authenticator app is set up");
+    await expect(this.heading).toHaveText(t("Your authenticator app is set up"));
   }
 
   fact(name: string) {

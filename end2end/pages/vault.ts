@@ -3,6 +3,7 @@ import { type Locator, type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
 import type { TotpApp } from "../fixtures/authenticator.ts";
+import { t } from "./i18n.ts";
 
 export interface EntryInput {
   key: string;
@@ -29,8 +30,8 @@ export class VaultPage extends BasePage {
     this.message = page.locator("[data-says] .note:visible");
     this.rows = page.locator("li.vault-row:visible");
     this.dialog = page.getByRole("dialog");
-    this.idField = page.getByRole("textbox", { name: "Vault ID" });
-    this.newId = page.getByRole("group", { name: "Vault ID" });
+    this.idField = page.getByRole("textbox", { name: t("Vault ID") });
+    this.newId = page.getByRole("group", { name: t("Vault ID") });
   }
 
   row(name: string): Locator {
@@ -54,11 +55,11 @@ export class VaultPage extends BasePage {
 
   /** Presses a button whose action stays on the page. */
   async do(name: string | RegExp, within: Page | Locator = this.page) {
-    await within.getByRole("button", { name, exact: true }).click();
+    await within.getByRole("button", { name: t(name), exact: true }).click();
   }
 
   async expectStatus(...parts: (string | RegExp)[]) {
-    for (const part of parts) await expect(this.message).toContainText(part);
+    for (const part of parts) await expect(this.message).toContainText(t(part));
   }
 
   /**
@@ -94,23 +95,23 @@ export class VaultPage extends BasePage {
   }
 
   async expectOpen() {
-    await expect(this.page.getByRole("button", { name: "Add entry" })).toBeVisible();
+    await expect(this.page.getByRole("button", { name: t("Add entry") })).toBeVisible();
   }
 
   /** Chooses an item of the menu. */
   async choose(name: "Refresh" | "Import and export" | "Open with a security key" | "Close vault") {
-    await this.page.locator("summary", { hasText: "More" }).click();
+    await this.page.locator("summary", { hasText: t("More") }).click();
     await this.do(name);
   }
 
   async useOffline(isWanted: boolean) {
-    await this.page.locator("summary", { hasText: "More" }).click();
-    await this.page.getByLabel("Use offline on this device").setChecked(isWanted);
+    await this.page.locator("summary", { hasText: t("More") }).click();
+    await this.page.getByLabel(t("Use offline on this device")).setChecked(isWanted);
   }
 
   async orderBy(order: string) {
-    await this.page.locator("summary", { hasText: "More" }).click();
-    await this.page.getByLabel("Sort").selectOption(order);
+    await this.page.locator("summary", { hasText: t("More") }).click();
+    await this.page.getByLabel(t("Sort")).selectOption(order);
     await this.page.keyboard.press("Escape");
   }
 
@@ -122,20 +123,20 @@ export class VaultPage extends BasePage {
 
   async add({ key, issuer, account, type, algorithm, digits, period, counter, old }: EntryInput) {
     const form = await this.openAddDialog();
-    await form.getByLabel("Setup key").fill(key);
-    if (issuer !== undefined) await form.getByLabel("Service").fill(issuer);
-    if (account !== undefined) await form.getByLabel("Account").fill(account);
+    await form.getByLabel(t("Setup key")).fill(key);
+    if (issuer !== undefined) await form.getByLabel(t("Service")).fill(issuer);
+    if (account !== undefined) await form.getByLabel(t("Account")).fill(account);
     const other = { type, algorithm, digits, period, counter };
     const settings = form.locator("details");
     if (Object.values(other).some((it) => it !== undefined) && (await settings.getAttribute("open")) === null) {
       await settings.locator("summary").click();
     }
-    if (type) await form.getByLabel("Type of code").selectOption(type);
-    if (algorithm) await form.getByLabel("Algorithm").selectOption(algorithm);
-    if (digits) await form.getByLabel("Digits").selectOption(String(digits));
-    if (period !== undefined) await form.getByLabel("Seconds for each code").fill(String(period));
-    if (counter !== undefined) await form.getByLabel("Counter").fill(String(counter));
-    if (old) await form.getByLabel("Save it for the open2fa program").check();
+    if (type) await form.getByLabel(t("Type of code")).selectOption(type);
+    if (algorithm) await form.getByLabel(t("Algorithm")).selectOption(algorithm);
+    if (digits) await form.getByLabel(t("Digits")).selectOption(String(digits));
+    if (period !== undefined) await form.getByLabel(t("Seconds for each code")).fill(String(period));
+    if (counter !== undefined) await form.getByLabel(t("Counter")).fill(String(counter));
+    if (old) await form.getByLabel(t("Save it for the open2fa program")).check();
     await this.do("Add");
   }
 
@@ -146,7 +147,7 @@ export class VaultPage extends BasePage {
 
   async importLinks(lines: string) {
     await this.choose("Import and export");
-    await this.dialog.getByLabel("otpauth links").fill(lines);
+    await this.dialog.getByLabel(t("otpauth links")).fill(lines);
     await this.do("Import");
   }
 
@@ -159,7 +160,7 @@ export class VaultPage extends BasePage {
 
   /** Closes the dialog. */
   async leave() {
-    await this.dialog.getByRole("button", { name: /^(Close|Cancel)$/ }).click();
+    await this.dialog.getByRole("button", { name: t(/^(Close|Cancel)$/) }).click();
     await expect(this.dialog).toBeHidden();
   }
 }

@@ -1,6 +1,8 @@
-// A person with a browser, and the pages that they can open.
-import type { Page } from "@playwright/test";
+// A person with a browser, and the pages that they can open. The methods here set up a state over HTTP and load
+// only the last page; tests of these steps themselves use the page objects.
+import { type APIResponse, type Page, expect } from "@playwright/test";
 import { TotpApp, hotpCode } from "../fixtures/authenticator.ts";
+import { FormClient, extract } from "../fixtures/form-client.ts";
 import type { MailServer } from "../fixtures/mail.ts";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { Account } from "./account.ts";
@@ -57,8 +59,11 @@ export class Visitor {
   /** The recovery codes that were created with the account's first second factor. */
   firstCodes: string[] = [];
 
+  private readonly forms: FormClient;
+
   /** Reads emails at a mail server if there is one, else in the demo's outbox. */
   constructor(readonly page: Page, readonly monitor: Monitor, readonly mail?: MailServer) {
+    this.forms = new FormClient(page, monitor.origin);
     this.overview = new Overview(page, monitor);
     this.emailCode = new EmailCode(page, monitor);
     this.totp = new Totp(page, monitor);
@@ -96,40 +101,30 @@ export class Visitor {
     return new Visitor(await this.page.context().newPage(), this.monitor, this.mail);
   }
 
-  /** Requests a code and returns it. Stays on the page where the code is entered. */
+  /** Requests a code and returns it. Opens the page where the code is entered. */
   async requestEmailCode(address = ADA): Promise<string> {
+    const code = await this.sendCode("/email-code", address);
     await this.emailCode.open();
-    await this.emailCode.requestCode(address);
-    return this.readCode(this.emailCode, address);
-  }
-
-  /** Returns the newest code sent to an address, and opens the page that it is for. */
-  async readCode(page: BasePage = this.emailCode, address = ADA): Promise<string> {
-    if (this.mail) return this.mail.code(address);
-    await this.outbox.open();
-    const code = await this.outbox.newestCode();
-    await page.open();
     return code;
   }
 
-  async confirmAddress(address?: string) {
-    const code = await this.requestEmailCode(address);
-    await this.emailCode.type(code);
+  /** Returns the newest code sent to an address. */
+  readCode(address = ADA): Promise<string> {
+    return this.mail?.code(address) ?? this.readOutbox(/^(\d{6}|\d{8})$/m);
+  }
+
+  /** Returns the newest API key in the outbox. */
+  readKey(): Promise<string> {
+    return this.readOutbox(/^([0-9a-f]{40})$/m);
+  }
+
+  async confirmAddress(address = ADA) {
+    await this.verifyEmail("/email-code", address);
   }
 
   /** Signs in by email: to an account without a second factor, or up to the request for one. */
   async signInByEmail(address = ADA) {
-    await this.signIn.open();
-    await this.signIn.requestCode(address);
-    await this.signIn.type(await this.readCode(this.signIn, address));
-  }
-
-  /** Returns the newest API key in the outbox, and opens the page that activates it. */
-  async readKey(): Promise<string> {
-    await this.outbox.open();
-    const key = await this.outbox.newestKey();
-    await this.clients.open();
-    return key;
+    await this.verifyEmail("/sign-in", address);
   }
 
   /** Creates an API key and activates it. Stays on the page with the secret. */
@@ -140,29 +135,54 @@ export class Visitor {
     return this.clientSecret.pair();
   }
 
-  /** Pairs an app whose codes are computed by oathtool. Ends on the account page if there is an account. */
+  /** Enrols an app whose codes are computed by oathtool. Ends on the account page if there is an account. */
   async enrolTotp(): Promise<TotpApp> {
-    await this.totp.open();
-    await this.totp.choose();
-    const app = new TotpApp(await this.totp.key());
-    await this.totp.type(app.now());
-    await this.saveFirstCodes();
-    return app;
+    return new TotpApp(await this.enrol("/totp", (key) => new TotpApp(key).now()));
   }
 
-  /** Pairs a token by its first code, which is spent then. Returns the key for oathtool. */
-  async enrolHotp(): Promise<string> {
-    await this.hotp.open();
-    await this.hotp.choose();
-    const key = await this.hotp.key();
-    await this.hotp.type(hotpCode(key, 0));
-    await this.saveFirstCodes();
+  /** Enrols a token with the code for counter 0. Returns the key for oathtool. */
+  enrolHotp(): Promise<string> {
+    return this.enrol("/hotp", (key) => hotpCode(key, 0));
+  }
+
+  private async enrol(path: string, firstCode: (key: string) => string): Promise<string> {
+    await this.forms.submit(await this.forms.get(path), `/forms${path}/begin`);
+    const html = await this.forms.get(path);
+    const key = extract(html, /\?secret=([A-Z2-7]+)/);
+    const response = await this.forms.submit(html, `/forms${path}/check`, { code: firstCode(key) });
+    if (response.ok()) {
+      // The response to an account's first second factor is the page with its recovery codes.
+      this.firstCodes = extract(await response.text(), /<ol[^>]*codes(.*?)<\/ol>/s).match(/(\w{4}-){4}\w{4}/g) ?? [];
+      expect(this.firstCodes).toHaveLength(10);
+      await this.account.open();
+    } else {
+      await this.followRedirect(response);
+    }
     return key;
   }
 
-  private async saveFirstCodes() {
-    if ((await this.recoveryCodes.list.count()) === 0) return;
-    this.firstCodes = await this.recoveryCodes.codes();
-    await this.recoveryCodes.confirmSaved();
+  private async sendCode(path: string, address: string): Promise<string> {
+    await this.forms.submit(await this.forms.get(path), `/forms${path}/send`, { address });
+    return this.readCode(address);
+  }
+
+  private async verifyEmail(path: string, address: string) {
+    const code = await this.sendCode(path, address);
+    await this.followRedirect(await this.forms.submit(await this.forms.get(path), `/forms${path}/check`, { code }));
+  }
+
+  private async followRedirect(response: APIResponse) {
+    expect(response.status()).toBe(303);
+    await this.at(response.headers().location ?? "").open();
+  }
+
+  /** Waits until the newest email matches, because emails are queued. */
+  private async readOutbox(pattern: RegExp): Promise<string> {
+    let found = "";
+    await expect(async () => {
+      const newest = extract(await this.forms.get("/outbox"), /<article(.*?)<\/article>/s);
+      found = extract(newest.replace(/<[^>]*>/g, "\n"), pattern);
+    }).toPass();
+    return found;
   }
 }

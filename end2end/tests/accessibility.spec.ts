@@ -1,28 +1,45 @@
-// Every page in every state, in two sizes and both themes.
+// Accessibility and layout. The slow tier checks every page in every state and language, the fast tier the main pages.
+import { test } from "../fixtures/test.ts";
 import { allScenarios } from "../visual/all-scenarios.ts";
 import { RULES, appPasswordScenario, applicationScenario } from "../visual/gate-scenarios.ts";
 import { inspect } from "../visual/inspect.ts";
 import { storeOutageScenario } from "../visual/scenarios.ts";
-import { test } from "../fixtures/test.ts";
 
-for (const [where, scenario] of allScenarios) {
-  test(`no barrier and no overflow on the way ${where}`, async ({ visitor, portal }) => {
-    await scenario(visitor, (state) => inspect(visitor.page, state), portal);
+test("the walkthrough and account pages pass axe and do not overflow", async ({ visitor }) => {
+  await visitor.overview.open();
+  await inspect(visitor.page, "overview-new");
+  await visitor.signInByEmail();
+  await inspect(visitor.page, "account-made");
+});
+
+for (const [language, locale, tag] of [["English", "en-GB", "@en"], ["German", "de-DE", "@de"]] as const) {
+  test.describe(`in ${language}`, { tag: ["@slow", tag] }, () => {
+    test.use({ locale });
+
+    for (const [name, scenario] of allScenarios) {
+      test(`${name} pages pass axe and do not overflow`, async ({ visitor, portal }) => {
+        await scenario(visitor, (state) => inspect(visitor.page, state), portal);
+      });
+    }
+
+    test.describe(() => {
+      test.use({ rules: RULES, ignoreHTTPSErrors: true });
+
+      test("app password pages pass axe and do not overflow", async ({ visitor }) => {
+        await appPasswordScenario(visitor, (state) => inspect(visitor.page, state));
+      });
+
+      test("forward auth pages pass axe and do not overflow", async ({ browser, portal }) => {
+        await applicationScenario(browser, portal, ({ page }) => (state) => inspect(page, state));
+      });
+    });
+
+    test.describe(() => {
+      test.use({ store: "redis" });
+
+      test("the store outage page passes axe and does not overflow", async ({ visitor, redis }) => {
+        await storeOutageScenario(visitor, (state) => inspect(visitor.page, state), redis);
+      });
+    });
   });
 }
-
-test.describe(() => {
-  test.use({ rules: RULES, ignoreHTTPSErrors: true });
-
-  test("no barrier and no overflow on the way to app passwords", async ({ visitor }) => {
-    await appPasswordScenario(visitor, (state) => inspect(visitor.page, state));
-  });
-
-  test("no barrier and no overflow on the way to an application", async ({ browser, portal }) => {
-    await applicationScenario(browser, portal, ({ page }) => (state) => inspect(page, state));
-  });
-});
-
-test("no barrier and no overflow while the store is away", { tag: "@redis-only" }, async ({ visitor, redis }) => {
-  await storeOutageScenario(visitor, (state) => inspect(visitor.page, state), redis);
-});

@@ -10,7 +10,7 @@ test.use({ mailDelivery: "mail server" });
 const GRACE = "grace@example.org";
 
 for (const javaScriptEnabled of [true, false]) {
-  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
+  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
     test.use({ javaScriptEnabled });
 
     test("after an account is deleted, the next sign-in creates an empty one", async ({ visitor, mail }) => {

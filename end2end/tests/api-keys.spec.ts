@@ -8,7 +8,7 @@ import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 const SECRET = /^[A-Za-z0-9+/]{43}=$/;
 
 for (const javaScriptEnabled of [true, false]) {
-  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
+  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
     test.use({ javaScriptEnabled });
 
     test("a confirmed address gets an API key that works until it is disabled", async ({ visitor }) => {
@@ -17,7 +17,7 @@ for (const javaScriptEnabled of [true, false]) {
       await overview.followLink("API");
       await clients.expectHeading("API keys");
       await clients.requestCode(ADA);
-      await clients.type(await visitor.readCode(clients));
+      await clients.type(await visitor.readCode());
       await clients.expectMessage("Email address confirmed.");
       await clients.press("Email me a key");
       await clients.expectMessage("We sent you a key.");
@@ -75,7 +75,7 @@ for (const javaScriptEnabled of [true, false]) {
       portal.clock.advance(COOLDOWN_SECONDS);
       await other.signIn.requestCode(ADA);
       await other.signIn.expectHeading(texts.enterEmailCode);
-      await other.signIn.type(await other.readCode(other.signIn));
+      await other.signIn.type(await other.readCode());
       await other.clients.expectHeading("API keys");
       await other.clients.expectState(key, "secret not saved");
     });

@@ -4,7 +4,7 @@ import { expect, test } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
 
 for (const javaScriptEnabled of [true, false]) {
-  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
+  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
     test.use({ javaScriptEnabled });
 
     test("a skipped code is rejected, and two consecutive codes resynchronise the token", async ({ visitor }) => {

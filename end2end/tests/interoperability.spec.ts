@@ -33,7 +33,7 @@ test.describe("a mail server", () => {
 const ALGORITHMS = ["SHA1", "SHA256", "SHA512"] as const;
 
 for (const algorithm of ALGORITHMS) {
-  test(`with ${algorithm}, QR code, key and link agree and oathtool's codes are accepted for all digits and periods`, async ({ visitor, portal }) => {
+  test(`with ${algorithm}, QR code, key and link agree and oathtool's codes are accepted for all digits and periods`, { tag: algorithm === "SHA256" ? [] : "@slow" }, async ({ visitor, portal }) => {
     const { totp, page } = { totp: visitor.totp, page: visitor.page };
     await totp.open();
     for (const setting of settings(algorithm)) {

@@ -53,7 +53,7 @@ test("email and TOTP verification work by keyboard", async ({ visitor }) => {
   await overview.expectHeading(texts.walkthrough);
 });
 
-test("HOTP enrolment and resynchronisation work by keyboard", async ({ visitor: { hotp, phone, page } }) => {
+test("HOTP enrolment and resynchronisation work by keyboard", { tag: "@slow" }, async ({ visitor: { hotp, phone, page } }) => {
   await hotp.open();
   await enter(hotp, button(texts.showQr));
   await enter(hotp, link(texts.toPhone));
@@ -103,7 +103,7 @@ test("sign-up, enrolment and sign-in work by keyboard", async ({ visitor }) => {
   await account.expectLevel(2, "email and a code, or a trusted browser");
 });
 
-test("requesting, activating and disabling an API key work by keyboard", async ({ visitor }) => {
+test("requesting, activating and disabling an API key work by keyboard", { tag: "@slow" }, async ({ visitor }) => {
   const { overview, clients, clientSecret, disableClient, outbox, page } = visitor;
   await overview.open();
   await enter(overview, link("API"));
@@ -132,7 +132,7 @@ test("requesting, activating and disabling an API key work by keyboard", async (
   await clients.expectState(key, "disabled");
 });
 
-test("creating shares, requesting a code and approving work by keyboard", async ({ visitor, newVisitor }) => {
+test("creating shares, requesting a code and approving work by keyboard", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const { overview, quorum, quorumRequest, monitor, page } = visitor;
   await overview.open();
   await enter(overview, link("Quorum"));
@@ -168,7 +168,7 @@ test("creating shares, requesting a code and approving work by keyboard", async 
 test.describe("with scripts", () => {
   test.use({ javaScriptEnabled: true });
 
-  test("creating a vault and managing its entries work by keyboard", async ({ visitor: { vault, page } }) => {
+  test("creating a vault and managing its entries work by keyboard", { tag: "@slow" }, async ({ visitor: { vault, page } }) => {
     const enters = async (where: Where) => {
       await tabTo(vault, where(vault));
       await page.keyboard.press("Enter");

@@ -8,6 +8,7 @@ import type { Visitor } from "../pages/visitor.ts";
 const KEY = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 const URI = `otpauth://totp/Cloud:root?secret=${KEY}&issuer=Cloud&algorithm=SHA256&digits=8&period=60`;
 const AGE = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p";
+const OTHER_AGE = "age19ydt3tz3yc6ayaley5z983ttczanhvmshjlc08yj8p5y3d8jwy9shcl87h";
 const NAMES = ["Ada", "Byron", "Charles", "Dora", "Emma"];
 
 function at({ page, monitor }: Visitor, link: string): QuorumSessionPage {
@@ -22,7 +23,7 @@ async function showsTheCode(together: QuorumSessionPage) {
 }
 
 for (const javaScriptEnabled of [true, false]) {
-  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
+  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
     test.use({ javaScriptEnabled });
 
     test("when three of five custodians approve, only the requester sees the code", async ({ visitor, newVisitor }) => {
@@ -228,4 +229,24 @@ test("a share can be copied, downloaded, printed and read from an image", async 
   await picture.setInputFiles({ name: "page.png", mimeType: "image/png", buffer: await page.screenshot() });
   await expect(page.getByText("No QR code found in this image.")).toBeVisible();
   await expect(quorumRequest.share).toHaveValue(shares[0] ?? "");
+});
+
+test("an approved replacement creates encrypted shares for the new custodians", async ({ visitor, newVisitor }) => {
+  const { quorum, page } = visitor;
+  await quorum.open();
+  await quorum.type({ key: KEY, custodians: 3, needed: 2 });
+  const shares = await quorum.deal();
+  await visitor.at("/quorum/redeal").open();
+  await page.getByLabel("Your share").fill(shares[0] ?? "");
+  await page.getByLabel("Names of the new custodians").fill("Dora\nEmma");
+  await page.getByLabel("Public keys of the new custodians").fill([AGE, OTHER_AGE].join("\n"));
+  await page.getByLabel("Needed for a code").fill("2");
+  await quorum.press("Ask the current custodians");
+  const custodian = at(await newVisitor(), page.url());
+  await custodian.open();
+  // The requester's page reloads when the approval arrives.
+  await quorum.navigate(() => custodian.agree(shares[1] ?? ""));
+  await quorum.press("Replace the shares");
+  await expect(quorum.cards.getByRole("heading")).toHaveText(["Dora", "Emma"]);
+  await expect(quorum.cards).toContainText(["BEGIN AGE ENCRYPTED FILE", "BEGIN AGE ENCRYPTED FILE"]);
 });

@@ -7,7 +7,7 @@ import { ADA } from "../pages/visitor.ts";
 const SHAPE = /^([0-9a-z]{4}-){4}[0-9a-z]{4}$/;
 
 for (const javaScriptEnabled of [true, false]) {
-  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
+  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
     test.use({ javaScriptEnabled });
 
     test("the first second factor creates recovery codes that are shown once", async ({ visitor }) => {

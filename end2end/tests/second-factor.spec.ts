@@ -8,7 +8,7 @@ import { texts } from "../pages/texts.ts";
 test.use({ mailDelivery: "mail server" });
 
 for (const javaScriptEnabled of [true, false]) {
-  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
+  test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
     test.use({ javaScriptEnabled });
 
     test("after an app is added, sign-in requires its code and rejects wrong ones", async ({ visitor, newVisitor, mail }) => {
@@ -145,7 +145,7 @@ for (const javaScriptEnabled of [true, false]) {
 }
 
 for (const what of ["a U2F key", "a USB key without user verification", "a USB key with a PIN", "this device"] as const) {
-  test(`${what} that is added to an account signs in at level 3`, async ({ visitor, mail }) => {
+  test(`${what} that is added to an account signs in at level 3`, { tag: what === "a USB key with a PIN" ? [] : "@slow" }, async ({ visitor, mail }) => {
     const { account, signIn, securityKeys: keys, page } = visitor;
     const key = await SecurityKey.plugIn(page, KINDS[what]);
     await visitor.signInByEmail();

@@ -14,7 +14,7 @@ export const accountScenarios: Record<string, Scenario> = {
     await checkpoint("sign-in-ask-no-address");
     await signIn.requestCode(ADA);
     await checkpoint("sign-in-sent");
-    const code = await visitor.readCode(signIn);
+    const code = await visitor.readCode();
     await signIn.type("");
     await checkpoint("sign-in-code-missing");
     await signIn.type(otherThan(code));
@@ -40,7 +40,7 @@ export const accountScenarios: Record<string, Scenario> = {
     const { signIn } = visitor;
     await signIn.open();
     await signIn.requestCode(ADA);
-    const code = await visitor.readCode(signIn);
+    const code = await visitor.readCode();
     for (let tries = 0; tries < 5; tries++) await signIn.type(otherThan(code));
     await checkpoint("sign-in-void");
   },

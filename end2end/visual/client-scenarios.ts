@@ -2,6 +2,7 @@
 import { ADA } from "../pages/visitor.ts";
 import type { Scenario } from "./scenarios.ts";
 import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
+import { t } from "../pages/i18n.ts";
 
 const NOT_ONE = "0".repeat(40);
 const WRONG = `${"A".repeat(43)}=`;
@@ -15,7 +16,7 @@ export const clientScenarios: Record<string, Scenario> = {
     await checkpoint("clients-ask-no-address");
     await clients.requestCode("ada.byron.lovelace.of.the.analytical.engine+postern@mathematics.example.org");
     await checkpoint("clients-sent");
-    const code = await visitor.readCode(clients, "ada.byron.lovelace.of.the.analytical.engine+postern@mathematics.example.org");
+    const code = await visitor.readCode("ada.byron.lovelace.of.the.analytical.engine+postern@mathematics.example.org");
     await clients.type("12");
     await checkpoint("clients-code-malformed");
     await clients.type(code);
@@ -55,7 +56,7 @@ export const clientScenarios: Record<string, Scenario> = {
     await checkpoint("disable");
     await disableClient.confirm();
     await checkpoint("clients-disabled");
-    await page.getByText("The key was disabled.").waitFor();
+    await page.getByText(t("The key was disabled.")).waitFor();
   },
 
   async "API key rotation"(visitor, checkpoint, portal) {

@@ -4,6 +4,7 @@ import type { Postern } from "../fixtures/postern.ts";
 import { Monitor } from "../fixtures/monitor.ts";
 import { Visitor } from "../pages/visitor.ts";
 import type { Checkpoint } from "./scenarios.ts";
+import { language, t } from "../pages/i18n.ts";
 
 export const RULES = `
 [[rule]]
@@ -61,6 +62,7 @@ class Proxy {
     const cookies = this.passesCookies ? await this.context.cookies(route.request().url()) : [];
     const headers = {
       accept: "text/html",
+      "accept-language": language(),
       cookie: cookies.map(({ name, value }) => `${name}=${value}`).join("; "),
       "x-forwarded-for": "192.0.2.1",
       "x-forwarded-method": route.request().method(),
@@ -86,7 +88,7 @@ export async function applicationScenario(browser: Browser, portal: Postern, che
   const [page, checkpoint] = [visitor.page, checkpointFor(visitor)];
   const opens = async (url: string, heading: string | RegExp, state: string) => {
     await page.goto(`https://${url}`);
-    await expect(page.getByRole("heading", { level: 1 })).toHaveText(heading);
+    await expect(page.getByRole("heading", { level: 1 })).toHaveText(t(heading));
     await checkpoint(state);
   };
 
@@ -94,7 +96,7 @@ export async function applicationScenario(browser: Browser, portal: Postern, che
   await opens("calendar.postern.localhost/%61dmin", "This page is not available", "gate-ambiguous-path");
   await opens("calendar.postern.localhost/week", /Sign in/, "gate-sign-in");
   await visitor.signIn.requestCode("ada@example.org");
-  await visitor.signIn.type(await visitor.readCode(visitor.signIn));
+  await visitor.signIn.type(await visitor.readCode());
   await checkpoint("account-new-from-application");
 
   const heading = page.getByRole("heading", { level: 1 });
@@ -107,7 +109,7 @@ export async function applicationScenario(browser: Browser, portal: Postern, che
   proxy.isEmpty = true;
   await opens("calendar.postern.localhost/", "You are signed in", "gate-opening");
   proxy.isEmpty = false;
-  await page.getByRole("link", { name: /calendar/ }).click();
+  await page.getByRole("link", { name: t(/calendar/) }).click();
   await expect(heading).toHaveText("Hello ada@example.org");
 
   await opens("calendar.postern.localhost/admin", /needs a second factor/, "gate-needs-factor");

@@ -1,30 +1,58 @@
 // Checks that apply to every page in every state: no accessibility problem that axe finds, and nothing wider than the
 // screen.
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { type Page, expect } from "@playwright/test";
-import axe from "axe-core";
+import { language } from "../pages/i18n.ts";
 
 export const WIDTHS = { phone: 390, desk: 1280 } as const;
 const NARROWEST = 320;
-// Colours are the same on every screen, so one theme for each size is enough.
-const THEMES: Record<number, "light" | "dark"> = { [WIDTHS.desk]: "light", [WIDTHS.phone]: "dark" };
 const HEIGHT = 844;
 
+/** The rules whose result depends on the theme or on the layout. */
+const VISUAL_RULES = ["color-contrast", "link-in-text-block", "scrollable-region-focusable"];
+
+/** Each language runs all rules at one width. Together they cover all rules and both themes at both widths. */
+const PASSES = {
+  en: [
+    { width: WIDTHS.desk, colorScheme: "light", runOnly: undefined },
+    { width: WIDTHS.phone, colorScheme: "dark", runOnly: VISUAL_RULES },
+  ],
+  de: [
+    { width: WIDTHS.desk, colorScheme: "dark", runOnly: VISUAL_RULES },
+    { width: WIDTHS.phone, colorScheme: "light", runOnly: undefined },
+  ],
+} as const;
+
+const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+const pagesWithAxe = new WeakSet<Page>();
+
 export async function inspect(page: Page, state: string) {
-  await keepStill(page);
-  await page.evaluate(axe.source);
-  for (const width of [WIDTHS.desk, NARROWEST, WIDTHS.phone]) {
+  await stopReloads(page);
+  await installAxe(page);
+  expect.soft(await page.evaluate(() => document.documentElement.lang), `${state}: language`).toBe(language());
+  await page.setViewportSize({ width: NARROWEST, height: HEIGHT });
+  expect.soft(await overflow(page), `${state}: wider than ${NARROWEST}`).toEqual([]);
+  for (const { width, colorScheme, runOnly } of PASSES[language()]) {
     await page.setViewportSize({ width, height: HEIGHT });
-    expect.soft(await overflow(page), `${state}: wider than ${width}`).toEqual([]);
-    if (width === WIDTHS.phone) expect.soft(await overflowOfLongWords(page), `${state}: too long a language`).toEqual([]);
-    if (width === NARROWEST) continue;
-    const colorScheme = THEMES[width];
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
-    expect.soft(await barriers(page), `${state}, ${width} px, ${colorScheme}`).toEqual([]);
+    expect.soft(await overflow(page), `${state}: wider than ${width}`).toEqual([]);
+    expect.soft(await axeViolations(page, runOnly), `${state}, ${width} px, ${colorScheme}`).toEqual([]);
   }
+  if (language() === "en") expect.soft(await overflowOfLongWords(page), `${state}: overflow with longer words`).toEqual([]);
+}
+
+/** Defines `loadAxe` in all documents of a tab. As an init script, axe is sent once and its compiled code is reused. */
+async function installAxe(page: Page) {
+  if (pagesWithAxe.has(page)) return;
+  pagesWithAxe.add(page);
+  const script = `void (window.loadAxe = function () { if (!window.axe) { ${AXE} } return window.axe; })`;
+  await page.addInitScript(script);
+  await page.evaluate(script);
 }
 
 /** Stops automatic reloads. A page with a code reloads when the code expires, which would remove axe. */
-function keepStill(page: Page) {
+function stopReloads(page: Page) {
   return page.evaluate(() => document.querySelectorAll("[data-reload]").forEach((it) => it.removeAttribute("data-reload")));
 }
 
@@ -59,10 +87,10 @@ async function overflowOfLongWords(page: Page): Promise<string[]> {
   return wide;
 }
 
-function barriers(page: Page): Promise<string[]> {
-  return page.evaluate(async () => {
-    const { axe } = window as unknown as { axe: typeof import("axe-core") };
-    const { violations } = await axe.run(document, { resultTypes: ["violations"] });
+function axeViolations(page: Page, runOnly?: string[]): Promise<string[]> {
+  return page.evaluate(async (runOnly) => {
+    const axe = (window as unknown as { loadAxe(): typeof import("axe-core") }).loadAxe();
+    const { violations } = await axe.run(document, { resultTypes: ["violations"], selectors: false, runOnly });
     return violations.flatMap(({ id, help, nodes }) => nodes.map((node) => `${id}: ${help}: ${node.html} ${node.failureSummary}`));
-  });
+  }, runOnly);
 }

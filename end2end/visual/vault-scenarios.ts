@@ -1,5 +1,6 @@
 // A scenario for the vault, in all its states.
 import type { Scenario } from "./scenarios.ts";
+import { t } from "../pages/i18n.ts";
 
 const KEY = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 const LONG = "ada.byron.lovelace.of.the.analytical.engine@mathematics.example.org";
@@ -15,7 +16,7 @@ export const vaultScenarios: Record<string, Scenario> = {
     await vault.expectStatus("Nothing is stored");
     await checkpoint("vault-nothing-stored");
     await vault.do("Create a vault");
-    await page.getByRole("group", { name: "Vault ID" }).waitFor();
+    await page.getByRole("group", { name: t("Vault ID") }).waitFor();
     await checkpoint("vault-made");
     await vault.do("I’ve saved it");
     await vault.expectOpen();
@@ -32,7 +33,7 @@ export const vaultScenarios: Record<string, Scenario> = {
     await vault.do("Next code for The house of the analytical engine");
     await vault.code("The house of the analytical engine");
     await checkpoint("vault-open");
-    await page.locator("summary", { hasText: "More" }).click();
+    await page.locator("summary", { hasText: t("More") }).click();
     await checkpoint("vault-menu");
     await page.keyboard.press("Escape");
     await vault.importLinks("otpauth://nothing");
@@ -41,15 +42,15 @@ export const vaultScenarios: Record<string, Scenario> = {
     await checkpoint("vault-in-and-out");
     await vault.leave();
     await vault.edit("GitHub");
-    await vault.dialog.getByText("Advanced settings").click();
-    await vault.dialog.getByLabel("Seconds for each code").fill("3");
+    await vault.dialog.getByText(t("Advanced settings")).click();
+    await vault.dialog.getByLabel(t("Seconds for each code")).fill("3");
     await vault.do("Save", vault.dialog);
     await vault.expectStatus("A setting is not valid.");
     await checkpoint("vault-edit-bad");
     await vault.leave();
     await vault.edit("old one");
     await vault.do("Show QR code");
-    await page.getByRole("img", { name: "QR code of this entry" }).waitFor();
+    await page.getByRole("img", { name: t("QR code of this entry") }).waitFor();
     await checkpoint("vault-edit-old");
     await vault.do("Delete", vault.dialog);
     await vault.expectStatus("Deleted.");
