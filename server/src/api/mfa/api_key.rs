@@ -126,11 +126,11 @@ struct Activated {
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct AboutApiKey {
-    #[schema(example = "ops@shop.example")]
+    #[schema(required = false, example = "ops@shop.example")]
     email: String,
-    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
+    #[schema(required = false, example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
     api_key_value: String,
-    #[schema(format = DateTime, example = "2026-11-22T07:00:00Z")]
+    #[schema(required = false, format = DateTime, example = "2026-11-22T07:00:00Z")]
     activated_at: String,
     #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
     created_at: Option<String>,

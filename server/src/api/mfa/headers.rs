@@ -177,7 +177,7 @@ pub struct UserIfKnown {
     #[param(
         rename = "x-mfa-UserUUID",
         required = false,
-        format = "uuid",
+        pattern = "^([0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12})?$",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70"
     )]
     user_uuid: String,
@@ -192,7 +192,7 @@ pub struct WantedKey {
     #[param(
         rename = "x-mfa-ResidentKey",
         required = false,
-        pattern = "^(preferred|discouraged)$",
+        pattern = "^(preferred|discouraged)?$",
         example = "preferred"
     )]
     resident_key: String,
@@ -208,7 +208,7 @@ pub struct WantedVerification {
     #[param(
         rename = "x-mfa-UserVerification",
         required = false,
-        pattern = "^(preferred|discouraged)$",
+        pattern = "^(preferred|discouraged)?$",
         example = "preferred"
     )]
     user_verification: String,
