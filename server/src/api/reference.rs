@@ -3,7 +3,7 @@
 mod schema;
 mod view;
 
-use std::sync::{Arc, LazyLock};
+use std::sync::{Arc, LazyLock, OnceLock};
 
 use axum::Router;
 use axum::body::Bytes;
@@ -19,32 +19,27 @@ use utoipa_axum::routes;
 use super::refusals::{ApiRoute, ErrorResponses};
 use super::{Description, tag};
 
-/// The OpenAPI document as JSON, and the content of its page. Both are made for the first request, because that takes
-/// longer than the rest of the start.
+/// The OpenAPI document as JSON, and the content of its page. Each is built when it is first requested, because that
+/// takes longer than the rest of the startup.
 struct ApiReference {
-    json: Bytes,
-    page: Reference,
+    json: LazyLock<Bytes, Box<dyn FnOnce() -> Bytes + Send>>,
+    page: OnceLock<Reference>,
 }
 
-impl ApiReference {
-    fn new(description: Description) -> Self {
-        let document = serde_json::to_value(description.finish()).unwrap_or_default();
-        Self { json: document.to_string().into(), page: Reference::new(view::of_document(&document)) }
-    }
-}
-
-type SharedApiReference = Arc<LazyLock<ApiReference, Box<dyn FnOnce() -> ApiReference + Send>>>;
+type SharedApiReference = Arc<ApiReference>;
 
 /// Returns the routes of the OpenAPI document and its page. The document covers the routes described so far and its
 /// own.
 pub fn routes(mut description: Description) -> Router<AppState> {
     let own: Router<AppState> = description.of(OpenApiRouter::new().routes(routes!(openapi)));
-    let reference: SharedApiReference = Arc::new(LazyLock::new(Box::new(move || ApiReference::new(description))));
+    let serialize = move || description.finish().to_json().unwrap_or_default().into();
+    let reference = Arc::new(ApiReference { json: LazyLock::new(Box::new(serialize)), page: OnceLock::new() });
     own.route(DOCS, get(page)).layer(Extension(reference))
 }
 
 async fn page(State(app): State<AppState>, Extension(reference): Extension<SharedApiReference>) -> Html<String> {
-    Html(reference.page.page(&app).expose().clone())
+    let build = || Reference::new(view::of_document(&serde_json::from_slice(&reference.json).unwrap_or_default()));
+    Html(reference.page.get_or_init(build).page(&app).expose().clone())
 }
 
 /// Get the OpenAPI document
