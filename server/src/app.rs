@@ -182,6 +182,11 @@ impl App {
         Arc::clone(&self.portal)
     }
 
+    /// Returns the routes with all middleware, to be called without a listener.
+    pub fn router(&self) -> Router {
+        self.router.clone()
+    }
+
     /// Returns the switch that makes `/readyz` answer 503.
     pub fn draining(&self) -> Draining {
         self.draining.clone()

@@ -14,17 +14,18 @@ impl Clock for SystemClock {
     fn now(&self) -> Timestamp {
         let since = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default();
         #[cfg(debug_assertions)]
-        let since = since.saturating_add(test_clock_offset());
+        let since = adjust_for_tests(since).unwrap_or(since);
         Timestamp::from_millis(i64::try_from(since.as_millis()).unwrap_or(i64::MAX))
     }
 }
 
-/// Returns how far a test has advanced the clock of this process: the seconds in the file that the environment variable
-/// `TEST_CLOCK_OFFSET_FILE` names, or zero. Release builds do not contain this function.
+/// Applies the file that the environment variable `TEST_CLOCK_OFFSET_FILE` names to the time since the Unix epoch: `30`
+/// advances the clock by 30 seconds, and `@30` stops it at Unix time 30. Release builds do not contain this function.
 #[cfg(debug_assertions)]
-fn test_clock_offset() -> std::time::Duration {
-    let text = std::env::var_os("TEST_CLOCK_OFFSET_FILE").and_then(|file| std::fs::read_to_string(file).ok());
-    std::time::Duration::from_secs(text.and_then(|text| text.trim().parse().ok()).unwrap_or_default())
+fn adjust_for_tests(now: std::time::Duration) -> Option<std::time::Duration> {
+    let text = std::fs::read_to_string(std::env::var_os("TEST_CLOCK_OFFSET_FILE")?).ok()?;
+    let seconds = std::time::Duration::from_secs(text.trim().trim_start_matches('@').parse().ok()?);
+    if text.starts_with('@') { Some(seconds) } else { now.checked_add(seconds) }
 }
 
 /// The random number generator of the operating system.

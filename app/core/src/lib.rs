@@ -2,7 +2,7 @@
 //! and no HTML, opens no sockets or files, and does not read the clock. Everything that it needs from outside is a
 //! trait in [`port`].
 //!
-//! A module imports only modules above it in this list (`app/tests/architecture` checks that):
+//! A module imports only modules above it in this list (`app/tests/integration/architecture` checks that):
 //!
 //! | module | contents |
 //! |---|---|

@@ -59,7 +59,7 @@ mod tests {
     #[test]
     fn key_and_signature_of_a_share_are_those_of_the_page() {
         let example: serde_json::Value =
-            serde_json::from_str(include_str!("../../tests/quorum/shares.json")).expect("JSON");
+            serde_json::from_str(include_str!("../../tests/integration/quorum/shares.json")).expect("JSON");
         let text = |value: &serde_json::Value| value.as_str().expect("text").to_owned();
         let key = DrillKey::of(&text(&example["shares"][0]).parse().expect("a share"));
         let drill = &example["drill"];

@@ -11,10 +11,10 @@ use fred::prelude::{Client, ClientLike as _, Config, KeysInterface as _};
 use http::Uri;
 use p256::ecdsa::signature::{Signer as _, Verifier as _};
 use p256::ecdsa::{Signature, SigningKey, VerifyingKey};
+use testkit::redis::free_port;
 use tokio::net::TcpListener;
 
 use crate::load::{Conversation, Server};
-use crate::redis_server::free_port;
 use crate::subjects::Subject;
 
 /// The argument that starts this program as the floor server.

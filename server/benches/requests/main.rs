@@ -6,35 +6,16 @@
 //! generator share the machine, so throughput depends on all three. CPU time per request counts the server's process
 //! only.
 
-#[path = "../../tests/support/browser.rs"]
-mod browser;
-#[path = "../../tests/support/described.rs"]
-mod described_by;
 mod floor;
 mod load;
-#[path = "../../tests/support/phone.rs"]
-mod phone;
-#[allow(dead_code, reason = "shared with the tests of commands")]
-#[path = "../../tests/operator/postern.rs"]
-mod postern;
-#[path = "../../tests/support/process.rs"]
-mod process;
-#[path = "../../tests/support/redis.rs"]
-mod redis_server;
 mod scale;
-#[path = "../../tests/support/service.rs"]
-mod service;
-#[path = "../../tests/support/smtp.rs"]
-mod smtp;
 mod subjects;
-#[path = "../../tests/support/wait.rs"]
-mod wait;
 
 use load::{Measured, Server};
-use process::{MASTER_KEY, Process};
-use redis_server::RedisServer;
-use smtp::SmtpServer;
 use subjects::{SUBJECTS, Subject};
+use testkit::process::{MASTER_KEY, Process};
+use testkit::redis::RedisServer;
+use testkit::smtp::SmtpServer;
 
 /// The number of parallel connections.
 const CONNECTIONS: usize = 16;

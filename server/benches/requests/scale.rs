@@ -10,12 +10,12 @@ use postern::platform::{SystemClock, SystemEntropy};
 use postern_core::model::{HolderId, Secret};
 use postern_core::port::{Clock as _, Content, Entropy, Key, LoadedRecord, Revision, Scope, Store, StoredValue};
 use postern_core::seal::Sealer;
+use testkit::operator::{ADA, MASTER, Postern};
+use testkit::redis::RedisServer;
+use testkit::smtp::SmtpServer;
 
 use crate::CONNECTIONS;
 use crate::load::{Measured, Server};
-use crate::postern::{ADA, MASTER, Postern};
-use crate::redis_server::RedisServer;
-use crate::smtp::SmtpServer;
 use crate::subjects::SUBJECTS;
 
 /// The argument that selects these measurements. The numbers of accounts follow it.

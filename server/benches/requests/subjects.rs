@@ -9,13 +9,13 @@ use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
 use postern_core::testing::Authenticator;
 use serde_json::{Value, json};
+use testkit::browser::{Answer, Browser};
+use testkit::phone::Phone;
+use testkit::process::Process;
+use testkit::service::Service;
+use testkit::smtp::SmtpServer;
 
-use crate::browser::{Answer, Browser};
 use crate::load::Conversation;
-use crate::phone::Phone;
-use crate::process::Process;
-use crate::service::Service;
-use crate::smtp::SmtpServer;
 
 /// A measured kind of request: a row of the table.
 pub struct Subject {

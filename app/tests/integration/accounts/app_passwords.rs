@@ -1,0 +1,252 @@
+//! App passwords, by which programs open applications behind the gate.
+
+use std::time::Duration;
+
+use postern_app::gate::{
+    Gate, GateRefusal, GateRequest, GateSettings, Identity, ProgramAccess, ProgramRefusal, RemoteUser, UseCaseError,
+};
+use postern_app::portal::{Answer, Settings};
+use postern_app::words::notifications::words;
+use postern_core::factor::totp as app;
+use postern_core::model::{AppPasswordId, Network, Refusal};
+use postern_core::rules::gate::{
+    Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
+};
+use postern_core::rules::sign_up::AllowListEntry;
+
+use crate::accounts::setup::{FRESH, HOUR, MINUTE, ticket, with_mail, with_totp};
+use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
+
+const WIKI: &str = "https://wiki.example.org/";
+const CODE: &str = "https://code.example.org/";
+const DAY: Duration = Duration::from_hours(24);
+
+fn gate(app: &TestApp) -> Gate {
+    let rule = |host: &str, path: Option<&str>, level, fresh, who: &str| {
+        let who = who.split_whitespace().map(|who| Member::Listed(AllowListEntry::read(who).expect(who)));
+        Rule {
+            hosts: vec![HostPattern::read(host).expect(host)],
+            paths: path.into_iter().map(|path| PathPrefix::read(path).expect(path)).collect(),
+            methods: Vec::new(),
+            access: Access::Restricted(Requirement { level, fresh, who: who.collect() }),
+        }
+    };
+    let rules = Rules::new(vec![
+        rule("wiki.example.org", Some("/admin"), 2, None, ""),
+        rule("wiki.example.org", Some("/fresh"), 1, Some(FRESH), ""),
+        rule("wiki.example.org", None, 1, None, ""),
+        rule("code.example.org", None, 2, None, ""),
+        rule("root.example.org", None, 3, None, ""),
+        rule("bank.example.org", None, 1, Some(FRESH), ""),
+        rule("books.example.org", None, 1, None, "grace@example.org"),
+        rule("*.apps.example.org", None, 1, None, ""),
+    ]);
+    let cookie_domains = vec!["example.org".to_owned()];
+    Gate::new(app.portal.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
+}
+
+const CALENDAR: ProgramAccess<'_> =
+    ProgramAccess { name: "Calendar", hosts: &[], has_highest_level: false, lasts: None };
+
+impl Visitor {
+    async fn tries_to_create(&self, access: ProgramAccess<'_>, hosts: &[&str]) -> Answer<String> {
+        let state = self.app.portal.load_visit_state(&self.visit).await?;
+        let hosts: Vec<String> = hosts.iter().map(ToString::to_string).collect();
+        let access = ProgramAccess { hosts: &hosts, ..access };
+        Ok(gate(&self.app).create_app_password(&self.visit, &state, access).await?.expose().clone())
+    }
+
+    /// The value of a new app password.
+    async fn creates(&self, hosts: &[&str]) -> String {
+        self.tries_to_create(CALENDAR, hosts).await.done()
+    }
+
+    async fn app_passwords(&self) -> Vec<AppPasswordId> {
+        let state = self.app.portal.load_visit_state(&self.visit).await.done();
+        state.account().expect("an account").app_passwords.iter().map(|password| password.id).collect()
+    }
+}
+
+async fn send(app: &TestApp, address: &str, password: &str) -> Result<Identity, ProgramRefusal> {
+    let (target, method) = (address.parse::<Target>().expect(address), Method::get());
+    let request = GateRequest { target: &target, method: &method, passes: &[], network: Network::LOCAL };
+    match gate(app).check_program(request, password).await {
+        Ok(identity) => Ok(identity),
+        Err(UseCaseError::Refused(refusal)) => Err(refusal),
+        Err(UseCaseError::InternalError(fault)) => panic!("{fault}"),
+    }
+}
+
+#[tokio::test]
+async fn request_of_a_program_costs_one_read_and_once_a_minute_a_write() {
+    let app = TestApp::open().await;
+    let ada = with_mail(&app).await;
+    let password = ada.creates(&["wiki.example.org", "*.apps.example.org"]).await;
+    let calls = async |address: &str| {
+        let before = app.store.calls();
+        let identity = send(&app, address, &password).await.expect("let in");
+        assert_eq!((identity.user, identity.level), (ada.visit.session.holder.to_string(), 1));
+        app.store.calls() - before
+    };
+    assert_eq!([calls(WIKI).await, calls("https://a.apps.example.org/x").await], [2, 1]);
+    app.advance(MINUTE);
+    assert_eq!([calls(WIKI).await, calls(WIKI).await], [2, 1]);
+    let state = app.portal.load_visit_state(&ada.visit).await.done();
+    let last = state.account().and_then(|account| account.app_passwords[0].last_use.clone()).expect("a use");
+    assert_eq!((last.at, last.network), (app.now(), Network::LOCAL.to_string()));
+    // It is for these hosts only.
+    for address in [CODE, "https://apps.example.org/", "https://books.example.org/"] {
+        let refused = send(&app, address, &password).await;
+        let is_unknown = address.contains("//apps.");
+        assert_eq!(refused.is_err_and(|refusal| refusal == ProgramRefusal::Wrong), !is_unknown, "{address}");
+    }
+}
+
+#[tokio::test]
+async fn app_password_is_worth_its_level_and_never_a_fresh_factor() {
+    let app = TestApp::open().await;
+    let (ada, _) = with_totp(&app).await;
+    let low = ada.creates(&["wiki.example.org"]).await;
+    let both = ProgramAccess { has_highest_level: true, ..CALENDAR };
+    let high = ada.tries_to_create(both, &["wiki.example.org"]).await.done();
+    let unmet = |shortfall| Err(ProgramRefusal::Gate(GateRefusal::Session(shortfall)));
+    assert_eq!(send(&app, WIKI, &low).await.map(|identity| identity.level), Ok(1));
+    assert_eq!(send(&app, "https://wiki.example.org/admin", &low).await, unmet(Shortfall::Level(2)));
+    assert_eq!(send(&app, "https://wiki.example.org/admin", &high).await.map(|identity| identity.level), Ok(2));
+    assert_eq!(send(&app, "https://wiki.example.org/fresh", &high).await, unmet(Shortfall::Fresh));
+}
+
+#[tokio::test]
+async fn only_hosts_that_the_session_can_open_are_offered() {
+    let app = TestApp::open().await;
+    let ada = with_mail(&app).await;
+    let offered = async || {
+        let state = app.portal.load_visit_state(&ada.visit).await.done();
+        gate(&app).offered_hosts(&state).into_iter().map(|offered| offered.host).collect::<Vec<_>>()
+    };
+    assert_eq!(offered().await, ["wiki.example.org", "*.apps.example.org"]);
+    ada.enrols_totp().await;
+    assert_eq!(offered().await, ["wiki.example.org", "code.example.org", "*.apps.example.org"]);
+    let bad = Refusal::BadSetting("host".to_owned());
+    for hosts in [&[][..], &["root.example.org"], &["wiki.example.org", "books.example.org"], &["a.apps.example.org"]] {
+        assert_eq!(ada.tries_to_create(CALENDAR, hosts).await.refusal(), bad, "{hosts:?}");
+    }
+    let unnamed = ProgramAccess { name: " ", ..CALENDAR };
+    let refusal = ada.tries_to_create(unnamed, &["wiki.example.org"]).await.refusal();
+    assert_eq!(refusal, Refusal::BadSetting("name".to_owned()));
+}
+
+#[tokio::test]
+async fn creation_and_removal_need_a_recent_factor_and_are_told() {
+    let app = TestApp::open().await;
+    let (ada, phone) = with_totp(&app).await;
+    app.advance(FRESH + MINUTE);
+    let step_up = Refusal::StepUp { with: vec![app::KIND] };
+    assert_eq!(ada.tries_to_create(CALENDAR, &["wiki.example.org"]).await.refusal(), step_up);
+    ada.passes_totp(&phone).await.done();
+    let told = app.news_of(ada.creates(&["wiki.example.org"])).await;
+    let [letter] = told.as_slice() else { panic!("{told:?}") };
+    assert!(letter.subject.expose().ends_with(words().app_password_created.title));
+    let text = letter.text.expose();
+    assert!(text.contains("Calendar") && text.contains("/not-me?ticket=") && !text.contains("postern_"), "{text}");
+    let id = ada.app_passwords().await[0];
+    app.advance(FRESH + MINUTE);
+    assert_eq!(app.portal.remove_app_password(&ada.visit, id).await.refusal(), step_up);
+    ada.passes_totp(&phone).await.done();
+    let told = app.news_of(async { app.portal.remove_app_password(&ada.visit, id).await.done() }).await;
+    assert!(told[0].subject.expose().ends_with(words().app_password_removed.title));
+    assert!(ada.app_passwords().await.is_empty());
+    let told = app.news_of(async { app.portal.remove_app_password(&ada.visit, id).await.done() }).await;
+    assert!(told.is_empty(), "it was removed already");
+}
+
+#[tokio::test]
+async fn account_has_at_most_20_and_expired_ones_make_room() {
+    let app = TestApp::open().await;
+    let ada = with_mail(&app).await;
+    let day = ProgramAccess { lasts: Some(DAY), ..CALENDAR };
+    let first = ada.tries_to_create(day, &["wiki.example.org"]).await.done();
+    for _ in 1..20 {
+        ada.creates(&["wiki.example.org"]).await;
+    }
+    assert_eq!(ada.tries_to_create(CALENDAR, &["wiki.example.org"]).await.refusal(), Refusal::TooManyAppPasswords);
+    app.almost(DAY);
+    assert!(send(&app, WIKI, &first).await.is_ok());
+    app.advance(MINUTE);
+    assert_eq!(send(&app, WIKI, &first).await, Err(ProgramRefusal::Wrong));
+    let ada = ada.again().await.signs_in(ADA).await;
+    ada.creates(&["wiki.example.org"]).await;
+    assert_eq!(ada.app_passwords().await.len(), 20);
+}
+
+#[tokio::test]
+async fn app_password_ends_with_what_its_owner_cannot_have_wanted_and_survives_the_rest() {
+    for (change, survives) in [
+        ("sign-out everywhere", true),
+        ("address", true),
+        ("factor removed", true),
+        ("not me", false),
+        ("reset by an operator", false),
+        ("account deleted", false),
+    ] {
+        let app = TestApp::open().await;
+        let (ada, _) = with_totp(&app).await;
+        let password = ada.creates(&["wiki.example.org"]).await;
+        let address = ADA.parse().expect("an address");
+        match change {
+            "sign-out everywhere" => {
+                app.portal.end_other_sessions(&ada.visit).await.done();
+                app.portal.sign_out(&ada.visit).await.done();
+            }
+            "address" => ada.moves_to("ada@example.net").await,
+            "factor removed" => ada.removes(&app::KIND).await.done(),
+            "not me" => {
+                // It is older than an hour.
+                let ticket = ticket(&app).await;
+                app.advance(HOUR * 2);
+                let report = app.portal.report_unauthorized(&app.visitor().await.visit, &ticket).await.done();
+                assert_eq!(report.app_passwords, 1);
+                let told = app.news().await.pop().expect("a letter");
+                assert!(told.text.expose().contains("Your app password was removed"), "{}", told.text.expose());
+            }
+            "reset by an operator" => app.portal.reset_factors(&address).await.done(),
+            _ => app.portal.delete_account(&ada.visit, ADA).await.done(),
+        }
+        assert_eq!(send(&app, WIKI, &password).await.is_ok(), survives, "{change}");
+    }
+}
+
+#[tokio::test]
+async fn wrong_app_passwords_are_limited_and_the_right_one_never_waits() {
+    let app = TestApp::open().await;
+    let ada = with_mail(&app).await;
+    let right = ada.creates(&["wiki.example.org"]).await;
+    let wrong = format!("{}{}", &right[..right.len() - 2], if right.ends_with("AA") { "BB" } else { "AA" });
+    for _ in 0..20 {
+        assert_eq!(send(&app, WIKI, &wrong).await, Err(ProgramRefusal::Wrong));
+    }
+    let until = app.now() + MINUTE * 10;
+    assert_eq!(send(&app, WIKI, &wrong).await, Err(ProgramRefusal::TooMany { until }));
+    assert!(send(&app, WIKI, &right).await.is_ok());
+    for number in 0..200 {
+        let refused = send(&app, WIKI, &format!("postern_{number}")).await;
+        assert!(refused.is_err(), "{number}");
+    }
+    let other = ada.creates(&["wiki.example.org"]).await;
+    assert!(matches!(send(&app, CODE, &other).await, Err(ProgramRefusal::TooMany { .. })), "the network has to wait");
+    assert!(send(&app, WIKI, &other).await.is_ok());
+}
+
+#[tokio::test]
+async fn account_that_only_programs_use_stays_and_is_found_by_its_address() {
+    let month = DAY * 30;
+    let app = TestApp::with(Settings { unused_lasts: Some(month), ..Settings::default() }).await;
+    let ada = with_mail(&app).await;
+    let password = ada.creates(&["wiki.example.org"]).await;
+    for _ in 0..4 {
+        app.clock.set(app.now() + month - MINUTE);
+        assert!(send(&app, WIKI, &password).await.is_ok());
+    }
+    let back = app.visitor().await.signs_in(ADA).await;
+    assert_eq!(back.visit.session.holder, ada.visit.session.holder);
+}

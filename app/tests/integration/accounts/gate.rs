@@ -1,0 +1,124 @@
+//! The gate, from the use cases down: what a request costs, and what a pass is worth.
+
+use std::time::Duration;
+
+use postern_app::gate::{
+    Answer, Gate, GateRefusal, GateRequest, GateSettings, Identity, PassState, RemoteUser, UseCaseError,
+};
+use postern_core::model::Network;
+use postern_core::rules::gate::{Access, HostPattern, Method, Requirement, Rule, Rules, Shortfall, Target};
+
+use crate::accounts::setup::{BOB, HOUR, MINUTE, with_mail, with_totp};
+use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
+
+const WIKI: &str = "https://wiki.example.org/";
+const CODE: &str = "https://code.example.org/";
+
+/// A gate to one application for every account, and to one that needs a second factor.
+fn gate(app: &TestApp) -> Gate {
+    let rule = |host: &str, level| Rule {
+        hosts: vec![HostPattern::read(host).expect(host)],
+        paths: Vec::new(),
+        methods: Vec::new(),
+        access: Access::Restricted(Requirement { level, fresh: None, who: Vec::new() }),
+    };
+    let rules = Rules::new(vec![rule("wiki.example.org", 1), rule("code.example.org", 2)]);
+    let cookie_domains = vec!["example.org".to_owned()];
+    Gate::new(app.portal.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
+}
+
+fn target(address: &str) -> Target {
+    address.parse().expect(address)
+}
+
+/// The pass that a session gets for an application.
+async fn pass(gate: &Gate, session: &Visitor, address: &str) -> String {
+    let state = session.app.portal.load_visit_state(&session.visit).await.done();
+    match gate.enter(&target(address), &state) {
+        Ok(pass) => pass.expect("it is not public").value,
+        Err(error) => panic!("no pass: {error:?}"),
+    }
+}
+
+async fn ask(gate: &Gate, address: &str, passes: &[&str]) -> Answer<Identity> {
+    let (target, method) = (target(address), Method::get());
+    gate.check(GateRequest { target: &target, method: &method, passes, network: Network::LOCAL }).await
+}
+
+async fn refusal(gate: &Gate, address: &str, passes: &[&str]) -> GateRefusal {
+    match ask(gate, address, passes).await {
+        Err(UseCaseError::Refused(refusal)) => refusal,
+        other => panic!("not refused: {other:?}"),
+    }
+}
+
+#[tokio::test]
+async fn request_costs_one_read_and_once_a_minute_a_write() {
+    let app = TestApp::open().await;
+    let (gate, ada) = (gate(&app), with_mail(&app).await);
+    let pass = pass(&gate, &ada, WIKI).await;
+    let calls = async |passes: &[&str], is_let_in: bool| {
+        let before = app.store.calls();
+        assert_eq!(ask(&gate, WIKI, passes).await.is_ok(), is_let_in);
+        app.store.calls() - before
+    };
+    assert_eq!(calls(&[&pass], true).await, 1);
+    app.advance(MINUTE);
+    assert_eq!([calls(&[&pass], true).await, calls(&[&pass], true).await], [2, 1]);
+    assert_eq!([calls(&[], false).await, calls(&["made up", &pass[1..]], false).await], [0, 0]);
+    // Using an application keeps the session alive.
+    for _ in 0..3 {
+        app.advance(MINUTE * 59);
+        calls(&[&pass], true).await;
+    }
+    assert!(ada.is_admitted().await);
+    app.advance(HOUR);
+    assert_eq!(refusal(&gate, WIKI, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
+}
+
+#[tokio::test]
+async fn pass_is_worth_what_the_session_had_proved_when_it_was_issued() {
+    let app = TestApp::open().await;
+    let (gate, ada) = (gate(&app), with_mail(&app).await);
+    let stolen = pass(&gate, &ada, WIKI).await;
+    assert_eq!(refusal(&gate, CODE, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
+    ada.enrols_totp().await;
+    assert_eq!(refusal(&gate, CODE, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
+    let newer = pass(&gate, &ada, CODE).await;
+    // The newest pass of a session counts.
+    let identity = ask(&gate, CODE, &[&stolen, &newer, &stolen]).await.expect("let in");
+    assert_eq!((identity.level, identity.name.as_str()), (2, "Ada.Byron@example.org"), "the domain has no capitals");
+    assert_eq!(identity.email, ADA.to_lowercase(), "no two accounts have the same");
+    assert_eq!(identity.user, ada.visit.session.holder.to_string());
+}
+
+#[tokio::test]
+async fn pass_ends_with_its_session_and_no_other_text_is_one() {
+    let app = TestApp::open().await;
+    let gate = gate(&app);
+    let (ada, phone) = with_totp(&app).await;
+    let pass = pass(&gate, &ada, CODE).await;
+    for at in 0..pass.len() {
+        let mut changed = pass.clone().into_bytes();
+        changed[at] = if changed[at] == b'A' { b'B' } else { b'A' };
+        let changed = String::from_utf8(changed).expect("text");
+        assert_eq!(refusal(&gate, CODE, &[&changed]).await, GateRefusal::SignIn(PassState::Invalid), "{at}");
+    }
+    let bob = app.visitor().await.signs_in(BOB).await;
+    let of_bob = self::pass(&gate, &bob, WIKI).await;
+    assert_eq!(refusal(&gate, WIKI, &[&pass, &of_bob]).await, GateRefusal::SignIn(PassState::Several));
+    app.advance(Duration::from_secs(phone.setting.period));
+    let elsewhere = ada.again().await.signs_in_with_phone(&phone).await;
+    app.portal.end_other_sessions(&elsewhere.visit).await.done();
+    assert_eq!(refusal(&gate, CODE, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
+}
+
+#[tokio::test]
+async fn account_without_a_required_second_factor_is_refused() {
+    let settings = postern_app::portal::Settings { require_second_factor: true, ..Default::default() };
+    let app = TestApp::with(settings).await;
+    let ada = with_mail(&app).await;
+    let state = app.portal.load_visit_state(&ada.visit).await.done();
+    let entered = gate(&app).enter(&target(WIKI), &state);
+    assert!(matches!(entered, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{entered:?}");
+}

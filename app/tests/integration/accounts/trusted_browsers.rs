@@ -1,0 +1,117 @@
+//! Browsers in which an email code is enough to sign in to an account with a second factor.
+
+use std::time::Duration;
+
+use postern_app::portal::SignIn;
+use postern_core::factor::{recovery_codes, totp as kind};
+use postern_core::model::{Refusal, TrustedBrowser};
+
+use crate::accounts::setup::{MINUTE, recovery, totp, with_paper, with_totp};
+use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor};
+
+const MONTH: Duration = Duration::from_hours(30 * 24);
+
+impl Visitor {
+    /// Signs in with the phone and trusts this browser.
+    async fn signs_in_and_trusts(&self, phone: &Phone) -> Self {
+        let waiting = self.waits(ADA).await;
+        let code = totp(&phone.code(self.app.now()));
+        let inside = waiting.inside(self.app.portal.answer_sign_in(&waiting.visit, &code, true).await.done());
+        self.app.advance(MINUTE);
+        inside
+    }
+
+    async fn trusted(&self) -> Vec<TrustedBrowser> {
+        let state = self.app.portal.load_visit_state(&self.visit).await.done();
+        self.app.portal.trusted_browsers(&state).into_iter().cloned().collect()
+    }
+
+    /// Whether the email code alone signs in from here.
+    async fn is_trusted(&self) -> bool {
+        self.app.advance(MINUTE);
+        matches!(self.again().await.tries_to_sign_in(ADA).await.done(), SignIn::In(_))
+    }
+}
+
+#[tokio::test]
+async fn email_code_signs_in_to_a_trusted_browser_at_level_2_without_a_proof_of_the_second_factor() {
+    let app = TestApp::open().await;
+    let (owner, phone) = with_totp(&app).await;
+    assert!(!owner.is_trusted().await, "it signed in before, which is not enough");
+    let ada = app.visitor().await.signs_in_and_trusts(&phone).await;
+    let first = ada.trusted().await;
+    let next = ada.again().await.signs_in(ADA).await;
+    let state = app.portal.load_visit_state(&next.visit).await.done();
+    assert_eq!(state.level.number(), 2);
+    assert!(next.is_admitted().await);
+    let refusal = app.portal.renew_recovery_codes(&next.visit).await.refusal();
+    assert_eq!(refusal, Refusal::StepUp { with: vec![kind::KIND] });
+
+    let second = next.trusted().await;
+    assert_eq!((first.len(), second.len()), (1, 1));
+    assert_ne!(first[0].device, second[0].device, "the value is new at each use");
+    assert!(first[0].last_used < second[0].last_used && first[0].ends == second[0].ends);
+    assert!(!ada.is_trusted().await, "the earlier value is void");
+    assert!(next.is_trusted().await);
+}
+
+#[tokio::test]
+async fn trust_ends_after_30_days_whether_the_browser_is_used_or_not() {
+    let app = TestApp::open().await;
+    let (_, phone) = with_totp(&app).await;
+    let mut ada = app.visitor().await.signs_in_and_trusts(&phone).await;
+    let ends = ada.trusted().await[0].ends;
+    for _ in 0..2 {
+        app.advance(MONTH / 3);
+        ada = ada.again().await.signs_in(ADA).await;
+    }
+    app.clock.set(ends - MINUTE / 2);
+    ada = ada.again().await.signs_in(ADA).await;
+    assert!(!ada.is_trusted().await);
+}
+
+#[tokio::test]
+async fn trust_ends_with_every_change_that_may_come_from_an_intruder() {
+    for change in [
+        "factor added",
+        "factor removed",
+        "address",
+        "sign-out everywhere",
+        "sessions ended by the operator",
+        "recovery code",
+        "revoked",
+        "all",
+    ] {
+        let app = TestApp::open().await;
+        let (owner, phone, paper) = with_paper(&app).await;
+        let ada = app.visitor().await.signs_in_and_trusts(&phone).await;
+        let session = ada.trusted().await[0].session;
+        match change {
+            "factor added" => drop(ada.enrols_hotp().await),
+            "factor removed" => ada.removes(&recovery_codes::KIND).await.done(),
+            "address" => {
+                ada.moves_to("ada@example.net").await;
+                ada.moves_to(ADA).await;
+            }
+            "sign-out everywhere" => app.portal.end_other_sessions(&ada.visit).await.done(),
+            "sessions ended by the operator" => {
+                app.portal.end_all_sessions(&ADA.parse().expect("an address")).await.done();
+            }
+            "recovery code" => drop(app.visitor().await.signs_in_with(ADA, &recovery(&paper[0])).await),
+            "revoked" => app.portal.distrust(&owner.visit, Some(session)).await.done(),
+            _ => app.portal.distrust(&owner.visit, None).await.done(),
+        }
+        assert!(!ada.is_trusted().await, "{change}");
+    }
+}
+
+#[tokio::test]
+async fn trust_of_one_browser_is_worth_nothing_in_another_or_for_another_account() {
+    let app = TestApp::open().await;
+    let (owner, phone) = with_totp(&app).await;
+    let ada = app.visitor().await.signs_in_and_trusts(&phone).await;
+    assert!(!app.visitor().await.is_trusted().await);
+    assert!(!owner.is_trusted().await);
+    app.portal.distrust(&owner.visit, Some(owner.visit.session.handle)).await.done();
+    assert!(ada.is_trusted().await, "another browser was named");
+}

@@ -1,0 +1,11 @@
+//! Tests of the use cases, with an in-memory store and a stopped clock.
+
+mod accounts;
+mod architecture;
+mod clients;
+mod harness;
+mod operator;
+mod quorum;
+mod rules;
+mod security_keys;
+mod vault;

@@ -1,0 +1,50 @@
+//! Master keys are changed while the portal runs, and older ones are not needed for ever.
+
+use std::time::Duration;
+
+use futures::TryStreamExt as _;
+use postern_app::portal::{OLDER_KEYS_LAST, OpenError, Resealed};
+
+use crate::operator::app::{ADA, TestApp, address};
+
+async fn reseal(app: &TestApp) -> Resealed {
+    let sum = |mut sum: Resealed, page| async move {
+        sum += page;
+        Ok(sum)
+    };
+    app.portal.reseal().await.expect("a store").try_fold(Resealed::default(), sum).await.expect("a rotation")
+}
+
+#[tokio::test]
+async fn after_a_rotation_the_new_key_alone_opens_everything() {
+    let app = TestApp::open().await;
+    app.account(ADA).await.pairs_app().await;
+    let both = app.again(&[2, 1]).await.expect("the old key opens the records, and the new one seals");
+    let missing = app.again(&[2]).await.err();
+    assert!(matches!(missing, Some(OpenError::MasterKeyMissing(_))), "{missing:?}");
+
+    let done = reseal(&both).await;
+    assert!(done.changed >= 3, "an account, its address and its activity: {done:?}");
+    assert_eq!((done.contended, done.unreadable, done.of_clients), (0, 0, 0));
+    assert_eq!(reseal(&both).await, Resealed { newest: done.changed + done.newest, ..Resealed::default() });
+    both.portal.retire_older_keys().await.expect("a store");
+
+    app.advance(OLDER_KEYS_LAST.saturating_sub(Duration::from_secs(1)));
+    assert!(app.again(&[2]).await.is_err(), "sessions and emails are still sealed with the old key");
+    app.advance(Duration::from_secs(1));
+    let new = app.again(&[2]).await.expect("nothing needs the old key");
+    let account = new.portal.account(&address(ADA)).await.expect("an account");
+    assert_eq!((account.factors.len(), account.activity.is_empty()), (1, false));
+}
+
+#[tokio::test]
+async fn key_that_another_instance_still_uses_is_not_retired() {
+    let app = TestApp::open().await;
+    // First every instance accepts the new key, and then they seal with it, one after the other.
+    let old = app.again(&[1, 2]).await.expect("it opens");
+    let new = app.again(&[2, 1]).await.expect("it opens");
+    new.portal.retire_older_keys().await.expect("a store");
+    old.portal.check_store().await.expect("the instance that seals with the old key is well");
+    app.advance(OLDER_KEYS_LAST);
+    assert!(matches!(app.again(&[2]).await.err(), Some(OpenError::MasterKeyMissing(_))));
+}

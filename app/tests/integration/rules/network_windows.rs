@@ -1,0 +1,38 @@
+//! What the members of a network do is counted together, and what those of an IPv6 site do as well.
+
+use std::net::IpAddr;
+use std::time::Duration;
+
+use postern_core::model::Network;
+use postern_core::port::{Clock as _, Count, Window};
+
+use crate::harness::TestApp;
+
+const THREE_AN_HOUR: Window = Window { limit: 3, span: Duration::from_hours(1) };
+
+/// A network of the site `2001:db8:site::/48`.
+fn network(site: u16, number: u16) -> Network {
+    IpAddr::from([0x2001, 0xdb8, site, number, 0, 0, 0, 1]).into()
+}
+
+#[tokio::test]
+async fn site_may_do_ten_times_what_a_network_may() {
+    let app = TestApp::open().await;
+    let (backend, now) = (app.portal.backend(), app.clock.now());
+    let full_until =
+        async |from| backend.network_full_until(from, "visits", &THREE_AN_HOUR, now).await.expect("a store");
+    let count = async |from| backend.count_by_network(from, "visits", &THREE_AN_HOUR, now).await.expect("a store");
+
+    for number in 0..10 {
+        let from = network(7, number);
+        for _ in 0..THREE_AN_HOUR.limit {
+            assert_eq!(full_until(from).await, None);
+            assert!(matches!(count(from).await, Count::Within(_)));
+        }
+        assert!(full_until(from).await.is_some(), "the network has done what it may");
+    }
+    let end = now + THREE_AN_HOUR.span;
+    assert_eq!(full_until(network(7, 10)).await, Some(end), "the site has done what it may");
+    assert_eq!(count(network(7, 10)).await, Count::Over(end));
+    assert_eq!(full_until(network(8, 0)).await, None, "nobody else waits");
+}

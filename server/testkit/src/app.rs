@@ -1,0 +1,279 @@
+//! Runs a portal for one test: on a free port, with either store, a real mail server and a stopped clock.
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use postern::app::{App, Platform};
+use postern::config::ConnectionLimits;
+use postern::config::{Config, ConfigSources};
+use postern_app::factors::FactorModule;
+use postern_core::port::Clock as _;
+use postern_core::testing::StoppedClock;
+use tempfile::TempDir;
+use tokio::net::TcpListener;
+use tokio::sync::watch;
+use tokio::task::JoinHandle;
+
+use crate::browser::Browser;
+use crate::process::{MASTER_KEY, Process};
+use crate::redis::RedisServer;
+use crate::smtp::SmtpServer;
+
+/// The store that a portal uses.
+pub enum Backend {
+    Embedded,
+    Redis(RedisServer),
+}
+
+impl Backend {
+    pub fn redis() -> Self {
+        Self::Redis(RedisServer::start())
+    }
+
+    /// Returns the value of the setting `redis.url`, which is empty for the embedded store.
+    pub fn redis_url(&self) -> String {
+        match self {
+            Self::Redis(server) => server.url(),
+            Self::Embedded => String::new(),
+        }
+    }
+}
+
+/// Runs each test with each store. The test gets the [`Backend`] as its argument.
+///
+/// The store suite shows that the stores behave alike, so the Redis copies are in a module `slow_redis`, which only
+/// `make test-all` runs. Tests that depend on the store, such as races, begin with `mod redis;` to run in `make test`.
+#[macro_export]
+macro_rules! on_each_store {
+    (mod $redis:ident; $(async fn $name:ident($backend:ident: Backend) $body:block)*) => {
+        $(async fn $name($backend: $crate::app::Backend) $body)*
+
+        mod embedded {
+            $(#[tokio::test(flavor = "multi_thread")]
+            async fn $name() {
+                super::$name($crate::app::Backend::Embedded).await;
+            })*
+        }
+
+        mod $redis {
+            $(#[tokio::test(flavor = "multi_thread")]
+            async fn $name() {
+                super::$name($crate::app::Backend::redis()).await;
+            })*
+        }
+    };
+    ($($tests:tt)*) => {
+        $crate::on_each_store! { mod slow_redis; $($tests)* }
+    };
+}
+
+/// A running portal, with its mail server, its store and its clock.
+pub struct TestApp {
+    /// The address of the first process.
+    pub address: SocketAddr,
+    pub origin: String,
+    /// The address of the metrics of the process that was started last.
+    pub metrics: Option<SocketAddr>,
+    clock: Arc<StoppedClock>,
+    pub mail: SmtpServer,
+    pub backend: Backend,
+    settings: Vec<(String, String)>,
+    /// `None`: those of the settings.
+    limits: Option<ConnectionLimits>,
+    more_factors: Vec<Arc<dyn FactorModule>>,
+    data: TempDir,
+    running: Vec<Running>,
+    processes: Vec<Process>,
+}
+
+struct Running {
+    router: Arc<Router>,
+    stop: watch::Sender<bool>,
+    task: JoinHandle<()>,
+}
+
+impl TestApp {
+    /// Starts a portal with a mail server.
+    pub async fn open(backend: Backend) -> Self {
+        Self::with(backend, &[]).await
+    }
+
+    /// Starts a demo: without a mail server, at a loopback address and origin.
+    pub async fn demo(backend: Backend) -> Self {
+        Self::with(backend, &[("POSTERN_SMTP_URL", ""), ("POSTERN_MAIL_FROM", "")]).await
+    }
+
+    /// Starts a portal that browsers reach through a TLS proxy.
+    pub async fn https(backend: Backend) -> Self {
+        let settings = [("POSTERN_PUBLIC_ORIGIN", "https://door.example.org"), ("POSTERN_MASTER_KEY", MASTER_KEY)];
+        Self::with(backend, &settings).await
+    }
+
+    /// Starts a portal with additional settings, which override those of [`open`](Self::open).
+    pub async fn with(backend: Backend, settings: &[(&str, &str)]) -> Self {
+        // Boxed, because the future is nested too deeply for the compiler's recursion limit.
+        Box::pin(Self::assemble(backend, settings, None, Vec::new())).await
+    }
+
+    /// Starts a portal with additional kinds of second factor.
+    pub async fn with_factors(backend: Backend, more: Vec<Arc<dyn FactorModule>>) -> Self {
+        Box::pin(Self::assemble(backend, &[], None, more)).await
+    }
+
+    /// Starts a portal with additional settings and its own limits of connections.
+    pub async fn with_limits(backend: Backend, settings: &[(&str, &str)], limits: ConnectionLimits) -> Self {
+        Self::assemble(backend, settings, Some(limits), Vec::new()).await
+    }
+
+    async fn assemble(
+        backend: Backend,
+        settings: &[(&str, &str)],
+        limits: Option<ConnectionLimits>,
+        more_factors: Vec<Arc<dyn FactorModule>>,
+    ) -> Self {
+        // Only the first call in a process has an effect; later ones return an error.
+        let _ = any_spawner::Executor::init_tokio();
+        let mail = SmtpServer::start().await;
+        let data = tempfile::tempdir().expect("a folder");
+        let mut all = vec![
+            ("POSTERN_ADDRESS".to_owned(), "127.0.0.1:0".to_owned()),
+            ("POSTERN_DATA_DIR".to_owned(), data.path().to_string_lossy().into_owned()),
+            ("POSTERN_SMTP_URL".to_owned(), mail.url()),
+            ("POSTERN_MAIL_FROM".to_owned(), "Postern <mfa@example.org>".to_owned()),
+            ("POSTERN_REDIS_URL".to_owned(), backend.redis_url()),
+            ("POSTERN_PORTAL_FRONT".to_owned(), "walkthrough".to_owned()),
+        ];
+        for (name, value) in settings {
+            all.retain(|(known, _)| known != name);
+            all.push(((*name).to_owned(), (*value).to_owned()));
+        }
+        let mut app = Self {
+            address: SocketAddr::from(([127, 0, 0, 1], 0)),
+            origin: String::new(),
+            metrics: None,
+            clock: Arc::new(StoppedClock::default()),
+            mail,
+            backend,
+            settings: all,
+            limits,
+            more_factors,
+            data,
+            running: Vec::new(),
+            processes: Vec::new(),
+        };
+        app.address = app.start_instance().await;
+        app
+    }
+
+    /// Returns the configuration that all processes of this portal share.
+    pub fn config(&self) -> Config {
+        let given = ConfigSources { variables: self.settings.clone(), ..ConfigSources::default() };
+        let mut config = Config::load(&given).unwrap_or_else(|mistakes| panic!("{mistakes}"));
+        if let Some(limits) = self.limits {
+            config.connections = limits;
+        }
+        config
+    }
+
+    /// Starts the real binary as a second process with the same settings, Redis server and time. Returns its address.
+    pub fn spawn_process(&mut self) -> SocketAddr {
+        let mut process = Process::new(&[("POSTERN_PUBLIC_ORIGIN", &self.origin)]);
+        for (name, value) in self.settings.iter().filter(|(name, _)| name != "POSTERN_ADDRESS") {
+            process.set(name, value);
+        }
+        process.set_clock(self.unix_time());
+        process.start_again();
+        self.processes.push_mut(process).address
+    }
+
+    /// Starts a portal within the test's process. Returns its address.
+    pub async fn start_instance(&mut self) -> SocketAddr {
+        let config = self.config();
+        config.public_origin.as_str().clone_into(&mut self.origin);
+        let machine =
+            Platform { clock: self.clock.clone(), more_factors: self.more_factors.clone(), ..Platform::default() };
+        let app = App::open(&config, machine).await.expect("the portal opens");
+        self.metrics = app.metrics_address();
+        let listener = TcpListener::bind(config.address).await.expect("a free port");
+        let address = listener.local_addr().expect("bound");
+        let (stop, stopping) = watch::channel(false);
+        let router = Arc::new(app.router());
+        let task = tokio::spawn(async move { app.run(listener, stopping).await.expect("it runs") });
+        self.running.push(Running { router, stop, task });
+        address
+    }
+
+    /// Stops every in-process instance and starts a new one with the same data.
+    pub async fn restart(&mut self) {
+        for Running { stop, task, .. } in self.running.drain(..) {
+            stop.send(true).expect("it runs");
+            task.await.expect("it ends");
+        }
+        self.address = self.start_instance().await;
+    }
+
+    /// Restarts as a version that supports only the built-in kinds of factor.
+    pub async fn restart_without_more_factors(&mut self) {
+        self.more_factors.clear();
+        self.restart().await;
+    }
+
+    /// Returns a browser that calls the router in process.
+    pub fn browser(&self) -> Browser {
+        self.browser_at(self.address).in_process(&self.running[0].router)
+    }
+
+    /// Returns a browser that connects to an address.
+    pub fn browser_at(&self, address: SocketAddr) -> Browser {
+        Browser::new(address, &self.origin)
+    }
+
+    /// Returns a client that is not a browser: it keeps cookies, but sends no `Origin`, `Sec-Fetch-Site` or `Referer`.
+    pub fn program(&self) -> Browser {
+        Browser::program(self.address, &self.origin).in_process(&self.running[0].router)
+    }
+
+    pub fn advance(&self, secs: u64) {
+        self.clock.advance(Duration::from_secs(secs));
+        for process in &self.processes {
+            process.set_clock(self.unix_time());
+        }
+    }
+
+    pub fn unix_time(&self) -> u64 {
+        self.clock.now().unix_secs()
+    }
+
+    pub fn redis(&mut self) -> &mut RedisServer {
+        match &mut self.backend {
+            Backend::Redis(server) => server,
+            Backend::Embedded => panic!("this portal keeps everything in its own file"),
+        }
+    }
+
+    /// Returns everything in the store as raw bytes, as an attacker with a copy of it would see it.
+    pub fn stored(&self) -> Vec<u8> {
+        let Backend::Redis(server) = &self.backend else {
+            let files = std::fs::read_dir(self.data.path()).expect("a folder").map(|file| file.expect("a file").path());
+            return files.filter_map(|file| std::fs::read(file).ok()).flatten().collect();
+        };
+        server.dump()
+    }
+
+    /// Waits until `count` emails have arrived, and returns the code in the newest one.
+    pub async fn code_of_email(&self, count: usize) -> String {
+        let letters = self.mail.wait_for(count).await;
+        let subject = &letters.last().expect("a letter").subject;
+        subject.split_whitespace().find(|word| word.bytes().all(|b| b.is_ascii_digit())).expect("a code").to_owned()
+    }
+}
+
+impl Drop for TestApp {
+    fn drop(&mut self) {
+        for Running { task, .. } in &self.running {
+            task.abort();
+        }
+    }
+}

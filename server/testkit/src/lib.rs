@@ -1,0 +1,19 @@
+//! Fixtures for the server's tests and benchmarks.
+//!
+//! Most tests start an [`app::TestApp`] and use it through a [`browser::Browser`]. Tests of the real binary use
+//! [`process::Process`]. Every function panics if its fixture fails.
+
+#![allow(clippy::return_self_not_must_use, clippy::len_without_is_empty, reason = "only tests call these functions")]
+
+pub mod app;
+pub mod browser;
+pub mod openapi;
+pub mod operator;
+pub mod phone;
+pub mod process;
+pub mod prometheus;
+pub mod redis;
+pub mod sentinel;
+pub mod service;
+pub mod smtp;
+pub mod wait;

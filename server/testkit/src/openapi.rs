@@ -1,0 +1,120 @@
+//! The OpenAPI document as an external program reads it. Checks whether responses match it. Uses none of Postern's own
+//! code.
+
+use std::collections::{BTreeMap, HashMap};
+use std::sync::{LazyLock, Mutex, PoisonError};
+
+use jsonschema::Validator;
+use reqwest::Method;
+use serde_json::Value;
+
+use crate::browser::Answer;
+
+#[derive(Clone)]
+pub struct OpenApi(pub Value);
+
+impl OpenApi {
+    /// Returns every operation: its method, its path template and its description.
+    pub fn operations(&self) -> impl Iterator<Item = (Method, &str, &Value)> {
+        self.paths().flat_map(|(path, item)| {
+            let methods = item.as_object().expect("an object").iter();
+            methods.map(move |(name, said)| (name.to_ascii_uppercase().parse().expect("a method"), path, said))
+        })
+    }
+
+    fn paths(&self) -> impl Iterator<Item = (&str, &Value)> {
+        self.0["paths"].as_object().expect("paths").iter().map(|(path, item)| (path.as_str(), item))
+    }
+
+    /// Returns the description of a route, found by the path of a request.
+    fn operation(&self, method: &Method, path: &str) -> Option<&Value> {
+        let item =
+            self.0["paths"].get(path).or_else(|| self.paths().find(|(it, _)| fits_path(it, path)).map(|it| it.1));
+        item?.get(method.as_str().to_ascii_lowercase())
+    }
+
+    /// Follows references until it finds the schema.
+    pub fn schema<'d>(&'d self, schema: &'d Value) -> &'d Value {
+        match schema["$ref"].as_str() {
+            Some(named) => self.schema(self.0.pointer(&named[1..]).unwrap_or_else(|| panic!("{named} is nowhere"))),
+            None => schema,
+        }
+    }
+
+    /// Returns the members of an object, including those in parts of its schema (`allOf`, `oneOf`).
+    pub fn members<'d>(&'d self, schema: &'d Value) -> BTreeMap<&'d str, &'d Value> {
+        let schema = self.schema(schema);
+        let own = schema["properties"].as_object().into_iter().flatten().map(|(name, it)| (name.as_str(), it));
+        let parts = ["allOf", "oneOf"].into_iter().filter_map(|parts| schema[parts].as_array()).flatten();
+        own.chain(parts.flat_map(|part| self.members(part))).collect()
+    }
+
+    /// Checks that a response is one of those that the route's description lists.
+    #[track_caller]
+    pub fn check(&self, method: &Method, path: &str, answer: &Answer) {
+        // Unknown paths and methods, and internal errors, get the same response everywhere and are not described.
+        if matches!(answer.status, 404 | 405) && self.operation(method, path).is_none() || answer.status == 500 {
+            return;
+        }
+        let what = format!("{method} {path}: {} {}", answer.status, answer.body);
+        let operation = self.operation(method, path).unwrap_or_else(|| panic!("not described: {what}"));
+        let response = &operation["responses"][answer.status.to_string()];
+        assert!(response.is_object(), "its description has no such status: {what}");
+        let Some(content) = response["content"].as_object() else {
+            assert!(answer.body.is_empty(), "its description has no body: {what}");
+            return;
+        };
+        let kind = answer.header("content-type").expect("a type");
+        let schema = &content.get(kind).unwrap_or_else(|| panic!("{kind} is not described: {what}"))["schema"];
+        let is_text = kind.starts_with("text/plain");
+        let body = if is_text { Value::String(answer.body.clone()) } else { answer.json() };
+        let wrong = self.schema_violation(schema, &body);
+        assert!(wrong.is_none(), "{}: {what}", wrong.unwrap_or_default());
+        let waits = answer.header("retry-after").is_none() || response["headers"]["Retry-After"].is_object();
+        assert!(waits, "its description has no Retry-After: {what}");
+    }
+
+    /// Returns why a value does not match a schema (JSON Schema 2020-12, with formats). Members that the schema does not
+    /// list are violations too.
+    pub fn schema_violation(&self, schema: &Value, value: &Value) -> Option<String> {
+        static VALIDATORS: LazyLock<Mutex<HashMap<Value, Validator>>> = LazyLock::new(Mutex::default);
+        let mut validators = VALIDATORS.lock().unwrap_or_else(PoisonError::into_inner);
+        let validator = validators.entry(self.close(schema)).or_insert_with_key(|schema| {
+            jsonschema::draft202012::options().should_validate_formats(true).build(schema).expect("a valid schema")
+        });
+        validator.validate(value).err().map(|error| format!("{}: {error}", error.instance_path()))
+    }
+
+    /// Returns a self-contained schema that rejects unlisted members.
+    fn close(&self, schema: &Value) -> Value {
+        let mut closed = self.inline(schema);
+        if !self.members(schema).is_empty() {
+            closed["unevaluatedProperties"] = false.into();
+        }
+        closed
+    }
+
+    /// Replaces the references in a schema by their targets, and closes the schemas of nested values.
+    fn inline(&self, schema: &Value) -> Value {
+        let mut schema = self.schema(schema).clone();
+        for (keyword, value) in schema.as_object_mut().into_iter().flatten() {
+            match (keyword.as_str(), value) {
+                ("allOf" | "oneOf", Value::Array(parts)) => {
+                    *parts = parts.iter().map(|part| self.inline(part)).collect();
+                }
+                ("properties", Value::Object(members)) => {
+                    members.values_mut().for_each(|member| *member = self.close(member));
+                }
+                ("items", items) => *items = self.close(items),
+                _ => {}
+            }
+        }
+        schema
+    }
+}
+
+fn fits_path(template: &str, path: &str) -> bool {
+    let (parts, asked) = (template.split('/'), path.split('/'));
+    parts.clone().count() == asked.clone().count()
+        && parts.zip(asked).all(|(it, part)| it.starts_with('{') || it == part)
+}

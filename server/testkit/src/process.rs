@@ -1,0 +1,191 @@
+//! Runs the actual binary in its own folder, as an operator does, and records its output.
+
+use std::io::{BufRead, BufReader};
+use std::net::{Ipv4Addr, SocketAddr};
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+use std::sync::Arc;
+use std::sync::mpsc::{Receiver, channel};
+
+use postern::config::{Config, ConfigSources};
+use postern::store::{EmbeddedStore, RedisStore};
+use postern_core::port::Store;
+use tempfile::TempDir;
+
+use crate::redis::free_port;
+
+/// A master key, for portals that need one.
+pub const MASTER_KEY: &str = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";
+
+/// Returns the path of the `postern` binary. Cargo puts it above the `deps` folder that contains the running test.
+fn binary() -> PathBuf {
+    let test = std::env::current_exe().expect("the path of this test");
+    test.ancestors().nth(2).expect("the folder of the build profile").join("postern")
+}
+
+pub struct Process {
+    pub address: SocketAddr,
+    settings: Vec<(String, String)>,
+    running: Option<Running>,
+    data: TempDir,
+    clock: TempDir,
+}
+
+struct Running {
+    child: Child,
+    lines: Receiver<String>,
+    seen: Vec<String>,
+}
+
+impl Process {
+    /// Creates an empty folder. Nothing is started yet.
+    pub fn new(settings: &[(&str, &str)]) -> Self {
+        let data = tempfile::tempdir().expect("a folder");
+        let clock = tempfile::tempdir().expect("a folder");
+        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, free_port()));
+        let own = [("POSTERN_ADDRESS", &*address.to_string()), ("POSTERN_DATA_DIR", &*data.path().to_string_lossy())];
+        let settings = own.iter().chain(settings).map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
+        Self { address, settings: settings.collect(), running: None, data, clock }
+    }
+
+    /// Starts a process and waits until it is ready.
+    pub fn start(settings: &[(&str, &str)]) -> Self {
+        let mut process = Self::new(settings);
+        process.start_again();
+        process
+    }
+
+    /// Starts a process and waits until it prints `said`, without waiting until it is ready.
+    pub fn start_until(settings: &[(&str, &str)], said: &str) -> Self {
+        let mut process = Self::new(settings);
+        process.run_until(said);
+        process
+    }
+
+    /// Starts the process after [`new`](Self::new), [`stop`](Self::stop) or [`kill`](Self::kill), with the data in its
+    /// folder.
+    pub fn start_again(&mut self) {
+        self.run_until("\"ready\"");
+    }
+
+    fn run_until(&mut self, said: &str) {
+        assert!(self.running.is_none(), "it runs already");
+        let mut child = self.command(&[]).stdout(Stdio::piped()).spawn().expect("the binary is built");
+        let output = BufReader::new(child.stdout.take().expect("its output"));
+        let (sender, lines) = channel();
+        std::thread::spawn(move || output.lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
+        self.running = Some(Running { child, lines, seen: Vec::new() });
+        self.line_with(said);
+    }
+
+    /// Returns a command that runs the binary in the same folder, with the same settings and no other environment.
+    pub fn command(&self, args: &[&str]) -> Command {
+        let mut command = Command::new(binary());
+        command.args(args).env_clear().envs(self.settings.iter().cloned()).current_dir(self.folder());
+        command.env("TEST_CLOCK_OFFSET_FILE", self.clock.path().join("now")).stdin(Stdio::null());
+        command
+    }
+
+    /// Stops the clock of the process and of its commands at a Unix time. Has no effect on a release build.
+    pub fn set_clock(&self, unix_secs: u64) {
+        let next = self.clock.path().join("next");
+        std::fs::write(&next, format!("@{unix_secs}")).expect("a writable folder");
+        std::fs::rename(next, self.clock.path().join("now")).expect("a writable folder");
+    }
+
+    /// Changes a setting. It takes effect at the next start.
+    pub fn set(&mut self, name: &str, value: &str) {
+        self.settings.retain(|(known, _)| known != name);
+        self.settings.push((name.to_owned(), value.to_owned()));
+    }
+
+    pub fn config(&self) -> Config {
+        let sources = ConfigSources { variables: self.settings.clone(), ..ConfigSources::default() };
+        Config::load(&sources).unwrap_or_else(|mistakes| panic!("{mistakes}"))
+    }
+
+    /// Opens the store of the process. An embedded store can be opened only while the process is not running.
+    pub async fn store(&self) -> Arc<dyn Store> {
+        match self.settings.iter().find(|(name, url)| name == "POSTERN_REDIS_URL" && !url.is_empty()) {
+            Some((_, url)) => Arc::new(RedisStore::connect(url).await.expect("a connection")),
+            None => Arc::new(EmbeddedStore::open(self.folder()).expect("a store")),
+        }
+    }
+
+    /// Returns the data folder.
+    pub fn folder(&self) -> &Path {
+        self.data.path()
+    }
+
+    pub fn origin(&self) -> String {
+        format!("http://localhost:{}", self.address.port())
+    }
+
+    /// Returns the address of the metrics, which the process must have been configured to serve.
+    pub fn metrics(&self) -> SocketAddr {
+        let line = self.seen().iter().find(|line| line.contains("metrics can be read")).expect("it tells");
+        let line: serde_json::Value = serde_json::from_str(line).expect("JSON");
+        line["address"].as_str().expect("an address").parse().expect("an address")
+    }
+
+    fn running(&self) -> &Running {
+        self.running.as_ref().expect("it runs")
+    }
+
+    pub fn pid(&self) -> u32 {
+        self.running().child.id()
+    }
+
+    /// Returns the lines that were printed up to the last [`line_with`](Self::line_with).
+    pub fn seen(&self) -> &[String] {
+        &self.running().seen
+    }
+
+    /// Returns the resident memory in KiB, as Linux reports it.
+    pub fn resident(&self) -> u64 {
+        let status = std::fs::read_to_string(format!("/proc/{}/status", self.pid())).expect("it runs");
+        let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("a line");
+        line.trim().trim_end_matches(" kB").parse().expect("a number")
+    }
+
+    /// Waits for the next line that contains `text`.
+    pub fn line_with(&mut self, text: &str) -> String {
+        let Running { lines, seen, .. } = self.running.as_mut().expect("it runs");
+        loop {
+            let line = lines.recv().unwrap_or_else(|_| panic!("it ended before it said {text}: {seen:#?}"));
+            seen.push(line.clone());
+            if line.contains(text) {
+                return line;
+            }
+        }
+    }
+
+    /// Kills the process without warning, as a power failure would.
+    pub fn kill(&mut self) {
+        drop(self.running.take().expect("it runs"));
+    }
+
+    /// Waits until the process ends by itself. Returns its exit code.
+    pub fn ended(&mut self) -> Option<i32> {
+        self.running.take().expect("it runs").child.wait().expect("it ran").code()
+    }
+
+    /// Stops the process and returns everything that it printed.
+    pub fn stop(&mut self) -> Vec<String> {
+        let pid = self.pid().to_string();
+        let mut running = self.running.take().expect("it runs");
+        assert!(Command::new("kill").arg(pid).status().expect("kill is installed").success());
+        assert!(running.child.wait().expect("it ran").success(), "it stops in good order");
+        let mut said = std::mem::take(&mut running.seen);
+        said.extend(running.lines.iter());
+        said
+    }
+}
+
+impl Drop for Running {
+    fn drop(&mut self) {
+        // The process may have ended already.
+        let _ = self.child.kill();
+        let _ = self.child.wait();
+    }
+}

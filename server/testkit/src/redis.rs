@@ -1,0 +1,260 @@
+//! A redis-server for one test: on a free port, with its own folder. It is stopped when dropped.
+
+use std::io::{BufRead, BufReader};
+use std::net::TcpListener;
+use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
+
+use tempfile::TempDir;
+
+use crate::wait::block_until;
+
+/// The first and the last hash slot of each node of a cluster of three.
+const THIRDS: [(&str, &str); 3] = [("0", "5461"), ("5462", "10922"), ("10923", "16383")];
+
+pub struct RedisServer {
+    port: u16,
+    folder: TempDir,
+    file: Option<PathBuf>,
+    options: Vec<String>,
+    running: Option<Running>,
+}
+
+struct Running {
+    server: Child,
+    /// Kills the server when this process ends without dropping it.
+    watchdog: Child,
+}
+
+impl RedisServer {
+    /// Starts a server that loses its data at a restart.
+    pub fn start() -> Self {
+        Self::start_with(&[])
+    }
+
+    /// Starts a server whose acknowledged writes survive [`stop`](Self::stop).
+    pub fn start_durable() -> Self {
+        Self::start_with(&["--appendonly", "yes", "--appendfsync", "always"])
+    }
+
+    /// Starts a server with further command-line options, which override the defaults.
+    pub fn start_with(options: &[&str]) -> Self {
+        Self::start_as(None, options)
+    }
+
+    /// Starts a replica of another server. It accepts no writes.
+    pub fn start_replica_of(primary: &Self) -> Self {
+        let port = primary.port().to_string();
+        Self::start_with(&["--replicaof", "127.0.0.1", &port])
+    }
+
+    /// Starts a sentinel with this configuration file.
+    pub fn start_sentinel(file: &Path) -> Self {
+        Self::start_as(Some(file), &["--sentinel"])
+    }
+
+    /// Starts a cluster of one node that owns every slot.
+    pub fn start_cluster() -> Self {
+        let (server, _) = Self::start_node("0", "16383");
+        server.await_cluster_of(1);
+        server
+    }
+
+    /// Starts a cluster of three nodes, each with a third of the slots.
+    pub fn start_cluster_of_three() -> [Self; 3] {
+        let nodes = THIRDS.map(|(first, last)| Self::start_node(first, last));
+        for (number, (node, bus)) in nodes.iter().enumerate().skip(1) {
+            assert_eq!(node.cli(&["cluster", "set-config-epoch", &(number + 1).to_string()]), "OK");
+            assert_eq!(nodes[0].0.cli(&["cluster", "meet", "127.0.0.1", &node.port().to_string(), bus]), "OK");
+        }
+        let nodes = nodes.map(|(node, _)| node);
+        for node in &nodes {
+            node.await_cluster_of(3);
+        }
+        nodes
+    }
+
+    /// Starts a cluster of three primaries, each followed in the list by its replica. The node timeout is 3 seconds.
+    pub fn start_replicated_cluster() -> Vec<Self> {
+        let mut nodes = Vec::new();
+        for (number, (first, last)) in THIRDS.into_iter().enumerate() {
+            for _ in 0..2 {
+                let (node, bus) = Self::start_empty_node();
+                assert_eq!(node.cli(&["cluster", "set-config-epoch", &(nodes.len() + 1).to_string()]), "OK");
+                nodes.push((node, bus));
+            }
+            assert_eq!(nodes[number * 2].0.cli(&["cluster", "addslotsrange", first, last]), "OK");
+        }
+        for (node, bus) in &nodes[1..] {
+            assert_eq!(nodes[0].0.cli(&["cluster", "meet", "127.0.0.1", &node.port().to_string(), bus]), "OK");
+        }
+        let nodes: Vec<_> = nodes.into_iter().map(|(node, _)| node).collect();
+        for node in &nodes {
+            node.await_info("cluster", "cluster_known_nodes:6");
+        }
+        for pair in nodes.chunks(2) {
+            let primary = pair[0].cli(&["cluster", "myid"]);
+            block_until(|| pair[1].cli(&["cluster", "replicate", &primary]) == "OK");
+        }
+        for pair in nodes.chunks(2) {
+            pair[1].await_info("replication", "master_link_status:up");
+        }
+        for node in &nodes {
+            node.await_cluster_of(3);
+            block_until(|| node.cli(&["cluster", "nodes"]).matches("slave").count() == 3);
+        }
+        nodes
+    }
+
+    fn await_info(&self, section: &str, sign: &str) {
+        let info = || if section == "cluster" { self.cli(&["cluster", "info"]) } else { self.cli(&["info", section]) };
+        block_until(|| info().contains(sign));
+    }
+
+    /// Starts a node of a cluster. Returns it with the port of its cluster bus.
+    fn start_node(first_slot: &str, last_slot: &str) -> (Self, String) {
+        let (server, bus) = Self::start_empty_node();
+        assert_eq!(server.cli(&["cluster", "addslotsrange", first_slot, last_slot]), "OK");
+        (server, bus)
+    }
+
+    fn start_empty_node() -> (Self, String) {
+        // By default the bus port is the node's port plus 10000, which may not be a valid port.
+        let bus = free_port().to_string();
+        let place = ["--cluster-enabled", "yes", "--cluster-port", &bus, "--cluster-announce-ip", "127.0.0.1"];
+        let server = Self::start_with(&[&place[..], &["--cluster-node-timeout", "3000"]].concat());
+        (server, bus)
+    }
+
+    fn await_cluster_of(&self, nodes: usize) {
+        let signs = ["cluster_state:ok".to_owned(), format!("cluster_size:{nodes}")];
+        block_until(|| {
+            let info = self.cli(&["cluster", "info"]);
+            signs.iter().all(|sign| info.contains(sign))
+        });
+    }
+
+    fn start_as(file: Option<&Path>, options: &[&str]) -> Self {
+        let folder = tempfile::tempdir().expect("a folder for redis-server");
+        let options = options.iter().map(ToString::to_string).collect();
+        let mut server = Self { port: 0, folder, file: file.map(Path::to_owned), options, running: None };
+        // Another process may take the free port before the server binds it.
+        for _ in 0..10 {
+            server.port = free_port();
+            if server.try_start() {
+                return server;
+            }
+        }
+        panic!("redis-server does not start with {:?}", server.options);
+    }
+
+    pub fn port(&self) -> u16 {
+        self.port
+    }
+
+    pub fn url(&self) -> String {
+        format!("redis://127.0.0.1:{}", self.port)
+    }
+
+    /// Kills the server without warning, as a power failure would.
+    pub fn stop(&mut self) {
+        if let Some(mut running) = self.running.take() {
+            running.end();
+        }
+    }
+
+    /// Starts the server after [`stop`](Self::stop), on the same port and with the same folder.
+    pub fn start_again(&mut self) {
+        assert!(self.running.is_none() && self.try_start(), "redis-server does not start again");
+    }
+
+    /// Suspends the server: it keeps its connections but does not answer.
+    pub fn pause(&self) {
+        self.signal("-STOP");
+    }
+
+    pub fn resume(&self) {
+        self.signal("-CONT");
+    }
+
+    /// Returns the output of redis-cli for a command.
+    pub fn cli(&self, args: &[&str]) -> String {
+        let port = self.port.to_string();
+        let output = Command::new("redis-cli").args(["-p", &port]).args(args).output().expect("redis-cli is installed");
+        String::from_utf8_lossy(&output.stdout).trim_end().to_owned()
+    }
+
+    /// Returns all data of the server as raw bytes, as an attacker with a copy of it would see it.
+    pub fn dump(&self) -> Vec<u8> {
+        assert_eq!(self.cli(&["config", "set", "rdbcompression", "no"]), "OK");
+        assert_eq!(self.cli(&["save"]), "OK");
+        std::fs::read(self.folder.path().join("dump.rdb")).expect("a dump")
+    }
+
+    fn signal(&self, signal: &str) {
+        let pid = self.running.as_ref().expect("redis-server is running").server.id().to_string();
+        let status = Command::new("kill").args([signal, &pid]).status().expect("kill is installed");
+        assert!(status.success(), "kill {signal}");
+    }
+
+    /// Starts the server process. Returns whether it is ready for connections.
+    fn try_start(&mut self) -> bool {
+        let port = self.port.to_string();
+        let mut server = Command::new("redis-server")
+            .args(&self.file)
+            .args(["--port", &port, "--bind", "127.0.0.1", "--save", "", "--databases", "256"])
+            .args(["--repl-diskless-sync-delay", "0"])
+            .arg("--dir")
+            .arg(self.folder.path())
+            .args(&self.options)
+            .stdin(Stdio::null())
+            .stdout(Stdio::piped())
+            .spawn()
+            .expect("redis-server must be installed to run these tests (Debian: apt-get install redis-server)");
+        let mut lines = BufReader::new(server.stdout.take().expect("its output")).lines().map_while(Result::ok);
+        let ready = ["Ready to accept connections", "Sentinel ID is"];
+        let up = lines.any(|line| ready.iter().any(|ready| line.contains(ready)));
+        // The log must be read continuously, or the server would block on a full pipe.
+        std::thread::spawn(move || lines.for_each(drop));
+        let watchdog = watch(server.id());
+        let mut running = Running { server, watchdog };
+        if up {
+            self.running = Some(running);
+        } else {
+            running.end();
+        }
+        up
+    }
+}
+
+impl Drop for RedisServer {
+    fn drop(&mut self) {
+        self.stop();
+    }
+}
+
+impl Running {
+    fn end(&mut self) {
+        for process in [&mut self.watchdog, &mut self.server] {
+            // The process may have ended already.
+            let _ = process.kill();
+            let _ = process.wait();
+        }
+    }
+}
+
+/// Starts a shell that kills the server when this process ends, which closes the shell's input.
+fn watch(server: u32) -> Child {
+    Command::new("sh")
+        .args(["-c", "read _; kill -9 $0", &server.to_string()])
+        .stdin(Stdio::piped())
+        .stderr(Stdio::null())
+        .spawn()
+        .expect("a shell")
+}
+
+/// Returns a port that nobody else gets: the operating system chooses higher ones for those who do not ask for one.
+pub fn free_port() -> u16 {
+    let is_free = |port: &u16| TcpListener::bind(("127.0.0.1", *port)).is_ok();
+    std::iter::repeat_with(|| fastrand::u16(10_000..32_000)).find(is_free).expect("one is free")
+}

@@ -1,0 +1,338 @@
+//! A mail server in the test's own process, on a real port: plain, STARTTLS or TLS, with or without a login. Tests can
+//! stop and restart it, and make it refuse emails or stop responding. SMTP is implemented by the `mailin` crate, TLS by
+//! rustls, MIME by `mail-parser`.
+
+use std::io;
+use std::net::{IpAddr, Ipv4Addr, SocketAddr};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::Duration;
+
+use mail_parser::MessageParser;
+use mailin::{Action, AuthMechanism, Handler, Response, Session, SessionBuilder, response};
+use rcgen::CertifiedKey;
+use tokio::io::{AsyncBufReadExt, AsyncRead, AsyncWrite, AsyncWriteExt, BufReader};
+use tokio::net::{TcpListener, TcpStream};
+use tokio::sync::watch;
+use tokio::task::{JoinHandle, JoinSet};
+use tokio_rustls::TlsAcceptor;
+use tokio_rustls::rustls::ServerConfig;
+use tokio_rustls::rustls::pki_types::PrivateKeyDer;
+
+/// The maximum time to wait for an email, after which the test fails.
+const TIMEOUT: Duration = Duration::from_mins(2);
+
+/// How connections are encrypted.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SmtpEncryption {
+    None,
+    StartTls,
+    Tls,
+}
+
+/// How the server treats the next emails.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SmtpBehavior {
+    Takes,
+    /// Refuses each recipient with this code.
+    Answers(u16),
+    /// Refuses the sender, at `MAIL FROM`.
+    RefusesSender(u16, &'static str),
+    /// Refuses the content, after `DATA`.
+    RefusesContent(u16, &'static str),
+    /// Accepts connections and sends nothing.
+    Silent,
+}
+
+/// An email as it was received.
+#[derive(Clone, Debug)]
+pub struct Received {
+    pub from: String,
+    pub to: Vec<String>,
+    pub raw: String,
+    pub subject: String,
+    pub text: String,
+    pub html: String,
+}
+
+pub const USER: &str = "postern@example.org";
+pub const PASSWORD: &str = "p/ss wörd";
+
+pub struct SmtpServer {
+    pub address: SocketAddr,
+    encryption: SmtpEncryption,
+    login: bool,
+    acceptor: TlsAcceptor,
+    ca_pem: String,
+    received: Arc<watch::Sender<Vec<Received>>>,
+    visits: Arc<watch::Sender<usize>>,
+    behavior: Arc<Mutex<SmtpBehavior>>,
+    running: Option<JoinHandle<()>>,
+}
+
+impl SmtpServer {
+    /// Starts a server without encryption and login, like one on the same machine as the portal.
+    pub async fn start() -> Self {
+        Self::start_with(SmtpEncryption::None, false).await
+    }
+
+    pub async fn start_with(encryption: SmtpEncryption, login: bool) -> Self {
+        let (acceptor, ca_pem) = certificate();
+        let mut server = Self {
+            address: SocketAddr::from((Ipv4Addr::LOCALHOST, 0)),
+            encryption,
+            login,
+            acceptor,
+            ca_pem,
+            received: Arc::new(watch::Sender::default()),
+            visits: Arc::new(watch::Sender::default()),
+            behavior: Arc::new(Mutex::new(SmtpBehavior::Takes)),
+            running: None,
+        };
+        server.start_again().await;
+        server
+    }
+
+    /// Starts the server on the same port as before.
+    pub async fn start_again(&mut self) {
+        let listener = TcpListener::bind(self.address).await.expect("the port is free");
+        self.address = listener.local_addr().expect("bound");
+        let shared = Shared {
+            encryption: self.encryption,
+            login: self.login,
+            acceptor: self.acceptor.clone(),
+            received: self.received.clone(),
+            visits: self.visits.clone(),
+            behavior: self.behavior.clone(),
+        };
+        self.running = Some(tokio::spawn(async move {
+            let mut connections = JoinSet::new();
+            loop {
+                if let Ok((stream, _)) = listener.accept().await {
+                    connections.spawn(shared.clone().serve(stream));
+                }
+            }
+        }));
+    }
+
+    /// Cuts every connection and frees the port.
+    pub async fn stop(&mut self) {
+        if let Some(running) = self.running.take() {
+            running.abort();
+            let _ = running.await;
+        }
+    }
+
+    pub fn set_behavior(&self, behavior: SmtpBehavior) {
+        *self.behavior.lock().unwrap_or_else(PoisonError::into_inner) = behavior;
+    }
+
+    /// Returns the value for `POSTERN_SMTP_URL`.
+    pub fn url(&self) -> String {
+        let port = self.address.port();
+        let user = if self.login { "postern%40example.org:p%2Fss%20w%C3%B6rd@" } else { "" };
+        match self.encryption {
+            SmtpEncryption::None => format!("smtp://{user}127.0.0.1:{port}"),
+            SmtpEncryption::StartTls => format!("smtp://{user}localhost:{port}?tls=required"),
+            SmtpEncryption::Tls => format!("smtps://{user}localhost:{port}"),
+        }
+    }
+
+    /// Returns the server's certificate for `POSTERN_SMTP_CA_FILE`.
+    pub fn ca_pem(&self) -> &str {
+        &self.ca_pem
+    }
+
+    /// Returns all emails so far, oldest first.
+    pub fn received(&self) -> Vec<Received> {
+        self.received.borrow().clone()
+    }
+
+    /// Waits until `letters` emails in total have arrived, and returns them.
+    pub async fn wait_for(&self, letters: usize) -> Vec<Received> {
+        let mut watch = self.received.subscribe();
+        let enough = watch.wait_for(|all| all.len() >= letters);
+        tokio::time::timeout(TIMEOUT, enough).await.expect("in time").expect("it runs").clone()
+    }
+
+    /// Waits until `visits` connections in total have been made.
+    pub async fn wait_for_visits(&self, visits: usize) {
+        let mut watch = self.visits.subscribe();
+        let enough = watch.wait_for(|all| *all >= visits);
+        tokio::time::timeout(TIMEOUT, enough).await.expect("in time").expect("it runs");
+    }
+
+    /// Returns the number of connections so far.
+    pub fn visits(&self) -> usize {
+        *self.visits.borrow()
+    }
+}
+
+impl Drop for SmtpServer {
+    fn drop(&mut self) {
+        if let Some(running) = &self.running {
+            running.abort();
+        }
+    }
+}
+
+/// The state that all connections share.
+#[derive(Clone)]
+struct Shared {
+    encryption: SmtpEncryption,
+    login: bool,
+    acceptor: TlsAcceptor,
+    received: Arc<watch::Sender<Vec<Received>>>,
+    visits: Arc<watch::Sender<usize>>,
+    behavior: Arc<Mutex<SmtpBehavior>>,
+}
+
+impl Shared {
+    fn behavior(&self) -> SmtpBehavior {
+        *self.behavior.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    async fn serve(self, stream: TcpStream) {
+        self.visits.send_modify(|visits| *visits += 1);
+        if self.behavior() == SmtpBehavior::Silent {
+            return std::future::pending().await;
+        }
+        // A client that closes the connection does not fail the test.
+        let _ = self.serve_encrypted(stream).await;
+    }
+
+    async fn serve_encrypted(self, stream: TcpStream) -> io::Result<()> {
+        let mut builder = SessionBuilder::new("localhost");
+        if self.login {
+            builder.enable_auth(AuthMechanism::Plain).enable_auth(AuthMechanism::Login);
+        }
+        match self.encryption {
+            SmtpEncryption::StartTls => drop(builder.enable_start_tls()),
+            SmtpEncryption::None if self.login => drop(builder.insecure_enable_plaintext_auth()),
+            SmtpEncryption::None | SmtpEncryption::Tls => {}
+        }
+        let peer = stream.peer_addr().map_or(IpAddr::V4(Ipv4Addr::LOCALHOST), |peer| peer.ip());
+        let (encryption, acceptor) = (self.encryption, self.acceptor.clone());
+        let mut session = builder.build(peer, SmtpHandler::new(self));
+        if encryption == SmtpEncryption::Tls {
+            let stream = acceptor.accept(stream).await?;
+            session.tls_active();
+            return serve_commands(stream, &mut session, true).await.map(drop);
+        }
+        if let Some(stream) = serve_commands(stream, &mut session, true).await? {
+            let stream = acceptor.accept(stream).await?;
+            session.tls_active();
+            serve_commands(stream, &mut session, false).await?;
+        }
+        Ok(())
+    }
+}
+
+/// Processes commands until the connection ends. Returns the stream if it is to be encrypted.
+async fn serve_commands<S>(stream: S, session: &mut Session<SmtpHandler>, greet: bool) -> io::Result<Option<S>>
+where
+    S: AsyncRead + AsyncWrite + Unpin,
+{
+    let mut stream = BufReader::new(stream);
+    if greet {
+        stream.write_all(&session.greeting().buffer()?).await?;
+    }
+    let mut line = Vec::new();
+    while stream.read_until(b'\n', &mut line).await? > 0 {
+        let answer = session.process(&line);
+        line.clear();
+        stream.write_all(&answer.buffer()?).await?;
+        stream.flush().await?;
+        match answer.action {
+            Action::UpgradeTls => return Ok(Some(stream.into_inner())),
+            Action::Close => break,
+            Action::Reply | Action::NoReply => {}
+        }
+    }
+    Ok(None)
+}
+
+/// Handles one connection and collects the email that it transmits.
+struct SmtpHandler {
+    shared: Shared,
+    from: String,
+    to: Vec<String>,
+    raw: Vec<u8>,
+}
+
+impl SmtpHandler {
+    const fn new(shared: Shared) -> Self {
+        Self { shared, from: String::new(), to: Vec::new(), raw: Vec::new() }
+    }
+
+    fn check(user: &str, password: &str) -> Response {
+        if (user, password) == (USER, PASSWORD) { response::AUTH_OK } else { response::INVALID_CREDENTIALS }
+    }
+}
+
+impl Handler for SmtpHandler {
+    fn mail(&mut self, _: IpAddr, _: &str, from: &str) -> Response {
+        from.clone_into(&mut self.from);
+        match self.shared.behavior() {
+            SmtpBehavior::RefusesSender(code, why) => Response::custom(code, why.to_owned()),
+            _ => response::OK,
+        }
+    }
+
+    fn rcpt(&mut self, to: &str) -> Response {
+        match self.shared.behavior() {
+            SmtpBehavior::Answers(code) => Response::custom(code, format!("5.1.1 <{to}>: not wanted")),
+            _ => response::OK,
+        }
+    }
+
+    fn data_start(&mut self, _: &str, _: &str, _: bool, to: &[String]) -> Response {
+        (self.to, self.raw) = (to.to_vec(), Vec::new());
+        response::OK
+    }
+
+    fn data(&mut self, line: &[u8]) -> io::Result<()> {
+        self.raw.extend_from_slice(line);
+        Ok(())
+    }
+
+    fn data_end(&mut self) -> Response {
+        if let SmtpBehavior::RefusesContent(code, why) = self.shared.behavior() {
+            return Response::custom(code, why.to_owned());
+        }
+        let Some(mail) = MessageParser::default().parse(&self.raw) else { return response::TRANSACTION_FAILED };
+        let part = |text: Option<std::borrow::Cow<'_, str>>| text.map(std::borrow::Cow::into_owned).unwrap_or_default();
+        let received = Received {
+            from: self.from.clone(),
+            to: self.to.clone(),
+            raw: String::from_utf8_lossy(&self.raw).into_owned(),
+            subject: mail.subject().unwrap_or_default().to_owned(),
+            text: part(mail.body_text(0)),
+            html: part(mail.body_html(0)),
+        };
+        self.shared.received.send_modify(|all| all.push(received));
+        response::OK
+    }
+
+    fn auth_plain(&mut self, _: &str, user: &str, password: &str) -> Response {
+        Self::check(user, password)
+    }
+
+    fn auth_login(&mut self, user: &str, password: &str) -> Response {
+        Self::check(user, password)
+    }
+}
+
+/// Returns a self-signed certificate for localhost, and its PEM.
+fn certificate() -> (TlsAcceptor, String) {
+    let names = ["localhost".to_owned(), "127.0.0.1".to_owned()];
+    let CertifiedKey { cert, signing_key } = rcgen::generate_simple_self_signed(names).expect("a certificate");
+    let key = PrivateKeyDer::try_from(signing_key.serialize_der()).expect("a key");
+    let provider = Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
+    let config = ServerConfig::builder_with_provider(provider)
+        .with_safe_default_protocol_versions()
+        .expect("ring has them")
+        .with_no_client_auth()
+        .with_single_cert(vec![cert.der().clone()], key)
+        .expect("they belong together");
+    (TlsAcceptor::from(Arc::new(config)), cert.pem())
+}

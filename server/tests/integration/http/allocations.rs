@@ -1,0 +1,79 @@
+//! How many allocations the portal makes for a request. Each costs time, so the table is a budget: a route that makes more
+//! fails here, and one that makes clearly fewer lowers its line.
+
+use std::net::SocketAddr;
+use std::sync::Arc;
+
+use axum::Router;
+use axum::body::{Body, to_bytes};
+use axum::extract::ConnectInfo;
+use http::{Request, header};
+use postern_core::testing::MemoryStore;
+use reqwest::Method;
+use serde_json::{Value, json};
+use testkit::browser::Browser;
+use tower::ServiceExt as _;
+
+use crate::http::journey::{begin_totp, verify_totp};
+use crate::http::wired::Wired;
+
+/// Requests, and the maximum number of allocations for each.
+const BUDGET: [(&str, u64); 5] = [
+    ("GET /robots.txt", 60),
+    ("GET /healthz", 60),
+    ("POST /api/v1/totp/verify", 205),
+    ("GET /", 850),
+    ("GET /totp", 1_420),
+];
+
+/// How far a route may stay below its line, in per cent.
+const SLACK: u64 = 10;
+
+#[test]
+fn no_request_makes_more_allocations_than_its_budget() {
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
+    let (router, browser) = runtime.block_on(async {
+        let wired = Wired::over(Arc::new(MemoryStore::default()), true).await;
+        let mut browser = wired.browser().await;
+        browser.open("/").await;
+        let phone = begin_totp(&mut browser).await;
+        verify_totp(&mut browser, &phone.code_at(wired.now())).await.expect(200);
+        (wired.router, browser)
+    });
+    let mut wrong = Vec::new();
+    for (name, most) in BUDGET {
+        let mut count = 0;
+        // The first request fills caches.
+        for _ in 0..2 {
+            let (router, request) = (router.clone(), request(&browser, name));
+            let made = allocation_counter::measure(|| runtime.block_on(answer(router, request)));
+            count = made.count_total;
+        }
+        if count > most || count < most - most * SLACK / 100 {
+            wrong.push((name, count));
+        }
+    }
+    assert_eq!(wrong, [], "requests and their allocations");
+}
+
+/// Builds a request as a program would send it with the cookies of `browser`.
+fn request(browser: &Browser, name: &str) -> Request<Body> {
+    let (method, path) = name.split_once(' ').expect("a method and a path");
+    let cookies = browser.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("; ");
+    let request = Request::builder()
+        .method(method)
+        .uri(path)
+        .header(header::HOST, "localhost:3000")
+        .header(header::COOKIE, cookies)
+        .extension(ConnectInfo(SocketAddr::from(([127, 0, 0, 1], 4000))));
+    let body = if method == Method::POST.as_str() { json!({ "otp": "000000" }) } else { Value::Null };
+    let request = if body.is_null() { request } else { request.header(header::CONTENT_TYPE, "application/json") };
+    let body = if body.is_null() { Body::empty() } else { Body::from(body.to_string()) };
+    request.body(body).expect("a request")
+}
+
+async fn answer(router: Router, request: Request<Body>) {
+    let response = router.oneshot(request).await.expect("an answer");
+    assert!(!response.status().is_server_error(), "{response:?}");
+    to_bytes(response.into_body(), usize::MAX).await.expect("a body");
+}

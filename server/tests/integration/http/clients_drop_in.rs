@@ -1,0 +1,162 @@
+//! What clients of serverless-mfa-api and its successor in Go send, and expect.
+
+use data_encoding::{BASE64, BASE64URL_NOPAD};
+use postern_core::testing::Authenticator;
+use reqwest::Method;
+use serde_json::{Value, json};
+use testkit::app::{Backend, TestApp};
+use testkit::browser::raw;
+use testkit::phone::Phone;
+use testkit::service::{ADA, SHOP, Service, headers};
+
+use crate::http::clients::{begin_totp, service, validation};
+use crate::http::clients_webauthn::{begin, finish};
+
+const REGISTER: &str = "/webauthn/register";
+const LOGIN: &str = "/webauthn/login";
+const CHOSEN: &str = "1b4e28ba-2fa1-41d2-883f-0016d3cca427";
+
+async fn wrong(service: &mut Service, user: &str, phone: &Phone, now: u64) {
+    let code = phone.code_at(now + 86_400);
+    service.post(&validation(user), json!({ "code": code })).await.problem(401, "wrong");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn services_use_internal_names_and_pages_do_not() {
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_CLIENTS_HOSTS", "mfa-api, 10.0.0.5")]).await;
+    let status = async |method: &str, path: &str, host: &str| {
+        let request =
+            format!("{method} {path} HTTP/1.1\r\nHost: {host}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
+        raw(app.address, request.as_bytes()).await.split(' ').nth(1).expect("a status").to_owned()
+    };
+    for host in ["mfa-api", "MFA-API:8080", "10.0.0.5:3000", "127.0.0.1:39417", "[::1]"] {
+        assert_eq!(status("POST", "/api/v1/mfa/totp", host).await, "401", "{host}");
+        assert_eq!(status("GET", "/api/v1/mfa/status", host).await, "204", "{host}");
+        assert_eq!(status("GET", "/api/v1/vault/totps", host).await, "400", "{host}");
+    }
+    for path in ["/", "/api/v1/session", "/api/v1/mfa-other", "/clients"] {
+        assert_eq!(status("POST", path, "mfa-api").await, "421", "{path}");
+    }
+    assert_eq!(status("POST", "/api/v1/mfa/totp", "other").await, "421");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn client_chooses_the_status_of_refused_codes() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut service = service(&app).await;
+    let (user, phone) = begin_totp(&mut service, json!({})).await;
+    for _ in 0..5 {
+        wrong(&mut service, &user, &phone, app.unix_time()).await;
+    }
+    let right = json!({ "code": phone.code_at(app.unix_time()) });
+    service.post(&validation(&user), right.clone()).await.problem(429, "throttled");
+    service.post(&validation(&user), json!({ "code": "12345" })).await.problem(400, "not-a-code");
+    for bad in [json!({ "throttledStatus": 403 }), json!({ "enrolmentHours": 169 })] {
+        service.put("/options", bad).await.problem(400, "bad-setting");
+    }
+    let options = service.put("/options", json!({ "throttledStatus": 401 })).await.expect(200);
+    assert_eq!(options, json!({ "throttledStatus": 401, "enrolmentHours": 24 }));
+    let refused = service.post(&validation(&user), right).await;
+    assert_eq!(refused.header("retry-after"), Some("30"));
+    let problem = refused.problem(401, "throttled");
+    assert_eq!(problem["error"], problem["message"]);
+    service.post(&validation(&user), json!({ "code": "12345" })).await.problem(401, "not-a-code");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn enrolment_waits_as_long_as_the_client_chooses() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut service = service(&app).await;
+    let (lost, _) = begin_totp(&mut service, json!({})).await;
+    service.put("/options", json!({ "enrolmentHours": 72 })).await.expect(200);
+    let (user, phone) = begin_totp(&mut service, json!({})).await;
+    app.advance(71 * 3600);
+    service.post(&validation(&lost), json!({ "code": "123456" })).await.problem(404, "not-enrolled");
+    let code = phone.code_at(app.unix_time());
+    service.post(&validation(&user), json!({ "code": code })).await.expect(200);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn keys_of_version_3_are_made_activated_and_rotated_by_their_client() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut old = service(&app).await;
+    let (user, _) = begin_totp(&mut old, json!({})).await;
+    let letters = app.mail.received().len();
+    app.advance(31);
+    let made = old.post("/api-key", json!({ "email": ADA })).await.expect(200);
+    assert_eq!(made["email"], ADA);
+    let key = made["apiKeyValue"].as_str().expect("a key");
+    assert_eq!(app.mail.received().len(), letters, "the client has it already");
+    old.post("/api-key", json!({ "email": "eve@example.org" })).await.expect(204);
+
+    let activated = old.post("/api-key/activate", json!({ "email": ADA, "apiKeyValue": key })).await.expect(200);
+    assert_eq!((&activated["apiKeyValue"], &activated["createdAt"]), (&made["apiKeyValue"], &made["createdAt"]));
+    let secret = activated["apiSecret"].as_str().expect("a secret").to_owned();
+    let rotation = json!({ "newKeyId": key, "newKeySecret": secret });
+    old.bare(Method::POST, "/api-key/rotate", rotation.clone()).await.problem(400, "malformed");
+    let rotated = old.post("/api-key/rotate", rotation).await.expect(200);
+    let counts = json!({ "totp": { "complete": 1, "incomplete": 0 }, "webauthn": { "complete": 0, "incomplete": 0 } });
+    assert_eq!(rotated, counts);
+    let mut new = Service { key: key.to_owned(), secret, ..old };
+    new.post(&validation(&user), json!({ "code": "123456" })).await.problem(401, "wrong");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn activation_needs_the_gateway_where_there_is_one() {
+    let gateway = "0123456789abcdef";
+    let app = TestApp::with(Backend::Embedded, &[("POSTERN_CLIENTS_GATEWAY_KEY", gateway)]).await;
+    let mut service = Service::without_key(&app.program());
+    service.activate(ADA).await.problem(403, "gateway");
+    let known = [("x-api-key", gateway.to_owned())];
+    let activation = json!({ "email": ADA, "apiKey": "ab".repeat(20) });
+    let path = "/api/v1/mfa/api-key/activate";
+    let request = service.program.request(Method::POST, path).json(&activation).header(known[0].0, &known[0].1);
+    service.program.send(request).await.problem(404, "no-api-key");
+}
+
+/// Writes bytes as base64 with padding, wherever they are in an answer.
+fn as_base64(answer: &Value) -> Value {
+    match answer {
+        Value::Object(members) => members.iter().map(|(name, value)| (name.clone(), as_base64(value))).collect(),
+        Value::String(text) if text.len() > 12 => match BASE64URL_NOPAD.decode(text.as_bytes()) {
+            Ok(bytes) => BASE64.encode(&bytes).into(),
+            Err(_) => answer.clone(),
+        },
+        _ => answer.clone(),
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn keys_are_registered_for_chosen_users_in_base64_and_sent_as_text() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut service = service(&app).await;
+    let mut key = Authenticator::new(1);
+    let mut wishes = headers(SHOP, Some(CHOSEN));
+    wishes.extend(["x-mfa-ResidentKey", "x-mfa-UserVerification"].map(|name| (name, "discouraged".to_owned())));
+    let begun = service.ask_with(Method::POST, REGISTER, Value::Null, &wishes).await.expect(200);
+    assert_eq!(begun["uuid"], CHOSEN);
+    let selection = &begun["publicKey"]["authenticatorSelection"];
+    assert_eq!([&selection["residentKey"], &selection["userVerification"]], ["discouraged"; 2]);
+    let answer = as_base64(&key.create(&begun, SHOP, |_| {}));
+    assert_ne!(answer["rawId"], begun["publicKey"]["user"]["id"]);
+    finish(&mut service, REGISTER, SHOP, CHOSEN, answer).await.expect(200);
+
+    let asked = service.ask_with(Method::POST, LOGIN, Value::Null, &wishes).await.expect(200);
+    assert_eq!(asked["publicKey"]["userVerification"], "discouraged");
+    let answer = key.get(&asked, SHOP, |_| {}).to_string();
+    let request = service.program.request(Method::PUT, "/api/v1/mfa/webauthn/login").body(answer);
+    let mut sent = headers(SHOP, Some(CHOSEN));
+    sent.extend([("x-mfa-apikey", service.key.clone()), ("x-mfa-apisecret", service.secret.clone())]);
+    let request =
+        sent.into_iter().fold(request.header("content-type", "text/plain;charset=UTF-8"), |request, (name, value)| {
+            request.header(name, value)
+        });
+    service.program.send(request).await.expect(200);
+
+    let removal = "/webauthn/credential/u2f";
+    service
+        .ask_with(Method::DELETE, removal, Value::Null, &headers(SHOP, Some(CHOSEN)))
+        .await
+        .problem(404, "not-enrolled");
+    begin(&mut service, LOGIN, SHOP, Some(CHOSEN)).await.expect(200);
+}

@@ -1,0 +1,259 @@
+//! HTTP/2, as a client sees it that says what browsers do not.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::body::{Body, Bytes};
+use http::{Request, Response, StatusCode, header};
+use http_body::Body as _;
+use hyper::body::Incoming;
+use hyper::client::conn::http2::{self, SendRequest};
+use hyper_util::rt::{TokioExecutor, TokioIo};
+use postern::config::ConnectionLimits;
+use rcgen::{CertifiedKey, generate_simple_self_signed};
+use rustls::pki_types::ServerName;
+use rustls::{ClientConfig, RootCertStore};
+use tempfile::TempDir;
+use testkit::app::{Backend, TestApp};
+use testkit::process::MASTER_KEY;
+use testkit::prometheus::Scrape;
+use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
+use tokio::net::TcpStream;
+use tokio_rustls::TlsConnector;
+use tokio_rustls::client::TlsStream;
+
+struct Portal {
+    app: TestApp,
+    tls: TlsConnector,
+    _files: TempDir,
+}
+
+impl Portal {
+    async fn open(limits: ConnectionLimits) -> Self {
+        Self::with(limits, &[]).await
+    }
+
+    async fn with(limits: ConnectionLimits, more: &[(&str, &str)]) -> Self {
+        let CertifiedKey { cert, signing_key } =
+            generate_simple_self_signed(["localhost".to_owned()]).expect("a certificate");
+        let files = tempfile::tempdir().expect("a folder");
+        let path = |name: &str| files.path().join(name).to_str().expect("a path").to_owned();
+        std::fs::write(path("certificate.pem"), cert.pem()).expect("a file");
+        std::fs::write(path("key.pem"), signing_key.serialize_pem()).expect("a file");
+        let settings = [
+            ("POSTERN_MASTER_KEY", MASTER_KEY),
+            ("POSTERN_PUBLIC_ORIGIN", "https://localhost"),
+            ("POSTERN_TLS_CERTIFICATE_FILE", &path("certificate.pem")),
+            ("POSTERN_TLS_KEY_FILE", &path("key.pem")),
+            ("POSTERN_METRICS_ADDRESS", "127.0.0.1:0"),
+            ("POSTERN_LIMITS_CONNECTIONS", "8"),
+        ];
+        let app = TestApp::with_limits(Backend::Embedded, &[&settings, more].concat(), limits).await;
+        let mut roots = RootCertStore::empty();
+        roots.add(cert.into()).expect("it is trusted");
+        let provider = Arc::new(rustls::crypto::ring::default_provider());
+        let config = ClientConfig::builder_with_provider(provider).with_safe_default_protocol_versions();
+        let mut config = config.expect("TLS").with_root_certificates(roots).with_no_client_auth();
+        config.alpn_protocols = vec![b"h2".to_vec()];
+        Self { app, tls: Arc::new(config).into(), _files: files }
+    }
+
+    /// Returns a connection whose client takes at most `window` bytes of each response before it is asked to take more.
+    async fn connect(&self, window: u32) -> SendRequest<Body> {
+        let stream = self.shake_hands().await;
+        let mut client = http2::Builder::new(TokioExecutor::new());
+        let client = client.initial_stream_window_size(window).handshake(TokioIo::new(stream)).await;
+        let (client, connection) = client.expect("it speaks HTTP/2");
+        tokio::spawn(connection);
+        client
+    }
+
+    /// Returns a connection whose client has received a response, and answers nothing that the server asks from then on.
+    async fn connect_silent(&self) -> TlsStream<TcpStream> {
+        let mut stream = self.shake_hands().await;
+        // The preface with empty settings, then the header of `GET https://localhost/healthz` (RFC 9113 3.4, RFC 7541 6).
+        stream.write_all(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0").await.expect("it is sent");
+        let request = b"\0\0\x17\x01\x05\0\0\0\x01\x82\x87\x04\x08/healthz\x01\x09localhost";
+        stream.write_all(request).await.expect("it is sent");
+        let mut received = Vec::new();
+        let body = br#"{"status":"up"}"#;
+        while !received.windows(body.len()).any(|part| part == body) {
+            assert_ne!(stream.read_buf(&mut received).await.expect("a response"), 0);
+        }
+        stream
+    }
+
+    async fn shake_hands(&self) -> TlsStream<TcpStream> {
+        let stream = TcpStream::connect(self.app.address).await.expect("it listens");
+        let name = ServerName::try_from("localhost").expect("a name");
+        self.tls.connect(name, stream).await.expect("a handshake")
+    }
+}
+
+const WINDOW: u32 = 1024 * 1024;
+
+async fn get(client: &mut SendRequest<Body>, path: &str, cookies: &[&str]) -> hyper::Result<Response<Incoming>> {
+    client.ready().await?;
+    let request = Request::get(format!("https://localhost{path}"));
+    let request = cookies.iter().fold(request, |request, cookie| request.header(header::COOKIE, *cookie));
+    client.send_request(request.body(Body::empty()).expect("a request")).await
+}
+
+async fn read(response: Response<Incoming>) -> Bytes {
+    axum::body::to_bytes(Body::new(response.into_body()), usize::MAX).await.expect("a body")
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn cookies_in_several_lines_are_one_and_long_responses_arrive_whole() {
+    let portal = Portal::open(ConnectionLimits::default()).await;
+    let mut client = portal.connect(WINDOW).await;
+    let first = get(&mut client, "/api/v1/session", &[]).await.expect("a response");
+    let cookie = first.headers()[header::SET_COOKIE].to_str().expect("ASCII").split(';').next().expect("a cookie");
+    let cookie = cookie.to_owned();
+    let session = read(first).await;
+    let again = get(&mut client, "/api/v1/session", &["theme=dark", &cookie]).await.expect("a response");
+    assert_eq!(read(again).await, session, "the session goes on");
+
+    let document = get(&mut client, "/api/openapi.json", &[]).await.expect("a response");
+    let length = document.body().size_hint().exact().expect("its length is known");
+    let document = read(document).await;
+    assert!(length > 64 * 1024 && document.len() as u64 == length);
+    serde_json::from_slice::<serde_json::Value>(&document).expect("it is whole");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn gate_answers_nothing_under_the_name_of_the_portal() {
+    let portal = Portal::with(ConnectionLimits::default(), &[("POSTERN_TRUSTED_PROXIES", "127.0.0.1")]).await;
+    let mut client = portal.connect(WINDOW).await;
+    let response = get(&mut client, "/api/v1/forward-auth", &[]).await.expect("a response");
+    assert_eq!(response.status(), StatusCode::FORBIDDEN);
+    let words = read(response).await;
+    assert!(String::from_utf8_lossy(&words).contains("under an internal address"), "{words:?}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn response_that_is_not_taken_ends_the_connection_though_others_are() {
+    let write = Duration::from_millis(200);
+    let portal = Portal::open(ConnectionLimits { write, ..ConnectionLimits::default() }).await;
+    let mut client = portal.connect(1024).await;
+    let stuck = get(&mut client, "/api/openapi.json", &[]).await.expect("its header");
+    while let Ok(response) = get(&mut client, "/healthz", &[]).await {
+        assert_eq!(response.status(), StatusCode::OK);
+    }
+    drop(stuck);
+    let metrics = Scrape::of(portal.app.metrics.expect("metrics are served")).await;
+    assert_eq!(metrics.sum("postern_connections_closed_total", &[("reason", "write_timeout")]), 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn idle_connection_is_closed_though_its_client_confirmed_the_last_response() {
+    let (idle, header) = (Duration::from_millis(200), Duration::from_hours(1));
+    let portal = Portal::open(ConnectionLimits { idle, header, requests: 2, ..ConnectionLimits::default() }).await;
+    let mut client = portal.connect(WINDOW).await;
+    read(get(&mut client, "/api/openapi.json", &[]).await.expect("a response")).await;
+    while client.ready().await.is_ok() {
+        tokio::task::yield_now().await;
+    }
+    let metrics = Scrape::of(portal.app.metrics.expect("metrics are served")).await;
+    assert_eq!(metrics.sum("postern_connections_closed_total", &[("reason", "idle_timeout")]), 1);
+
+    let mut client = portal.connect(WINDOW).await;
+    for _ in 0..2 {
+        get(&mut client, "/healthz", &[]).await.expect("a response");
+    }
+    while client.ready().await.is_ok() {
+        tokio::task::yield_now().await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn cancelled_request_does_not_keep_its_connection_open() {
+    let (idle, header) = (Duration::from_millis(200), Duration::from_hours(1));
+    let portal = Portal::open(ConnectionLimits { idle, header, body: header, ..ConnectionLimits::default() }).await;
+    let mut client = portal.connect(WINDOW).await;
+    let endless = Body::from_stream(futures::stream::pending::<Result<Bytes, std::io::Error>>());
+    let request =
+        Request::post("https://localhost/api/v1/mfa/api-key").header(header::CONTENT_TYPE, "application/json");
+    client.ready().await.expect("a connection");
+    let waiting = client.send_request(request.body(endless).expect("a request"));
+    // It has arrived before this one.
+    get(&mut client, "/healthz", &[]).await.expect("a response");
+    drop(waiting);
+    while client.ready().await.is_ok() {
+        tokio::task::yield_now().await;
+    }
+    let metrics = Scrape::of(portal.app.metrics.expect("metrics are served")).await;
+    assert_eq!(metrics.sum("postern_connections_closed_total", &[("reason", "idle_timeout")]), 1);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn connection_that_makes_room_ends_though_its_client_does_not_agree() {
+    let idle = Duration::from_hours(1);
+    let portal = Portal::open(ConnectionLimits { idle, ..ConnectionLimits::default() }).await;
+    let mut first = portal.connect_silent().await;
+    let mut others = Vec::new();
+    for _ in 1..8 {
+        others.push(portal.connect_silent().await);
+    }
+    get(&mut portal.connect(WINDOW).await, "/healthz", &[]).await.expect("the first one makes room");
+    // An error: the server does not wait until its client has taken leave.
+    while first.read_buf(&mut Vec::new()).await.is_ok_and(|length| length > 0) {}
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn network_has_as_many_requests_in_progress_as_connections() {
+    let portal = Portal::open(ConnectionLimits::default()).await;
+    let mut client = portal.connect(1024).await;
+    let mut unread = Vec::new();
+    for _ in 0..8 {
+        unread.push(get(&mut client, "/api/openapi.json", &[]).await.expect("its header"));
+    }
+    let refused = get(&mut client, "/healthz", &[]).await.expect("a response");
+    assert_eq!(refused.status(), StatusCode::SERVICE_UNAVAILABLE);
+    drop(unread);
+    while get(&mut client, "/healthz", &[]).await.expect("a response").status() != StatusCode::OK {}
+}
+
+/// Types of frames (RFC 9113 6).
+const HEADERS: u8 = 1;
+const RST_STREAM: u8 = 3;
+const SETTINGS: u8 = 4;
+const PING: u8 = 6;
+const GOAWAY: u8 = 7;
+
+fn frame(kind: u8, flags: u8, stream: u32, payload: &[u8]) -> Vec<u8> {
+    let length = u32::try_from(payload.len()).expect("a length").to_be_bytes();
+    [&length[1..], &[kind, flags], &stream.to_be_bytes(), payload].concat()
+}
+
+/// Sends four requests, each cancelled at once, and a ping. Returns the type of the frame that answers: a ping or the end
+/// of the connection.
+async fn answer_to_resets(resets: usize) -> (u8, Vec<u8>) {
+    let portal = Portal::open(ConnectionLimits { resets, ..ConnectionLimits::default() }).await;
+    let mut stream = portal.shake_hands().await;
+    // `GET https://localhost/` in the static table of HPACK (RFC 7541 A).
+    let request = [&[0x82, 0x87, 0x84, 0x01, 9][..], b"localhost"].concat();
+    let mut sent = [&b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"[..], &frame(SETTINGS, 0, 0, &[])].concat();
+    for id in [1, 3, 5, 7] {
+        sent.extend([frame(HEADERS, 5, id, &request), frame(RST_STREAM, 0, id, &[0, 0, 0, 8])].concat());
+    }
+    sent.extend(frame(PING, 0, 0, &[7; 8]));
+    stream.write_all(&sent).await.expect("it reads");
+    loop {
+        let mut head = [0; 9];
+        stream.read_exact(&mut head).await.expect("a frame");
+        let mut payload = vec![0; u32::from_be_bytes([0, head[0], head[1], head[2]]) as usize];
+        stream.read_exact(&mut payload).await.expect("its payload");
+        if [PING, GOAWAY].contains(&head[3]) {
+            return (head[3], payload);
+        }
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn connection_with_too_many_cancelled_requests_ends() {
+    assert_eq!(answer_to_resets(8).await, (PING, vec![7; 8]));
+    let (kind, payload) = answer_to_resets(2).await;
+    // ENHANCE_YOUR_CALM (RFC 9113 7).
+    assert_eq!((kind, &payload[4..8]), (GOAWAY, &[0, 0, 0, 11][..]));
+}

@@ -1,0 +1,114 @@
+//! Replacing the custodians of a group on its pages: who gets new shares is shown before anybody agrees, and the new shares
+//! are for their custodians alone.
+
+use std::sync::Arc;
+
+use postern_app::quorum::Share;
+use postern_app::words::quorum::words;
+use postern_core::model::Secret;
+use testkit::app::TestApp;
+use testkit::on_each_store;
+
+use crate::http::faulty::{Break, FaultyStore};
+use crate::http::quorum::{KEY, encrypted};
+use crate::http::quorum_pages::deal;
+use crate::http::wired::Wired;
+
+/// The public keys of the new custodians.
+const KEYS: [&str; 2] = [
+    "age19ydt3tz3yc6ayaley5z983ttczanhvmshjlc08yj8p5y3d8jwy9shcl87h",
+    "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p",
+];
+
+on_each_store! {
+    async fn custodians_see_who_follows_them_before_they_agree(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let (mut ada, mut byron) = (app.browser(), app.browser());
+        let shares = deal(&mut ada, ("2", "2")).await;
+        let keys = KEYS.join("\r\n");
+        let page = ada.get("/quorum/redeal").await;
+        page.page(200, words().redeal_heading);
+        let typed = [("share", &*shares[0]), ("names", "Dora\nEmma"), ("ages", &keys), ("threshold", "2")];
+        let bad = [&typed[..2], &[("ages", "age1nobody\nage1nobody"), ("threshold", "2")]].concat();
+        let refused = ada.post(&page, "/quorum/redeal", &bad).await;
+        refused.page(422, words().redeal_heading);
+        assert!(refused.note().expect("a note").starts_with(&*(words().invalid_recipient)(1).title));
+        let asked = ada.submit(&page, "/quorum/redeal", &typed).await;
+        asked.page(200, words().redeal_dealer_heading);
+        let (path, replace) = (asked.path.clone(), format!("{}/redeal", asked.path));
+        assert!(!asked.has_form(&replace));
+
+        let seen = byron.get(&path).await;
+        seen.page(200, words().redeal_custodian_heading);
+        assert_eq!(seen.texts("[aria-labelledby=new-title] dt")[..2], ["Dora", "Emma"]);
+        assert_eq!(seen.texts("[aria-labelledby=new-title] dd code")[0].len(), 32, "a fingerprint");
+        // Programs show nobody's fingerprint, so nobody agrees by them.
+        let id = path.rsplit('/').next().expect("an id").to_owned();
+        let share = serde_json::json!({ "share": shares[1] });
+        let blind = app.browser().api_post(&format!("/quorum/sessions/{id}/shares"), share).await;
+        blind.problem(409, "not-possible");
+        let tek = seen.texts("#tek").concat();
+        byron.submit(&seen, &format!("{path}/shares"), &[("share", &encrypted(&shares[1], &tek))]).await;
+
+        let ready = ada.get(&path).await;
+        let replaced = ada.submit(&ready, &replace, &[]).await;
+        replaced.page(200, words().new_shares_heading);
+        for browser in [&mut ada, &mut byron] {
+            let files = browser.get(&path).await.texts("article code[role=group]");
+            assert_eq!(files.len(), 2);
+            assert!(files.iter().all(|file| file.contains("AGE ENCRYPTED FILE")));
+        }
+        let old = ada.get("/quorum/ask").await;
+        let old = ada.post(&old, "/quorum/ask", &[("share", &shares[0]), ("lasts", "600")]).await;
+        old.page(422, words().ask_heading);
+        assert!(old.note().expect("a note").starts_with(&*words().retired.title));
+    }
+
+    async fn whoever_asked_is_told_of_a_forged_share(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let (mut ada, mut byron) = (app.browser(), app.browser());
+        let shares = deal(&mut ada, ("2", "2")).await;
+        let page = ada.get("/quorum/redeal").await;
+        let keys = KEYS.join("\n");
+        let asked = ada.submit(&page, "/quorum/redeal", &[("share", &shares[0]), ("ages", &keys), ("threshold", "2")]).await;
+        let mut forged: Share = shares[1].parse().expect("a share");
+        forged.bytes = Secret::new(forged.bytes.expose().iter().map(|byte| !byte).collect());
+        let seen = byron.get(&asked.path).await;
+        byron.submit(&seen, &format!("{}/shares", asked.path), &[("share", forged.line().expose())]).await;
+        let told = ada.get(&asked.path).await;
+        assert!(told.note().expect("a note").starts_with(&*words().forged.title));
+    }
+}
+
+/// The old shares are refused for ever, so the new ones must be there whatever fails.
+#[tokio::test]
+async fn wherever_the_store_breaks_the_new_shares_are_shown_in_the_end() {
+    for how in [Break::Away, Break::AnswerLost] {
+        for call in 0.. {
+            let store = Arc::new(FaultyStore::default());
+            let wired = Wired::over(store.clone(), false).await;
+            let (mut ada, mut byron) = (wired.browser().await, wired.browser().await);
+            let page = ada.get("/quorum").await;
+            let dealt = ada.post(&page, "/quorum", &[("key", KEY), ("size", "2"), ("threshold", "2")]).await;
+            let shares = dealt.texts("article code[role=group]");
+            let page = ada.get("/quorum/redeal").await;
+            let typed = [("share", &*shares[0]), ("ages", &*KEYS.join("\n")), ("threshold", "2")];
+            let asked = ada.submit(&page, "/quorum/redeal", &typed).await;
+            let (path, replace) = (asked.path.clone(), format!("{}/redeal", asked.path));
+            let seen = byron.get(&path).await;
+            byron.submit(&seen, &format!("{path}/shares"), &[("share", &shares[1])]).await;
+            let ready = ada.get(&path).await;
+            store.break_at(call, how);
+            ada.post(&ready, &replace, &[]).await;
+            let broke = store.mend();
+            let mut page = ada.get(&path).await;
+            if page.has_form(&replace) {
+                page = ada.submit(&page, &replace, &[]).await;
+            }
+            page.page(200, words().new_shares_heading);
+            if !broke {
+                break;
+            }
+        }
+    }
+}

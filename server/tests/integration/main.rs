@@ -1,0 +1,7 @@
+//! Tests of the server for `make test`: HTTP, commands, configuration, email delivery and both stores.
+
+mod config;
+mod http;
+mod mail;
+mod operator;
+mod store;

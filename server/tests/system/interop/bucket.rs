@@ -1,0 +1,76 @@
+//! Backups and their journal in a bucket of an S3 server.
+
+use std::collections::BTreeMap;
+use std::process::Command;
+
+use axum::Router;
+use axum::routing::get;
+use http::StatusCode;
+use tempfile::NamedTempFile;
+use testkit::process::{MASTER_KEY, Process};
+use testkit::redis::free_port;
+use tokio::net::TcpListener;
+
+use crate::interop::{Running, curl, tool};
+
+/// Returns names and sizes from a list of objects.
+fn objects(list: &str) -> BTreeMap<String, u64> {
+    let member = |object: &str, name: &str| {
+        let (_, rest) = object.split_once(&format!("<{name}>")).expect("a member");
+        rest.split('<').next().expect("a value").to_owned()
+    };
+    let objects = list.split("<Contents>").skip(1);
+    objects.map(|object| (member(object, "Key"), member(object, "Size").parse().expect("a number"))).collect()
+}
+
+/// Returns a portal that copies its backups, and the file with its secret key.
+fn backing_up_to(server: &str) -> (Process, NamedTempFile) {
+    let key = NamedTempFile::new().expect("a file");
+    std::fs::write(key.path(), "secret\n").expect("written");
+    let portal = Process::start(&[
+        ("POSTERN_MASTER_KEY", MASTER_KEY),
+        ("POSTERN_BACKUP_DIR", "backups"),
+        ("POSTERN_BACKUP_BUCKET", "s3://company/mfa"),
+        ("AWS_ENDPOINT_URL", server),
+        ("AWS_ALLOW_HTTP", "true"),
+        ("AWS_REGION", "eu-central-1"),
+        ("AWS_ACCESS_KEY_ID", "key"),
+        ("AWS_SECRET_ACCESS_KEY_FILE", &key.path().to_string_lossy()),
+    ]);
+    (portal, key)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn bucket_that_refuses_a_file_is_reported() {
+    let empty =
+        r#"<ListBucketResult xmlns="http://s3.amazonaws.com/doc/2006-03-01/"><Name>company</Name></ListBucketResult>"#;
+    let router = Router::new().route("/company", get(empty)).fallback(StatusCode::FORBIDDEN);
+    let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+    let server = format!("http://{}", listener.local_addr().expect("bound"));
+    tokio::spawn(async move { axum::serve(listener, router).await });
+    let (mut portal, _key) = backing_up_to(&server);
+    portal.line_with("backups cannot be copied");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn backups_and_journal_are_copied_to_a_bucket() {
+    let python = tool("moto/bin/python");
+    let server = format!("http://127.0.0.1:{}", free_port());
+    let port = server.rsplit_once(':').expect("a port").1;
+    let _moto = Running::start(Command::new(python).args(["-m", "moto.server", "--port", port]));
+    let bucket = format!("{server}/company");
+    curl(&["--request", "PUT", &bucket]);
+    let (mut process, _key) = backing_up_to(&server);
+    process.line_with("backups copied");
+    let files = std::fs::read_dir(process.folder().join("backups")).expect("a folder").map(|it| it.expect("a file"));
+    let files = files
+        .map(|file| (format!("mfa/{}", file.file_name().to_string_lossy()), file.metadata().expect("a size").len()));
+    let copied = objects(&curl(&[&format!("{bucket}?list-type=2")]));
+    assert!(copied.keys().any(|name| name.ends_with(".backup")), "{copied:?}");
+    for (name, size) in files {
+        let of_copy = copied.get(&name).copied();
+        // The journal grows while the portal runs.
+        let is_whole = if name.ends_with(".backup") { of_copy == Some(size) } else { of_copy <= Some(size) };
+        assert!(is_whole, "{name} of {size} bytes: {of_copy:?}");
+    }
+}

@@ -1,0 +1,98 @@
+//! Programs with an app password behind real reverse proxies, and a calendar of Radicale that curl uses with one.
+
+use std::net::SocketAddr;
+use std::process::Command;
+
+use data_encoding::BASE64;
+use testkit::browser::Browser;
+use testkit::redis::free_port;
+use tokio::net::TcpStream;
+
+use crate::interop::gate::{ADA, Proxy, portal, sign_in};
+use crate::interop::{Running, tool};
+
+const CREATE: &str = "/forms/account/app-password";
+
+/// Creates an app password for the host of the application.
+async fn create(browser: &mut Browser) -> String {
+    let page = browser.open("/account/app-password").await;
+    let token = page.attribute("input[name=submission]", "value").expect("a token");
+    let fields = [("submission", &*token), ("name", "Calendar"), ("host", "wiki.example.org"), ("lasts", "30")];
+    browser.post_form(CREATE, &fields).await.texts("#app-password").concat()
+}
+
+/// What a proxy makes of an app password, and of the sign-in of the application itself. `pass` is the cookie of a
+/// session.
+pub async fn try_app_password(proxy: &Proxy, browser: &mut Browser, pass: &str) {
+    let password = create(browser).await;
+    let basic =
+        |password: &str| format!("Authorization: Basic {}", BASE64.encode(format!("ada:{password}").as_bytes()));
+    for line in ["GET /x", "PROPFIND /x", "PUT /x"] {
+        let answer = proxy.ask(line, &[&basic(&password)], "hello").await;
+        assert_eq!((answer.status, answer.header("remote-email")), (200, vec![ADA]), "{line}: {answer:?}");
+        assert_eq!((answer.header("authorization"), &answer.got["body"]), (vec![], &"hello".into()), "{answer:?}");
+    }
+    let own = proxy.ask("GET /x", &[pass, "Authorization: Bearer a.b.c"], "").await;
+    assert_eq!(own.header("authorization"), ["Bearer a.b.c"], "{own:?}");
+    let wrong = basic(&format!("{password}A"));
+    for headers in [&[][..], &[&*wrong], &[&*wrong, "Accept: text/html"]] {
+        let refused = proxy.ask("GET /x", headers, "").await;
+        let asks =
+            refused.whole.to_lowercase().matches("\r\nwww-authenticate: basic realm=\"wiki.example.org\"").count();
+        assert_eq!((refused.status, asks), (401, 1), "{headers:?}: {refused:?}");
+    }
+}
+
+/// Starts a calendar server that knows its user from the proxy.
+async fn radicale() -> (SocketAddr, Running, tempfile::TempDir) {
+    let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
+    let folder = tempfile::tempdir().expect("a folder");
+    let storage = folder.path().join("collections");
+    let settings = format!(
+        "[server]\nhosts = {address}\n[auth]\ntype = http_x_remote_user\n[storage]\nfilesystem_folder = {}\n\
+         [logging]\nlevel = error\n",
+        storage.display()
+    );
+    let file = folder.path().join("radicale.ini");
+    std::fs::write(&file, settings).expect("written");
+    let python = tool("radicale/bin/python");
+    let running = Running::start(Command::new(python).args(["-m", "radicale", "--config"]).arg(file));
+    testkit::wait::until("the program listens", async || TcpStream::connect(address).await.is_ok()).await;
+    (address, running, folder)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn calendar_app_uses_radicale_with_an_app_password() {
+    let (app, _rules) = portal().await;
+    let (calendar, _running, _folder) = radicale().await;
+    let proxy = Proxy::nginx(app.address, calendar).await;
+    let (mut browser, _) = sign_in(&app, &proxy).await;
+    let password = create(&mut browser).await;
+    let port = proxy.address.port();
+    // As many calendar apps do, curl sends the password only after it was asked for one.
+    let dav = |method: &str, path: &str, body: &str| {
+        let mut curl = Command::new("curl");
+        curl.args(["--silent", "--show-error", "--anyauth", "--user", &format!("ada:{password}")]);
+        curl.args(["--resolve", &format!("wiki.example.org:{port}:127.0.0.1"), "--write-out", "\n%{http_code}"]);
+        curl.args(["--request", method, "--header", "Depth: 1", "--header", "Content-Type: application/xml"]);
+        curl.args(["--data-binary", body, &format!("http://wiki.example.org:{port}{path}")]);
+        let output = curl.output().expect("curl is installed");
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        String::from_utf8(output.stdout).expect("text")
+    };
+    let whose = "<propfind xmlns=\"DAV:\"><prop><current-user-principal/></prop></propfind>";
+    let found = dav("PROPFIND", "/", whose);
+    let home = found.split("<current-user-principal><href>").nth(1).and_then(|rest| rest.split('<').next());
+    let home = home.unwrap_or_else(|| panic!("nobody is signed in: {found}"));
+    assert!(dav("MKCALENDAR", &format!("{home}work/"), "").ends_with("\n201"));
+    let event = "BEGIN:VCALENDAR\r\nVERSION:2.0\r\nPRODID:-//test//EN\r\nBEGIN:VEVENT\r\nUID:1\r\n\
+                 DTSTAMP:20270115T080000Z\r\nDTSTART:20270116T080000Z\r\nSUMMARY:Tea with Charles\r\nEND:VEVENT\r\n\
+                 END:VCALENDAR\r\n";
+    assert!(dav("PUT", &format!("{home}work/1.ics"), event).ends_with("\n201"));
+    let listed = dav("PROPFIND", &format!("{home}work/"), "");
+    assert!(listed.contains("work/1.ics") && listed.ends_with("\n207"), "{listed}");
+    let query = "<C:calendar-query xmlns=\"DAV:\" xmlns:C=\"urn:ietf:params:xml:ns:caldav\"><prop><C:calendar-data/></prop>\
+                 <C:filter><C:comp-filter name=\"VCALENDAR\"/></C:filter></C:calendar-query>";
+    let reported = dav("REPORT", &format!("{home}work/"), query);
+    assert!(reported.contains("Tea with Charles") && reported.ends_with("\n207"), "{reported}");
+}

@@ -1,0 +1,8 @@
+//! Slow tests for `make test-all`: Redis fail-overs, crashes, and interoperability with third-party programs.
+
+mod cluster;
+mod crash;
+mod flood;
+mod interop;
+mod sentinel;
+mod vault_cluster;
