@@ -1,4 +1,4 @@
-# Runs what people run.
+# Runs both test tiers, and checks the dependencies for security advisories.
 name: test
 on:
   push:
@@ -11,10 +11,26 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    container: rust:1.95-bookworm
+    timeout-minutes: 90
+    env:
+      RUSTUP_TOOLCHAIN: 1.95.0
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
         with: { node-version: 20 }
-      - run: sudo -n make tools
-      - run: make test
+      - uses: mamba-org/setup-micromamba@v2
+      - uses: taiki-e/install-action@v2
+        with: { tool: cargo-nextest }
+      - run: .ci/run
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with: { name: playwright-report, path: end2end/playwright-report }
+
+  advisories:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+      - uses: EmbarkStudios/cargo-deny-action@v2
+        with: { command: check advisories }
