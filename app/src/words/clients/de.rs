@@ -50,7 +50,7 @@ pub static WORDS: Words = Words {
     },
     use_status: |status| format!("Status {status} verwenden"),
     disable: "Schlüssel sperren",
-    disable_label: |key| format!("Schlüssel {} sperren", short(key)),
+    disable_label: |key| format!("Schlüssel sperren: {}", short(key)),
     active: "aktiv",
     unsaved: "Secret nicht gespeichert",
     unsaved_text: "Sie haben nicht bestätigt, dass Sie das Secret dieses Schlüssels gespeichert haben, und es wurde noch nicht verwendet. Haben Sie es nicht, erstellen Sie ein neues.",
@@ -92,7 +92,7 @@ pub static WORDS: Words = Words {
     saved_hint: "Bis Sie das bestätigen oder das Secret verwenden, können Sie ein neues erstellen.",
 
     disable_title: "API-Schlüssel sperren",
-    disable_heading: |key| format!("Schlüssel {} sperren", short(key)),
+    disable_heading: |key| format!("Schlüssel sperren: {}", short(key)),
     disable_what: "Ihr Dienst kann die zweiten Faktoren seiner Nutzer mit diesem Schlüssel dann nicht mehr prüfen. Sie können das nicht rückgängig machen.",
     disable_instead: [
         "Brauchen Sie ein neues Secret und wollen Ihre Nutzer behalten? Dann ",

@@ -23,7 +23,7 @@ pub static WORDS: Words = Words {
     refresh: "Nächste Codes anzeigen",
     changes: Counting { before: "Neuer Code in ", after: ".", over: "Der Code hat gewechselt." },
     press: "Nächsten Code erzeugen",
-    press_label: |issuer, account| format!("Nächsten Code für {issuer}, {account} erzeugen"),
+    press_label: |issuer, account| format!("Nächsten Code erzeugen: {issuer}, {account}"),
     made_from: |counter| format!("Erzeugt mit Zählerstand {counter}. Er bleibt, bis Sie den nächsten erzeugen."),
     remove: "Entfernen",
     remove_label: |issuer, account| format!("{issuer}, {account} entfernen"),
