@@ -65,8 +65,12 @@ impl Worker {
         letters: Letters,
     ) -> Self {
         let queue = Queue::new(store.clone(), Arc::new(carrier), clock.clone(), PlainLetters).paced(PACE);
+        Self::run(queue.counted_by(letters))
+    }
+
+    fn run(queue: Queue) -> Self {
         let poke = Arc::new(Notify::new());
-        let queue = queue.woken_by(Arc::clone(&poke)).counted_by(letters);
+        let queue = queue.woken_by(Arc::clone(&poke));
         let health = queue.health();
         let (stop, stopped) = oneshot::channel::<()>();
         let running = tokio::spawn(queue.run(async move { drop(stopped.await) }));
@@ -147,11 +151,14 @@ pub async fn look_again(store: &MemoryStore) {
 }
 
 #[tokio::test]
-async fn pauses_double_up_to_the_longest_and_a_letter_dies_with_its_end() {
+async fn retry_delay_doubles_up_to_its_limit_until_the_email_expires() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::RefusesSender(451, "4.3.0 in trouble"));
-    let worker = Worker::start(&store, carrier(&server), &clock);
+    // Probes run in real time, and a failed one would look like a retry.
+    let pace = Pace { probe: Duration::MAX, ..PACE };
+    let worker =
+        Worker::run(Queue::new(store.clone(), Arc::new(carrier(&server)), clock.clone(), PlainLetters).paced(pace));
     let letter = letter(&clock);
     enqueue(&*store, &letter, &clock).await;
     let tried_now = || worker.health.state().last_failure.is_some_and(|(at, _)| at == clock.now());
