@@ -190,7 +190,7 @@ async fn tries(pair: &Service, id: &SubjectId, code: &str) -> Answer<()> {
 }
 
 #[tokio::test]
-async fn nobody_is_ever_unreachable_and_no_code_passes_twice() {
+async fn slow_random_rotations_lose_no_user_and_accept_no_code_twice() {
     let (first, runs) = match std::env::var("POSTERN_ROTATION_SEED").ok().and_then(|seed| seed.parse().ok()) {
         Some(seed) => (seed, 1),
         None => (0, 60),

@@ -167,7 +167,7 @@ async fn while_the_store_is_away_the_right_password_lets_in_and_all_wrong_ones_h
 }
 
 #[tokio::test]
-async fn wrong_passwords_of_one_site_are_counted_together() {
+async fn slow_wrong_passwords_of_one_ipv6_site_are_counted_together() {
     let gate = Gate::open().await;
     let network = |number: u32| format!("2001:db8:7:{number:x}::1");
     for number in 0..200 {

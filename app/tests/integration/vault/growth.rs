@@ -33,7 +33,7 @@ async fn fills(app: &TestApp) -> VaultRefusal {
 }
 
 #[tokio::test]
-async fn network_that_put_16_mebibytes_into_vaults_waits_until_the_next_day() {
+async fn slow_network_is_limited_to_16_mib_of_vault_growth_per_day() {
     let app = TestApp::open().await;
     let refusal = VaultRefusal::TooMuchGrowth { until: app.now() + DAY };
     assert_eq!(fills(&app).await, refusal);

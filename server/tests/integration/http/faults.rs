@@ -248,17 +248,17 @@ async fn wherever_the_store_goes_away_the_answer_says_so() {
 }
 
 #[tokio::test]
-async fn wherever_an_answer_of_the_store_is_lost_the_answer_says_so() {
+async fn slow_lost_store_reply_at_any_call_is_reported() {
     break_everything(Break::AnswerLost, assert_away).await;
 }
 
 #[tokio::test]
-async fn wherever_we_panic_the_answer_has_a_reference_that_stands_in_the_log() {
+async fn slow_panic_at_any_store_call_returns_a_logged_reference() {
     break_everything(Break::Panic, assert_broken).await;
 }
 
 #[tokio::test]
-async fn wherever_a_record_cannot_be_read_the_answer_is_503_and_the_log_names_its_kind() {
+async fn slow_unreadable_record_returns_503_and_logs_its_kind() {
     break_everything(Break::Garbled, assert_away).await;
     assert!(Errors::holds("a record at holder cannot be read"));
 }

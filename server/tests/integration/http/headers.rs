@@ -177,7 +177,7 @@ async fn every_route_of_the_portal_answers_with_every_header_whatever_happens() 
 }
 
 #[tokio::test]
-async fn every_route_of_the_demo_answers_with_every_header_whatever_happens() {
+async fn slow_every_demo_response_has_the_security_headers() {
     walk(true).await;
 }
 

@@ -133,7 +133,7 @@ impl Walk {
 }
 
 on_each_store! {
-    async fn markup_in_any_field_of_any_form_comes_back_as_text(backend: Backend) {
+    async fn slow_markup_in_every_form_field_is_escaped(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut walk = Walk::default();
 

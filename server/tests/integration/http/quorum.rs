@@ -350,7 +350,7 @@ async fn shares_arrive_at_two_processes_on_one_redis_at_once() {
 }
 
 #[tokio::test]
-async fn wherever_the_store_breaks_a_share_counts_at_most_once_and_the_session_finishes() {
+async fn slow_share_counts_once_after_a_store_failure_at_any_call() {
     for how in [Break::Away, Break::AnswerLost] {
         for call in 0.. {
             let store = Arc::new(FaultyStore::default());

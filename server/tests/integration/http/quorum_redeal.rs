@@ -82,7 +82,7 @@ on_each_store! {
 
 /// The old shares are refused for ever, so the new ones must be there whatever fails.
 #[tokio::test]
-async fn wherever_the_store_breaks_the_new_shares_are_shown_in_the_end() {
+async fn slow_redeal_completes_after_a_store_failure_at_any_call() {
     for how in [Break::Away, Break::AnswerLost] {
         for call in 0.. {
             let store = Arc::new(FaultyStore::default());

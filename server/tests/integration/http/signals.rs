@@ -135,7 +135,7 @@ impl Drop for Running {
 }
 
 #[tokio::test]
-async fn log_that_nobody_reads_keeps_no_request_waiting() {
+async fn slow_blocked_log_output_does_not_block_requests() {
     let process = Process::new(&[]);
     // Both ends are open, and nobody reads.
     let child = process.command(&[]).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();

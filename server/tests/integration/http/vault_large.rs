@@ -31,7 +31,7 @@ async fn send(keeper: &mut Keeper, method: Method, body: String) -> Answer {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_whole_vault_goes_in_comes_out_and_is_removed_in_one_request_each() {
+async fn slow_full_vault_is_stored_read_and_deleted_in_one_request_each() {
     let app = TestApp::open(Backend::redis()).await;
     let mut ada = Keeper::of(&app, HASH);
     let entries: Vec<String> = (0..1_000).map(|number| entry(&blob(number), "n".repeat(400).as_str())).collect();

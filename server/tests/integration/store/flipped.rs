@@ -10,7 +10,7 @@ use postern_core::port::{Expect, Key, Store as _, Write};
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 
 #[tokio::test]
-async fn store_with_a_flipped_bit_is_refused_or_answers() {
+async fn slow_store_with_a_flipped_bit_fails_without_a_crash() {
     let folder = tempfile::tempdir().expect("a folder");
     let path = folder.path().join("postern.redb");
     let write = |name: u32| Write::new(Key::new("slot", name), Expect::Anything, vec![7; 400], None);
