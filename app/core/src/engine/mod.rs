@@ -266,3 +266,6 @@ fn next_try(policy: &Policy, failures: u32, now: Timestamp) -> NextTry {
         wait => NextTry::At(now + wait),
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -246,6 +246,34 @@ mod tests {
         assert!(update.load::<u32>().await.expect("a store").is_none());
     }
 
+    #[tokio::test]
+    async fn several_records_are_loaded_in_the_order_of_their_keys() {
+        let (records, keys) = (records(), ["note", record_sizes::SIZES[0].0].map(|name| Key::new("slot", name)));
+        add_one(&records, 0).await.expect("a sum");
+        assert_eq!(records.load_each::<u32>(&keys, NOW).await.expect("a store"), [None, Some(1)]);
+    }
+
+    #[test]
+    fn scanned_value_is_skipped_unless_it_is_a_readable_record() {
+        let (records, key) = (records(), Key::new("slot", "holder"));
+        let record = |value| Content::Record(LoadedRecord { value, revision: Revision(1) }, None);
+        let sealed = records.seal(&key, &7).expect("a record");
+        for (content, expected) in [(record(sealed), Some(7)), (record(vec![0]), None), (Content::Sum(7), None)] {
+            let value = StoredValue { key: key.clone(), content };
+            assert_eq!(records.open_scanned::<u32>(&value).expect("no error"), expected);
+        }
+    }
+
+    #[test]
+    fn re_encrypted_record_is_readable_without_the_old_master_key() {
+        let key = Key::new("slot", "holder");
+        let old = records().seal(&key, &7).expect("a record");
+        let masters = [Secret::new([2; 32]), Secret::new([1; 32])];
+        let rotated = Records { sealer: Arc::new(Sealer::new(&masters).expect("keys")), ..records() };
+        let new = rotated.seal_again(&key, &old).expect("a record");
+        assert_eq!(open::<u32>(&Sealer::with_key(&masters[0]), &key, &new).expect("a record"), 7);
+    }
+
     #[test]
     fn record_larger_than_its_kind_allows_is_not_sealed() {
         let records = records();

@@ -233,8 +233,10 @@ fn imports_go_up_the_list_in_lib_rs_only() {
         for file in files_of_modules(&src) {
             let (module, _) = module_of(&file);
             let wrong = climbs_down(&order, &module, &code(&read(&src.join(&file))));
-            // The suite's macro names itself where it is expanded.
-            let wrong: Vec<_> = wrong.into_iter().filter(|name| name != "store_suite").collect();
+            let is_test = file.with_extension("").iter().any(|part| part == "tests");
+            // The suite's macro names itself where it is expanded, and tests may use the test doubles.
+            let is_exempt = |name: &str| name == "store_suite" || (is_test && name == "testing");
+            let wrong: Vec<_> = wrong.into_iter().filter(|name| !is_exempt(name)).collect();
             assert!(wrong.is_empty(), "{} imports {wrong:?}, which stand below {module}", file.display());
         }
     }

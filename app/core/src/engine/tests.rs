@@ -1,0 +1,182 @@
+//! Tests how the engine counts attempts, verifies and consumes answers, and handles store faults and conflicts.
+
+mod ceremonies;
+mod fixture;
+
+use std::sync::Mutex;
+use std::time::Duration;
+
+use super::*;
+use crate::factor::security_key::KIND as KEY;
+use crate::model::Grade;
+use crate::rules::limits::ENROLMENT_LIFETIME;
+use fixture::*;
+
+const MILLISECOND: Duration = Duration::from_millis(1);
+
+fn wrong(next: NextTry) -> Refusal {
+    Refusal::Wrong { next, hint: None }
+}
+
+#[tokio::test]
+async fn correct_code_resets_the_count_logs_an_event_and_updates_the_holder() {
+    let (context, later) = (Context::new(&[code(1), code(2), code(3)]).await, NOW + WAIT);
+    refusal(submit(&context, 0, NOW).await);
+    let passed = submit(&context, 2, later).await.expect("a success");
+    assert_eq!((passed.id, passed.kind, passed.grade, passed.confirmed_now), (id(2), CODE, Grade::Code, false));
+    assert_eq!(context.failures(&CODE).await, 0);
+    assert_eq!(context.store.recent(&context.log, 10, later).await.expect("a log"), [b"factor 2"]);
+    let holder = context.holder(NOW + HOLDER_TTL).await.expect("a renewed holder");
+    assert_eq!((holder.factors[1].confirmed_at, holder.factors[1].last_used_at), (Some(NOW), Some(later)));
+    assert!(context.holder(later + HOLDER_TTL).await.is_none());
+}
+
+#[tokio::test]
+async fn used_code_is_rejected_as_replayed_among_other_factors() {
+    let context = Context::new(&[code(1), code(2), code(3)]).await;
+    submit(&context, 2, NOW).await.expect("a success");
+    assert_eq!(refusal(submit(&context, 2, NOW).await), Refusal::Replayed { fresh_at: None, next: NextTry::Left(2) });
+    assert_eq!(context.failures(&CODE).await, 1);
+}
+
+#[tokio::test]
+async fn wrong_codes_cause_a_wait_and_then_a_lockout_of_their_kind() {
+    let (context, until) = (Context::new(&[code(1)]).await, NOW + WAIT);
+    for next in [NextTry::Left(2), NextTry::Left(1), NextTry::At(until)] {
+        assert_eq!(refusal(submit(&context, 0, NOW).await), wrong(next));
+    }
+    assert_eq!(refusal(submit(&context, 1, until - MILLISECOND).await), Refusal::Throttled { until });
+    assert_eq!(refusal(submit(&context, 0, until).await), wrong(NextTry::Never));
+    assert_eq!(refusal(submit(&context, 1, until + WAIT * 10).await), Refusal::Blocked);
+    assert_eq!((context.failures(&CODE).await, context.failures(&KEY).await), (4, 0));
+}
+
+#[tokio::test]
+async fn code_is_accepted_if_the_context_lifts_the_lockout() {
+    let context = HookedContext::new(&[code(1)]).await;
+    assert_eq!(refusal(submit(&context, 0, NOW).await), wrong(NextTry::Never));
+    submit(&context, 1, NOW).await.expect("a success");
+}
+
+#[tokio::test]
+async fn enrolment_gives_hints_until_a_correct_code_confirms_it() {
+    let context = Context::new(&[code(1), unconfirmed(code(2))]).await;
+    assert_eq!(refusal(submit(&context, 0, NOW).await), Refusal::Wrong { next: NextTry::Left(2), hint: Some(HINT) });
+    let last = NOW + ENROLMENT_LIFETIME - MILLISECOND;
+    assert!(submit(&context, 2, last).await.expect("a success").confirmed_now);
+    assert_eq!(refusal(submit(&context, 0, last).await), wrong(NextTry::Left(2)));
+}
+
+#[tokio::test]
+async fn code_without_a_usable_factor_is_rejected_and_not_counted() {
+    for (record, now) in [(key(1), NOW), (unconfirmed(code(1)), NOW + ENROLMENT_LIFETIME), (code(1), NOW + HOLDER_TTL)]
+    {
+        let context = Context::new(&[record]).await;
+        assert_eq!(refusal(submit(&context, 1, now).await), Refusal::NotEnrolled);
+        assert_eq!(context.failures(&CODE).await, 0);
+    }
+}
+
+#[tokio::test]
+async fn code_of_a_caller_who_is_not_admitted_is_rejected_and_not_consumed() {
+    let mut context = Context::new(&[code(1)]).await;
+    context.admission = Err(Refusal::NoSession);
+    assert_eq!(refusal(submit(&context, 1, NOW).await), Refusal::NoSession);
+    context.admission = Ok(());
+    submit(&context, 1, NOW).await.expect("a success");
+}
+
+#[tokio::test]
+async fn correct_code_is_rejected_if_the_context_excludes_its_factor_or_its_confirmation() {
+    let context = HookedContext::new(&[unconfirmed(code(1)), code(2), code(9)]).await;
+    assert_eq!(refusal(submit(&context, 9, NOW).await), wrong(NextTry::Never));
+    assert_eq!(refusal(submit(&context, 1, NOW).await), Refusal::Frozen { until: NOW });
+    submit(&context, 2, NOW).await.expect("a success");
+}
+
+#[tokio::test]
+async fn concurrent_attempts_with_one_code_succeed_once() {
+    let context = Context::new(&[code(1)]).await;
+    let first = count(&context, &CODE, NOW).await.expect("an attempt");
+    let second = count(&context, &CODE, NOW).await.expect("an attempt");
+    assert_eq!((first.attempt(), second.attempt()), (1, 2));
+    let submission = Submission::Code(&"000001".parse().expect("a code"));
+    judge(&context, &CODE, &submission, first, NOW).await.expect("a success");
+    assert!(matches!(refusal(judge(&context, &CODE, &submission, second, NOW).await), Refusal::Replayed { .. }));
+}
+
+#[tokio::test]
+async fn conflicting_write_is_retried_up_to_the_limit() {
+    let context = Context::new(&[code(1)]).await;
+    context.store.inject("conflict", TRIES);
+    assert!(matches!(internal_error(submit(&context, 1, NOW).await), InternalError::Contended));
+    assert_eq!(context.failures(&CODE).await, 0);
+    context.store.inject("conflict", TRIES - 1);
+    submit(&context, 1, NOW).await.expect("a success");
+}
+
+#[tokio::test]
+async fn store_fault_takes_back_only_its_own_attempt() {
+    for faults in [&["attempt"][..], &["write"], &["conflict", "load"]] {
+        let context = Context::new(&[code(1)]).await;
+        refusal(submit(&context, 0, NOW).await);
+        for fault in faults {
+            context.store.inject(fault, 1);
+        }
+        assert!(matches!(internal_error(submit(&context, 1, NOW).await), InternalError::Store(_)), "{faults:?}");
+        assert_eq!(context.failures(&CODE).await, 1, "{faults:?}");
+        submit(&context, 1, NOW).await.expect("an unused code");
+    }
+}
+
+#[tokio::test]
+async fn failure_to_take_back_an_attempt_is_retried_twice() {
+    for (faults, failures) in [(2, 0), (3, 1)] {
+        let context = Context::new(&[code(1)]).await;
+        context.store.inject("write", 1);
+        context.store.inject("take_back", faults);
+        assert_eq!(internal_error(submit(&context, 1, NOW).await).to_string(), "store: write");
+        assert_eq!(context.failures(&CODE).await, failures);
+    }
+}
+
+#[tokio::test]
+async fn cloned_key_is_reported_and_stays_counted_even_if_the_report_fails() {
+    let context = HookedContext::new(&[key(1), key(2), key(3)]).await;
+    assert_eq!(refusal(submit_assertion(&context, 2, 5, false).await), Refusal::Cloned { factor: id(2) });
+    assert_eq!(*context.reports.lock().expect("a lock"), ["factor 2 cloned"]);
+    context.inner.store.inject("ping", 1);
+    internal_error(submit_assertion(&context, 2, 5, false).await);
+    assert_eq!(context.inner.failures(&KEY).await, 1);
+}
+
+#[tokio::test]
+async fn assertion_is_accepted_even_if_reporting_its_notice_fails() {
+    let context = HookedContext::new(&[key(1)]).await;
+    context.inner.store.inject("ping", 1);
+    submit_assertion(&context, 1, 6, true).await.expect("a success");
+    assert_eq!(*context.reports.lock().expect("a lock"), ["factor 1 became synced"]);
+}
+
+#[tokio::test]
+async fn notice_is_logged_by_default() {
+    let (reader, writer) = std::io::pipe().expect("a pipe");
+    let guard = tracing::subscriber::set_default(tracing_subscriber::fmt().with_writer(Mutex::new(writer)).finish());
+    submit_assertion(&Context::new(&[key(1)]).await, 1, 6, true).await.expect("a success");
+    drop(guard);
+    let log = std::io::read_to_string(reader).expect("a log");
+    assert!(log.contains("postern::auth") && log.contains(KEY.as_str()), "{log}");
+}
+
+#[test]
+fn only_unreadable_records_are_skipped_and_only_outages_are_retryable() {
+    for (error, is_outage, is_skipped) in [
+        (InternalError::Unreadable { place: String::new(), why: String::new() }, true, true),
+        (InternalError::Contended, true, false),
+        (InternalError::MissingSession, false, false),
+    ] {
+        assert_eq!(error.is_outage(), is_outage, "{error}");
+        assert_eq!(InternalError::skip_unreadable::<u8>(Err(error)).ok(), is_skipped.then_some(None));
+    }
+    assert_eq!(InternalError::skip_unreadable(Ok(Some(7))).ok(), Some(Some(7)));
+}

@@ -1,0 +1,293 @@
+//! A verification context, a kind of factor and a store with injected faults, for the tests of the engine.
+
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
+
+use async_trait::async_trait;
+
+use crate::engine::{self, Answer, Committed, InternalError, Records, UseCaseError, VerificationContext, Verified};
+use crate::factor::security_key::{self, Assertion, SecurityKey, State};
+use crate::factor::{Factor, Factors, Notice, Submission, Unreadable, Verdict};
+use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, Grade, Hint, Holder, Refusal, Secret, Timestamp};
+use crate::port::{self, Expect, Key, LogEntry, SideEffects, Store, StoreFault, Write, WriteOutcome};
+use crate::rules::throttle::Policy;
+use crate::seal::Sealer;
+use crate::testing::{MemoryStore, SeededEntropy};
+
+pub const NOW: Timestamp = Timestamp::from_secs(1_000_000);
+pub const WAIT: Duration = Duration::from_secs(30);
+pub const HOLDER_TTL: Duration = Duration::from_hours(1);
+pub const CODE: FactorKind = FactorKind::new("single-code");
+pub const HINT: Hint = Hint::Clock { ahead_secs: 60 };
+
+/// A kind of factor that accepts one code once. Its state is the code, followed by `!` after it was used.
+struct SingleCode;
+
+impl Factor for SingleCode {
+    fn kind(&self) -> FactorKind {
+        CODE
+    }
+
+    fn grade(&self) -> Grade {
+        Grade::Code
+    }
+
+    fn judge(&self, state: &FactorState, submission: &Submission<'_>, _: Timestamp) -> Result<Verdict, Unreadable> {
+        let Submission::Code(code) = submission else { return Ok(Verdict::Wrong) };
+        Ok(match state.expose().strip_prefix(code.digits().as_bytes()) {
+            Some([]) => Verdict::Right { state: FactorState::new(format!("{}!", code.digits()).into()) },
+            Some(_) => Verdict::Replayed { fresh_at: None },
+            None => Verdict::Wrong,
+        })
+    }
+
+    fn diagnose(&self, _: &FactorState, _: &Submission<'_>, _: Timestamp) -> Option<Hint> {
+        Some(HINT)
+    }
+}
+
+pub fn id(number: u8) -> FactorId {
+    FactorId::from([number; 16])
+}
+
+/// Returns a confirmed factor.
+pub fn factor(number: u8, kind: FactorKind, state: FactorState) -> FactorRecord {
+    let name = format!("factor {number}");
+    FactorRecord { id: id(number), kind, name, added_at: NOW, confirmed_at: Some(NOW), last_used_at: None, state }
+}
+
+/// Returns a factor whose code is `number`, padded to six digits.
+pub fn code(number: u8) -> FactorRecord {
+    factor(number, CODE, FactorState::new(format!("{number:06}").into()))
+}
+
+pub fn unconfirmed(mut record: FactorRecord) -> FactorRecord {
+    record.confirmed_at = None;
+    record
+}
+
+/// Returns a security key whose credential id is `[number]` and whose signature counter is 5.
+pub fn key(number: u8) -> FactorRecord {
+    let state = serde_json::json!({
+        "credential_id": [number], "public_key": [], "count": 5, "verified_at_registration": true, "verified": true,
+        "backup_eligible": false, "backed_up": false, "transports": [], "user_handle": [], "rp_id": "", "origin": "",
+        "aaguid": vec![0; 16],
+    });
+    factor(number, security_key::KIND, serde_json::from_value::<State>(state).expect("a key").write())
+}
+
+#[track_caller]
+pub fn refusal<T>(result: Answer<T>) -> Refusal {
+    match result.err() {
+        Some(UseCaseError::Refused(refusal)) => refusal,
+        other => panic!("expected a refusal, got {other:?}"),
+    }
+}
+
+#[track_caller]
+pub fn internal_error<T>(result: Answer<T>) -> InternalError {
+    match result.err() {
+        Some(UseCaseError::InternalError(error)) => error,
+        other => panic!("expected an internal error, got {other:?}"),
+    }
+}
+
+/// A store in memory whose operations fail on request.
+#[derive(Default)]
+pub struct FaultyStore {
+    inner: MemoryStore,
+    faults: Mutex<Vec<&'static str>>,
+}
+
+impl FaultyStore {
+    /// Fails the next `times` calls of the operation named `fault`. With `conflict`, writes conflict instead.
+    pub fn inject(&self, fault: &'static str, times: u32) {
+        self.faults.lock().expect("a lock").extend((0..times).map(|_| fault));
+    }
+
+    fn consume(&self, fault: &str) -> bool {
+        let mut faults = self.faults.lock().expect("a lock");
+        faults.iter().position(|pending| *pending == fault).map(|at| faults.remove(at)).is_some()
+    }
+}
+
+impl port::StoreDecorator for FaultyStore {
+    fn inner(&self) -> &dyn Store {
+        &self.inner
+    }
+
+    async fn around<T: Send>(
+        &self,
+        operation: &'static str,
+        call: impl Future<Output = Result<T, StoreFault>> + Send,
+    ) -> Result<T, StoreFault> {
+        if self.consume(operation) { Err(StoreFault(operation.to_owned())) } else { call.await }
+    }
+
+    async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome, StoreFault> {
+        if self.consume("conflict") {
+            return Ok(WriteOutcome::Conflict);
+        }
+        self.around("write", self.inner.write(write, now)).await
+    }
+}
+
+/// A context with the trait's default hooks. The third failure in a row starts a wait, and the fourth a lockout.
+pub struct Context {
+    pub store: Arc<FaultyStore>,
+    pub records: Records,
+    pub holder_key: Key,
+    pub log: Key,
+    pub admission: Result<(), Refusal>,
+    factors: Factors,
+}
+
+impl Context {
+    /// Stores a holder with these factors.
+    pub async fn new(factors: &[FactorRecord]) -> Self {
+        let store = Arc::<FaultyStore>::default();
+        let sealer = Arc::new(Sealer::with_key(&Secret::new([1; 32])));
+        let context = Self {
+            records: Records { store: store.clone(), sealer, entropy: Arc::new(SeededEntropy::new(1)) },
+            store,
+            holder_key: Key::new("ada", "holder"),
+            log: Key::new("ada", "activity"),
+            admission: Ok(()),
+            factors: Factors::new([Arc::new(SingleCode) as Arc<dyn Factor>, Arc::new(SecurityKey)]),
+        };
+        let holder = Holder { factors: factors.to_vec(), ..Holder::default() };
+        engine::write_holder(&context, &holder, Expect::Absent, SideEffects::default(), NOW).await.expect("a write");
+        context
+    }
+
+    pub async fn holder(&self, now: Timestamp) -> Option<Holder> {
+        self.records.load(&self.holder_key, now).await.expect("a read").map(|(holder, _)| holder)
+    }
+
+    pub async fn failures(&self, kind: &FactorKind) -> u32 {
+        self.store.throttle_state(&engine::tries(&self.holder_key, kind), NOW).await.expect("a count").failures
+    }
+}
+
+impl VerificationContext for Context {
+    type Before = ();
+    type Passed = Verified;
+    type Refusal = Refusal;
+
+    fn records(&self) -> &Records {
+        &self.records
+    }
+
+    fn factors(&self) -> &Factors {
+        &self.factors
+    }
+
+    fn place(&self) -> &Key {
+        &self.holder_key
+    }
+
+    fn policy(&self, _: Timestamp) -> Policy {
+        Policy { free_attempts: 3, first_wait: WAIT, blocked_at: 4, ..crate::rules::limits::FACTOR }
+    }
+
+    fn ends(&self, _: &Holder, now: Timestamp) -> Option<Timestamp> {
+        Some(now + HOLDER_TTL)
+    }
+
+    fn admit(&self, _: &Holder, _: Timestamp) -> Result<(), Refusal> {
+        self.admission.clone()
+    }
+
+    fn accept(&self, _: &mut Holder, (): (), verified: &Verified, _: Timestamp) -> Answer<Committed<Verified>> {
+        let event = LogEntry { log: self.log.clone(), value: verified.name.clone().into(), most: 10, ends: None };
+        Ok(Committed { passed: verified.clone(), event: Some(event) })
+    }
+}
+
+/// A context that overrides the hooks: it lifts lockouts, excludes factor 9, confirms no enrolment, and collects
+/// reports to the owner.
+pub struct HookedContext {
+    pub inner: Context,
+    pub reports: Mutex<Vec<String>>,
+}
+
+impl HookedContext {
+    pub async fn new(factors: &[FactorRecord]) -> Self {
+        Self { inner: Context::new(factors).await, reports: Mutex::default() }
+    }
+}
+
+#[async_trait]
+impl VerificationContext for HookedContext {
+    type Before = ();
+    type Passed = Verified;
+    type Refusal = Refusal;
+
+    fn records(&self) -> &Records {
+        self.inner.records()
+    }
+
+    fn factors(&self) -> &Factors {
+        self.inner.factors()
+    }
+
+    fn place(&self) -> &Key {
+        self.inner.place()
+    }
+
+    fn policy(&self, now: Timestamp) -> Policy {
+        Policy { blocked_at: 1, ..self.inner.policy(now) }
+    }
+
+    fn ends(&self, _: &Holder, _: Timestamp) -> Option<Timestamp> {
+        None
+    }
+
+    async fn reopen(&self, kind: &FactorKind, _: Timestamp) -> Answer<bool> {
+        self.inner.store.reset_attempts(&engine::tries(self.place(), kind)).await?;
+        Ok(true)
+    }
+
+    fn admit(&self, _: &Holder, _: Timestamp) -> Result<(), Refusal> {
+        Ok(())
+    }
+
+    fn may_answer(&self, record: &FactorRecord) -> bool {
+        record.id != id(9)
+    }
+
+    fn may_confirm(&self, _: &Holder, now: Timestamp) -> Result<(), Refusal> {
+        Err(Refusal::Frozen { until: now })
+    }
+
+    async fn cloned(&self, _: &Holder, _: &FactorKind, name: &str, _: Timestamp) -> Answer<()> {
+        self.reports.lock().expect("a lock").push(format!("{name} cloned"));
+        Ok(self.inner.store.ping().await?)
+    }
+
+    async fn noticed(&self, _: &Holder, factor: &Verified, notice: Notice, _: Timestamp) -> Result<(), InternalError> {
+        self.reports.lock().expect("a lock").push(format!("{} {}", factor.name, notice.as_str()));
+        Ok(self.inner.store.ping().await?)
+    }
+
+    fn accept(&self, holder: &mut Holder, (): (), verified: &Verified, now: Timestamp) -> Answer<Committed<Verified>> {
+        self.inner.accept(holder, (), verified, now)
+    }
+}
+
+/// Submits the code of [`code`]`(number)`.
+pub async fn submit<C: VerificationContext>(context: &C, number: u8, now: Timestamp) -> Answer<C::Passed, C::Refusal> {
+    engine::answer(context, &CODE, &Submission::Code(&format!("{number:06}").parse().expect("a code")), now).await
+}
+
+/// Submits an assertion of [`key`]`(number)` with the signature counter `count`.
+pub async fn submit_assertion<C: VerificationContext>(
+    context: &C,
+    number: u8,
+    count: u32,
+    synced: bool,
+) -> Answer<C::Passed, C::Refusal> {
+    let assertion =
+        Assertion { credential_id: vec![number], count, verified: true, backup_eligible: synced, backed_up: synced };
+    engine::answer(context, &security_key::KIND, &Submission::Assertion(&assertion), NOW).await
+}
