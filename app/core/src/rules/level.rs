@@ -53,6 +53,11 @@ mod tests {
     use crate::model::{FactorId, Timestamp};
 
     #[test]
+    fn app_password_level_is_capped_at_3() {
+        assert_eq!([1, 2, 3, 4].map(|level| Level::of_program(level).number()), [1, 2, 3, 3]);
+    }
+
+    #[test]
     fn visitor_level_needs_email_and_follows_the_strongest_other_factor() {
         let level = |grades: &[Grade]| {
             let proof = |grade: &Grade| Proof::new(FactorId::from([1; 16]), *grade, Timestamp::from_secs(0));

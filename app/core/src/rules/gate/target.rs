@@ -174,6 +174,19 @@ mod tests {
     }
 
     #[test]
+    fn only_https_and_wss_count_as_https() {
+        for (scheme, expected) in [("https", true), ("wss", true), ("http", false), ("ws", false)] {
+            assert_eq!(Target::new(scheme, "a.example", "/").expect(scheme).is_https(), expected, "{scheme}");
+        }
+    }
+
+    #[test]
+    fn address_at_another_path_keeps_only_its_origin() {
+        let target: Target = "http://a.example:81/a?b".parse().expect("a target");
+        assert_eq!(target.at("/c").to_string(), "http://a.example:81/c");
+    }
+
+    #[test]
     fn address_over_https_keeps_its_port() {
         for (text, address) in [
             ("http://app.example.org/a?b", "https://app.example.org/a?b"),
@@ -190,6 +203,7 @@ mod tests {
             |most| "https://a.example/path?query".parse::<Target>().map(|it| it.shortened(most).to_string());
         assert_eq!(shortened(11).as_deref(), Ok("https://a.example/path?query"));
         assert_eq!(shortened(10).as_deref(), Ok("https://a.example/path"));
+        assert_eq!(shortened(5).as_deref(), Ok("https://a.example/path"));
         assert_eq!(shortened(4).as_deref(), Ok("https://a.example/"));
     }
 }

@@ -42,6 +42,12 @@ fn level(method: &str, address: &str) -> Result<u8, Unmatched> {
 }
 
 #[test]
+fn rules_are_listed_in_their_configured_order() {
+    let configured = [2, 1].map(|level| rule(&["example.org"], &[], &[], restricted(level)));
+    assert!(Rules::new(configured.to_vec()).iter().eq(&configured));
+}
+
+#[test]
 fn first_rule_that_matches_host_path_and_method_decides() {
     for (method, address, expected) in [
         ("GET", "https://wiki.example.org/public/a?b", 0),
@@ -54,6 +60,34 @@ fn first_rule_that_matches_host_path_and_method_decides() {
         ("POST", "https://wiki.example.org/", 2),
     ] {
         assert_eq!(level(method, address), Ok(expected), "{method} {address}");
+    }
+}
+
+#[test]
+fn host_pattern_is_displayed_in_lower_case_and_named_without_its_wildcard() {
+    for text in ["Example.org", "*.Example.org"] {
+        let pattern = HostPattern::read(text).expect(text);
+        assert_eq!((pattern.name(), pattern.to_string()), ("example.org", text.to_lowercase()));
+    }
+}
+
+#[test]
+fn only_a_domain_and_its_subdomains_are_within_it() {
+    for host in ["example.org", "a.example.org", "a.b.example.org"] {
+        assert!(is_within(host, "example.org"), "{host}");
+    }
+    for host in ["org", "notexample.org", "example.org.evil.example"] {
+        assert!(!is_within(host, "example.org"), "{host}");
+    }
+}
+
+#[test]
+fn method_is_valid_only_with_1_to_32_capitals_and_dashes() {
+    for text in ["A", "M-SEARCH", &"A".repeat(32)] {
+        Method::read(text).expect(text);
+    }
+    for text in ["", "get", "GET ", &"A".repeat(33)] {
+        assert_eq!(Method::read(text), Err(InvalidMethod), "{text:?}");
     }
 }
 
@@ -134,6 +168,24 @@ fn serve(path: &str, decodings: usize, merges: bool) -> Vec<String> {
         }
     }
     served
+}
+
+#[test]
+fn rule_is_unreachable_only_if_its_hosts_paths_and_methods_are_all_covered() {
+    let earlier = rule(&["*.example.org", "example.com"], &["/a"], &["GET"], restricted(1));
+    let is_unreachable = |hosts: &[&str], paths: &[&str], methods: &[&str]| {
+        Rules::new(vec![earlier.clone(), rule(hosts, paths, methods, restricted(2))]).unreachable() == [(1, 0)]
+    };
+    assert!(is_unreachable(&["*.example.org", "*.a.example.org", "example.com"], &["/a", "/a/b"], &["GET", "HEAD"]));
+    for host in ["example.org", "*.org", "*.example.com"] {
+        assert!(!is_unreachable(&["example.com", host], &["/a"], &["GET"]), "{host}");
+    }
+    for paths in [&[][..], &["/"], &["/a", "/b"]] {
+        assert!(!is_unreachable(&["example.com"], paths, &["GET"]), "{paths:?}");
+    }
+    for methods in [&[][..], &["GET", "POST"]] {
+        assert!(!is_unreachable(&["example.com"], &["/a"], methods), "{methods:?}");
+    }
 }
 
 #[test]
