@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 use testkit::process::Process;
 
-use crate::interop::{here, run};
+use crate::interop::here;
 
 const KEY: &str = "347a15dc60f014bdd93e4fc59aab607b022c8e19";
 const SECRET: &str = "za3c5Op8XgQcWNK16Rg6Th3ndmJ2ZTGL4uEldAJxDes=";
@@ -39,7 +39,12 @@ impl Tables {
         std::fs::write(folder.path().join("records"), records.to_string()).expect("a file");
         std::fs::write(folder.path().join("secret"), format!("{secret}\n")).expect("a file");
         let records = std::fs::File::open(folder.path().join("records")).expect("a file");
-        run(Command::new("node").arg(here().join("serverless_mfa.mjs")).current_dir(folder.path()).stdin(records));
+        let status = Command::new("node")
+            .arg(here().join("serverless_mfa.mjs"))
+            .current_dir(folder.path())
+            .stdin(records)
+            .status();
+        assert!(status.expect("node is installed").success());
         Self { folder, key }
     }
 
