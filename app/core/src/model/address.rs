@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::typed_text::{is_invisible, trim_invisible};
 
 /// An email address that Postern can send to: `local@domain` with an ASCII dot-atom before the `@` (RFC 5321 4.1.2; no
-/// quoted strings) and a domain of at least two labels, 254 characters in all.
+/// quoted strings, `%` or `!`) and a domain of at least two labels, 254 characters in all.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(into = "String", try_from = "String")]
 pub struct MailAddress {
@@ -99,9 +99,10 @@ impl FromStr for MailAddress {
     }
 }
 
-/// `atext` of RFC 5322 3.2.3.
+/// `atext` of RFC 5322 3.2.3 without `%` and `!`. Mail servers treat these as source routes: Postfix delivers
+/// `a%evil.test@example.org` to evil.test, although the address matches rules for example.org.
 fn is_atext(byte: u8) -> bool {
-    byte.is_ascii_alphanumeric() || b"!#$%&'*+-/=?^_`{|}~".contains(&byte)
+    byte.is_ascii_alphanumeric() || b"#$&'*+-/=?^_`{|}~".contains(&byte)
 }
 
 impl TryFrom<String> for MailAddress {
@@ -189,6 +190,13 @@ mod tests {
         assert_eq!(parse("\u{fc}ber@example.org"), Err(AddressError::NonAsciiLocalPart));
         assert_eq!(parse(&format!("{}@example.org", "a".repeat(65))), Err(AddressError::TooLong));
         assert_eq!(parse(&format!("a@{}.org", "b.".repeat(150))), Err(AddressError::TooLong));
+    }
+
+    #[test]
+    fn source_routes_are_refused() {
+        for routed in ["mallory%evil.test@example.org", "evil.test!eve@example.org", "eve@evil.test@example.org"] {
+            assert_eq!(parse(routed), Err(AddressError::Malformed), "{routed}");
+        }
     }
 
     #[test]
