@@ -9,7 +9,7 @@ use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::{MethodRouter, get};
 use http::request::Parts;
 use http::{HeaderValue, StatusCode, header};
-use leptos::prelude::{IntoView, RenderHtml as _, provide_context};
+use leptos::prelude::{IntoView, Owner, RenderHtml as _, ScopedFuture, provide_context};
 use leptos_axum::handle_response_inner;
 use leptos_integration_utils::{BoxedFnOnce, PinnedFuture, PinnedStream};
 use postern_app::web::context::{AppState, RequestContext};
@@ -29,7 +29,11 @@ pub fn page<V: IntoView + 'static>(view: fn() -> V) -> MethodRouter<AppState> {
             refusal_mark::provide();
             provide_context(app.clone());
         };
-        let response = handle_response_inner(provide, view, request, whole).await;
+        // Leptos leaves the page's owner in a thread-local, where other requests would find its context. The scope
+        // restores the thread-local after every poll.
+        let rendering =
+            Owner::default().with(|| ScopedFuture::new(handle_response_inner(provide, view, request, whole)));
+        let response = rendering.await;
         // Redirects and errors have no page here. `http::outcome` creates the pages for errors.
         if response.status().is_success() { response } else { without_body(response) }
     })
@@ -41,10 +45,10 @@ fn whole<V: IntoView + 'static>(
     _hydration: BoxedFnOnce<PinnedStream<String>>,
     _out_of_order: bool,
 ) -> PinnedFuture<PinnedStream<String>> {
-    Box::pin(async move {
+    Box::pin(ScopedFuture::new(async move {
         let html = view.resolve().await.to_html();
         Box::pin(futures::stream::once(async move { html })) as PinnedStream<String>
-    })
+    }))
 }
 
 /// Returns the route of a form. A browser that opens the address of a form's response is sent to the form's page.

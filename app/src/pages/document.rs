@@ -68,7 +68,7 @@ pub fn render_form_page(
     scripts: &[&str],
     inside: impl FnOnce() -> AnyView,
 ) -> String {
-    Owner::new().with(|| {
+    Owner::default().with(|| {
         provide_token(context.portal());
         refusal_mark::provide();
         document(&context.app, Some(context), here, title, scripts, inside())
@@ -83,7 +83,7 @@ pub fn without_session(
     scripts: &[&str],
     inside: impl FnOnce() -> AnyView,
 ) -> String {
-    Owner::new().with(|| {
+    Owner::default().with(|| {
         provide_token(&app.portal);
         refusal_mark::provide();
         document(app, None, here, title, scripts, inside())
@@ -139,7 +139,7 @@ pub fn message(app: &AppState, message: &Message, path: &str) -> String {
         overview: Page::Overview.path(),
         begin: BEGIN_SESSION,
     };
-    Owner::new().with(|| {
+    Owner::default().with(|| {
         let inside = message_view::message(message, to).into_any();
         document(app, None, "", message.title(), message_view::SCRIPTS, inside)
     })

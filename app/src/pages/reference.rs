@@ -18,7 +18,7 @@ pub struct Reference(String);
 
 impl Reference {
     pub fn new(view: ReferenceView) -> Self {
-        Self(Owner::new().with(|| views::reference(view).to_html()))
+        Self(Owner::default().with(|| views::reference(view).to_html()))
     }
 
     /// Renders the whole page.

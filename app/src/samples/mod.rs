@@ -109,7 +109,7 @@ where
         demo: Some(DemoLinks { outbox: "/outbox", phone: "/phone" }),
         version: "0.1.0",
     };
-    Owner::new().with(|| {
+    Owner::default().with(|| {
         provide_sample_token();
         refusal_mark::provide();
         parts::document(&frame, page().into_any())

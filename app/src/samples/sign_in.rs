@@ -111,7 +111,7 @@ fn ask(kind: &FactorKind, last: &Last, others: &[Choice]) -> ChallengeView {
             trust_days: Some(30),
         };
         // The form contains the submission token of the page that is being rendered.
-        let form = Owner::new().with(|| {
+        let form = Owner::default().with(|| {
             provide_sample_token();
             factor.challenge(request)
         });
@@ -133,7 +133,7 @@ fn sole_challenge(note: Option<NoteView>, is_unknown: bool) -> ChallengeForm {
         key_options: "/api/v1/passkeys/authentication",
         origin: "http://localhost:3000",
     };
-    Owner::new().with(|| {
+    Owner::default().with(|| {
         provide_sample_token();
         key.sole_challenge(&request).expect("a key counts as two factors")
     })

@@ -43,6 +43,7 @@ mod http2;
 mod input;
 mod input_described;
 mod input_of_clients;
+mod isolation;
 mod journey;
 mod logs;
 mod markup;

@@ -1,0 +1,56 @@
+//! Concurrent requests never see each other's state.
+
+use std::collections::BTreeSet;
+
+use futures::future::join_all;
+use testkit::app::{Backend, TestApp};
+use testkit::browser::Browser;
+
+use crate::http::accounts::signed_in;
+use crate::http::journey::{forms, visitor};
+
+const ROUNDS: usize = 25;
+
+/// Loads a page repeatedly, checks that it never differs from `expected`, and returns the submission tokens.
+async fn reload(mut browser: Browser, path: &str, expected: String) -> Vec<String> {
+    let mut tokens = Vec::new();
+    for _ in 0..ROUNDS {
+        // Varies how the requests interleave.
+        for _ in 0..fastrand::u8(1..8) {
+            tokio::task::yield_now().await;
+        }
+        let page = browser.get(path).await;
+        assert_eq!(page.body_without_token(), expected, "{path}");
+        tokens.extend(BTreeSet::from_iter(page.attributes("input[name=submission]", "value")));
+    }
+    tokens
+}
+
+/// Runs on one thread, so that all requests share the thread-local state of Leptos.
+#[tokio::test]
+async fn concurrent_responses_contain_no_foreign_language_name_token_or_message() {
+    fastrand::seed(1);
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut clients = Vec::new();
+    for language in ["en", "de"] {
+        let (mut owner, mut guest) = (signed_in(&app, &format!("{language}@example.org")).await, visitor(&app).await);
+        for browser in [&mut owner, &mut guest] {
+            browser.post_form("/forms/language", &[("language", language), ("page", "/")]).await;
+        }
+        let page = guest.open("/email-code").await;
+        let refused = guest.submit(&page, forms::SEND, &[("address", &format!("invalid-{language}"))]).await;
+        assert!(refused.note().is_some());
+        for (browser, paths) in
+            [(owner, ["/account", "/missing", "/quorum"]), (guest, ["/email-code", "/missing", "/"])]
+        {
+            for path in paths {
+                let alone = browser.clone().get(path).await;
+                assert_eq!(alone.attribute("html", "lang").as_deref(), Some(language), "{path}");
+                clients.push(reload(browser.clone(), path, alone.body_without_token()));
+            }
+        }
+    }
+    let tokens = join_all(clients).await.concat();
+    assert!(tokens.len() >= ROUNDS);
+    assert_eq!(BTreeSet::from_iter(&tokens).len(), tokens.len(), "two responses share a token");
+}
