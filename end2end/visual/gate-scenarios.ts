@@ -20,6 +20,11 @@ who = "bob@example.org"
 [[rule]]
 hosts = ["calendar.postern.localhost", "*.apps.postern.localhost"]
 level = 1
+
+[[rule]]
+hosts = "files.postern.localhost"
+paths = "/public"
+allow = "public"
 `;
 
 export async function appPasswordScenario(visitor: Visitor, checkpoint: Checkpoint) {
@@ -54,7 +59,7 @@ class Proxy {
   constructor(private readonly context: BrowserContext, private readonly portal: Postern) {}
 
   async start() {
-    await this.context.route(/^https:\/\/(calendar|board|other)\.postern\.localhost\//, (route) => this.answer(route));
+    await this.context.route(/^https:\/\/(calendar|board|files|other)\.postern\.localhost\//, (route) => this.answer(route));
   }
 
   private async answer(route: Route) {
@@ -93,7 +98,7 @@ export async function applicationScenario(browser: Browser, portal: Postern, che
   };
 
   await opens("other.postern.localhost/", "This page is not available", "gate-no-rule");
-  await opens("calendar.postern.localhost/%61dmin", "This page is not available", "gate-ambiguous-path");
+  await opens("files.postern.localhost/public//x", "This page is not available", "gate-ambiguous-path");
   await opens("calendar.postern.localhost/week", /Sign in/, "gate-sign-in");
   await visitor.signIn.requestCode("ada@example.org");
   await visitor.signIn.type(await visitor.readCode());

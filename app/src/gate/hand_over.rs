@@ -30,7 +30,8 @@ impl Gate {
     /// Returns the value of [`START_COOKIE`] for a browser that is sent to the portal: the one that it has, or a new one.
     /// `None` if the portal can set the pass itself.
     pub fn start_of(&self, target: &Target, mut found: impl Iterator<Item = String>) -> Option<String> {
-        let domain = self.cookie_domain(target.host())?;
+        let settings = self.settings();
+        let domain = settings.cookie_domain(target.host())?;
         let is_random = |value: &String| BASE64URL_NOPAD.decode(value.as_bytes()).is_ok_and(|bytes| bytes.len() == 16);
         (!self.is_own(domain)).then(|| found.find(is_random).unwrap_or_else(|| self.random()))
     }
@@ -57,7 +58,8 @@ impl Gate {
         let place = keys::code(&self.portal.backend.lookup, code);
         let content: Option<HandOver> = self.portal.backend.records.take(&place, self.portal.now()).await?;
         Ok(content.and_then(|HandOver { start, pass, address }| {
-            let is_here = self.cookie_domain(target.host()) == Some(&pass.domain) && starts.any(|own| own == start);
+            let is_here =
+                self.settings().cookie_domain(target.host()) == Some(&pass.domain) && starts.any(|own| own == start);
             Some((pass, address.parse().ok()?)).filter(|_| is_here)
         }))
     }

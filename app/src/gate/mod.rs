@@ -19,12 +19,13 @@ mod pass;
 mod programs;
 mod return_address;
 
-use std::sync::Arc;
+use std::cmp::Reverse;
+use std::sync::{Arc, PoisonError, RwLock};
 
 use crate::portal::{Portal, RecordCache, VisitState};
 use pass::Pass;
 use postern_core::model::{GroupName, MailAddress, Network, Timestamp};
-use postern_core::rules::gate::{Access, Method, Requirement, Rules, SessionProofs, Target, Unmatched, is_within};
+use postern_core::rules::gate::{Method, Requirement, Rules, SessionProofs, Target, Unmatched, is_within};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits::CLOCK_SKEW;
 
@@ -58,7 +59,7 @@ pub enum RemoteUser {
 #[derive(Clone)]
 pub struct Gate {
     portal: Arc<Portal>,
-    settings: Arc<GateSettings>,
+    settings: Arc<RwLock<Arc<GateSettings>>>,
     /// The host of the portal.
     own_host: Arc<str>,
     pass_cache: Arc<RecordCache<Pass>>,
@@ -89,17 +90,37 @@ pub struct Identity {
     pub level: u8,
 }
 
+/// Checks each requirement separately. A refusal that no step-up can lift takes precedence over the others.
+fn check_each<T>(requirements: &[&Requirement], check: impl Fn(&Requirement) -> Answer<T>) -> Answer<T> {
+    let worst = requirements.iter().copied().map(check).min_by_key(|result| match result {
+        Ok(_) => 2,
+        Err(UseCaseError::Refused(refusal)) if refusal.can_be_met() => 1,
+        Err(_) => 0,
+    });
+    worst.ok_or(GateRefusal::Unmatched(Unmatched::NoRule))?
+}
+
 impl Gate {
     pub fn new(portal: Arc<Portal>, settings: GateSettings) -> Self {
         let own = format!("{}/", portal.settings.origin).parse::<Target>();
         let own_host = own.map_or_else(|_| Arc::from(""), |own| own.host().into());
-        Self { portal, settings: Arc::new(settings), own_host, pass_cache: Arc::default() }
+        Self { portal, settings: Arc::new(RwLock::new(Arc::new(settings))), own_host, pass_cache: Arc::default() }
+    }
+
+    /// Replaces the settings of this gate and its clones. Requests in progress keep the old rules.
+    pub fn replace_settings(&self, settings: GateSettings) {
+        *self.settings.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(settings);
+    }
+
+    fn settings(&self) -> Arc<GateSettings> {
+        Arc::clone(&self.settings.read().unwrap_or_else(PoisonError::into_inner))
     }
 
     /// Decides whether a request is let through. Reads the store at most once, and writes at most once a minute for each
     /// session that it is used.
     pub async fn check(&self, request: GateRequest<'_>) -> Answer<Identity> {
-        let Some((requirement, domain)) = self.requirement(request.target, request.method)? else {
+        let settings = self.settings();
+        let Some((requirements, domain)) = self.requirements(&settings, request.target, request.method)? else {
             return Ok(Identity::default());
         };
         let pass = self.open_pass(domain, request.passes).map_err(GateRefusal::SignIn)?;
@@ -108,14 +129,17 @@ impl Gate {
         let state = admitted.map_err(|error| error.map_refusal(|_| ended))?.ok_or(ended)?;
         // A pass is worth what the session had proved when it was issued, so that one that was stolen gains nothing.
         let level = state.level.min(pass.level);
-        let address = check_session(requirement, &state, level, pass.issued_at)?;
+        let address = check_each(&requirements, |it| check_session(it, &state, level, pass.issued_at))?;
         Ok(self.identity(&state, level, &address))
     }
 
     /// Returns a pass for a session that may open the page at `target`; `None` if everybody may.
     pub fn enter(&self, target: &Target, state: &VisitState) -> Answer<Option<PassCookie>> {
-        let Some((requirement, domain)) = self.requirement(target, &Method::get())? else { return Ok(None) };
-        check_session(requirement, state, state.level, state.now)?;
+        let settings = self.settings();
+        let Some((requirements, domain)) = self.requirements(&settings, target, &Method::get())? else {
+            return Ok(None);
+        };
+        check_each(&requirements, |it| check_session(it, state, state.level, state.now))?;
         Ok(Some(self.issue_pass(domain, state)?))
     }
 
@@ -126,29 +150,38 @@ impl Gate {
 
     /// Returns what a session needs for a request, and the domain whose cookie names the session; `None` if the request
     /// is public.
-    fn requirement(&self, target: &Target, method: &Method) -> Answer<Option<(&Requirement, &str)>> {
-        let requirement = match self.settings.rules.access(target, method).map_err(GateRefusal::Unmatched)? {
-            Access::Public => return Ok(None),
-            Access::Restricted(requirement) => requirement,
-        };
+    fn requirements<'s>(
+        &self,
+        settings: &'s GateSettings,
+        target: &Target,
+        method: &Method,
+    ) -> Answer<Option<(Vec<&'s Requirement>, &'s str)>> {
+        let mut requirements = settings.rules.requirements(target, method).map_err(GateRefusal::Unmatched)?;
+        if requirements.is_empty() {
+            return Ok(None);
+        }
+        // A step-up to the highest level also meets the lower ones.
+        requirements.sort_by_key(|requirement| Reverse(requirement.level));
         // The portal cannot lead a browser to itself through a gate that is closed.
-        let domain = self.cookie_domain(target.host()).filter(|_| target.host() != &*self.own_host);
-        Ok(Some((requirement, domain.ok_or(GateRefusal::Unmatched(Unmatched::NoRule))?)))
+        let domain = settings.cookie_domain(target.host()).filter(|_| target.host() != &*self.own_host);
+        Ok(Some((requirements, domain.ok_or(GateRefusal::Unmatched(Unmatched::NoRule))?)))
     }
 
     fn identity(&self, state: &VisitState, level: Level, address: &MailAddress) -> Identity {
         let email = address.lookup_form();
-        let user = match self.settings.remote_user {
+        let user = match self.settings().remote_user {
             RemoteUser::Id => state.session.holder.to_string(),
             RemoteUser::Email => email.clone(),
         };
         let groups = state.account().map(|account| account.groups.clone()).unwrap_or_default();
         Identity { user, email, name: address.wire_form(), groups, level: level.number() }
     }
+}
 
+impl GateSettings {
     /// Returns the domain whose cookie a host gets: the longest one that contains the host.
     fn cookie_domain(&self, host: &str) -> Option<&str> {
-        let domains = self.settings.cookie_domains.iter().map(String::as_str);
+        let domains = self.cookie_domains.iter().map(String::as_str);
         domains.filter(|domain| is_within(host, domain)).max_by_key(|domain| domain.len())
     }
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use super::{Answer, Gate, GateRequest, Identity, ProgramRefusal, check_session};
+use super::{Answer, Gate, GateRequest, Identity, ProgramRefusal, check_each, check_session};
 use crate::portal::{self, NewAppPassword, VisitState};
 use postern_core::model::{AppPassword, AppPasswordValue, Refusal, Secret, Visit};
 use postern_core::port::Count;
@@ -37,14 +37,14 @@ pub struct ProgramAccess<'a> {
 impl Gate {
     /// Returns whether there are applications that need a sign-in.
     pub fn has_applications(&self) -> bool {
-        self.settings.rules.iter().any(|rule| matches!(rule.access, Access::Restricted(_)))
+        self.settings().rules.iter().any(|rule| matches!(rule.access, Access::Restricted(_)))
     }
 
     /// Returns the hosts that an app password of this account can open: those at which the session can open something
     /// that does not need a fresh factor.
     pub fn offered_hosts(&self, state: &VisitState) -> Vec<OfferedHost> {
         let mut offered: Vec<OfferedHost> = Vec::new();
-        for rule in self.settings.rules.iter() {
+        for rule in self.settings().rules.iter() {
             let Access::Restricted(requirement) = &rule.access else { continue };
             if requirement.fresh.is_some() || check_session(requirement, state, state.level, state.now).is_err() {
                 continue;
@@ -88,8 +88,9 @@ impl Gate {
     /// As [`check`](Self::check), for a program that sends the app password `sent`. Cookies do not count then. Reads
     /// the store once, and writes at most once a minute for each app password that is used.
     pub async fn check_program(&self, request: GateRequest<'_>, sent: &str) -> Answer<Identity, ProgramRefusal> {
-        let checked = self.requirement(request.target, request.method);
-        let Some((requirement, _)) = checked.map_err(|error| error.map_refusal(ProgramRefusal::Gate))? else {
+        let settings = self.settings();
+        let checked = self.requirements(&settings, request.target, request.method);
+        let Some((requirements, _)) = checked.map_err(|error| error.map_refusal(ProgramRefusal::Gate))? else {
             return Ok(Identity::default());
         };
         let host = request.target.host();
@@ -104,7 +105,7 @@ impl Gate {
             let id = value.map(|value| value.id.to_string()).unwrap_or_default();
             return self.refuse_program(request, &id).await;
         };
-        let checked = check_session(requirement, &state, state.level, state.now);
+        let checked = check_each(&requirements, |it| check_session(it, &state, state.level, state.now));
         let address = checked.map_err(|error| error.map_refusal(ProgramRefusal::Gate))?;
         Ok(self.identity(&state, state.level, &address))
     }

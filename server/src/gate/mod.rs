@@ -92,17 +92,19 @@ impl Family {
     fn read(self, headers: &HeaderMap) -> Option<(Target, Method)> {
         let only = |name: &str| {
             let mut values = headers.get_all(name).iter();
-            values.next().filter(|_| values.next().is_none())?.to_str().ok()
+            let value = values.next().filter(|_| values.next().is_none())?;
+            // Some clients do not escape bytes outside ASCII. No host, method or canonical path has any.
+            Some(String::from_utf8_lossy(value.as_bytes()))
         };
         let (target, method) = match self {
             Self::Forwarded => {
                 let parts = [only("x-forwarded-proto")?, only("x-forwarded-host")?, only("x-forwarded-uri")?];
                 let [scheme, authority, path] = parts;
-                (Target::new(scheme, authority, path), only("x-forwarded-method")?)
+                (Target::new(&scheme, &authority, &path), only("x-forwarded-method")?)
             }
             Self::Original => (only("x-original-url")?.parse(), only("x-original-method")?),
         };
-        Some((target.ok()?, Method::read(method).ok()?))
+        Some((target.ok()?, Method::read(&method).ok()?))
     }
 
     /// Returns the response that sends a browser to another address, with a cookie if there is one.

@@ -6,7 +6,9 @@ use postern_app::gate::{
     Answer, Gate, GateRefusal, GateRequest, GateSettings, Identity, PassState, RemoteUser, UseCaseError,
 };
 use postern_core::model::Network;
-use postern_core::rules::gate::{Access, HostPattern, Method, Requirement, Rule, Rules, Shortfall, Target};
+use postern_core::rules::gate::{
+    Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
+};
 
 use crate::accounts::setup::{BOB, HOUR, MINUTE, with_mail, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
@@ -49,6 +51,33 @@ async fn refusal(gate: &Gate, address: &str, passes: &[&str]) -> GateRefusal {
     match ask(gate, address, passes).await {
         Err(UseCaseError::Refused(refusal)) => refusal,
         other => panic!("not refused: {other:?}"),
+    }
+}
+
+#[tokio::test]
+async fn non_canonical_path_is_checked_against_each_requirement_of_the_host() {
+    let app = TestApp::open().await;
+    let (gate, ada) = (gate(&app), with_mail(&app).await);
+    let (pass, address) = (pass(&gate, &ada, WIKI).await, "https://wiki.example.org/f/50%2510.txt");
+    assert!(ask(&gate, address, &[&pass]).await.is_ok());
+    app.advance(MINUTE * 2);
+    let rule = |path: &str, level, fresh, who| Rule {
+        hosts: vec![HostPattern::read("wiki.example.org").expect("a host")],
+        paths: vec![PathPrefix::read(path).expect(path)],
+        methods: Vec::new(),
+        access: Access::Restricted(Requirement { level, fresh, who }),
+    };
+    let mut rules = vec![rule("/", 1, None, Vec::new())];
+    for (added, reason) in [
+        (rule("/a", 1, Some(MINUTE), Vec::new()), "factor too old"),
+        (rule("/b", 3, None, Vec::new()), "level too low"),
+        (rule("/c", 1, None, vec![Member::Group("staff".parse().expect("a name"))]), "not allowed"),
+    ] {
+        rules.insert(rules.len() - 1, added);
+        let (rules, cookie_domains) = (Rules::new(rules.clone()), vec!["example.org".to_owned()]);
+        gate.replace_settings(GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id });
+        assert_eq!(refusal(&gate, address, &[&pass]).await.name(), reason);
+        assert!(ask(&gate, WIKI, &[&pass]).await.is_ok());
     }
 }
 

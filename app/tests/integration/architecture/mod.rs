@@ -15,7 +15,7 @@ struct Library {
 }
 
 /// The domain knows neither HTTP nor HTML.
-const CORE: [(&str, &str); 30] = [
+const CORE: [(&str, &str); 31] = [
     ("argon2", "arithmetic"),
     ("async-trait", "a macro"),
     ("chacha20poly1305", "arithmetic"),
@@ -25,6 +25,7 @@ const CORE: [(&str, &str); 30] = [
     ("idna", "text; its tables are compiled in"),
     ("metrics", "macros; whoever listens has the socket"),
     ("p256", "arithmetic"),
+    ("percent-encoding", "text"),
     ("png", "bytes"),
     ("qrcode", "renders to strings"),
     ("rmp-serde", "bytes"),

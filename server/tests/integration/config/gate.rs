@@ -1,7 +1,7 @@
 //! The settings of the gate, and its file of rules.
 
 use postern_app::gate::RemoteUser;
-use postern_core::rules::gate::{Access, Method};
+use postern_core::rules::gate::Method;
 
 use super::{Folder, KEY, assert_each_is_named, load, mistakes, variables};
 
@@ -37,9 +37,10 @@ fn rules_are_read_in_their_order() {
     let file = folder.file("gate.toml", RULES);
     let gate = load(&settings(&file.to_string_lossy())).expect("all right").gate;
     assert_eq!((gate.rules.iter().count(), gate.remote_user), (2, RemoteUser::Id));
-    let access = |address: &str| gate.rules.access(&address.parse().expect(address), &Method::get()).cloned();
-    assert_eq!(access("https://wiki.example.org/public/x"), Ok(Access::Public));
-    let Ok(Access::Restricted(needed)) = access("https://wiki.example.org/") else { panic!("it is restricted") };
+    let access =
+        |address: &str| gate.rules.requirements(&address.parse().expect(address), &Method::get()).expect("a rule");
+    assert_eq!(access("https://wiki.example.org/public/x").len(), 0);
+    let needed = access("https://wiki.example.org/")[0];
     assert_eq!((needed.level, needed.fresh.map(|span| span.as_secs()), needed.who.len()), (2, Some(600), 3));
     assert!(load(&[]).expect("all right").gate.rules.iter().next().is_none());
 }

@@ -304,7 +304,9 @@ async fn programs_are_answered_with_a_problem_and_pages_with_a_way_to_sign_in() 
         let unknown = super::gate::asked(&app, &browser, family, "GET", "https://evil.example/");
         send(unknown.header("accept", "text/html")).await.page(403, words().no_rule);
         let odd = super::gate::asked(&app, &browser, family, "GET", "https://wiki.example.org/public/%2e%2e/x");
-        send(odd.header("accept", "text/html")).await.page(403, words().no_rule);
+        assert_eq!(send(odd.header("accept", "text/html")).await.status, status);
+        let unescaped = super::gate::asked(&app, &browser, family, "GET", "https://wiki.example.org/public?q=müller");
+        assert_lets_in(&send(unescaped).await, "", "");
         let public = super::gate::asked(&app, &browser, family, "POST", "https://wiki.example.org/public/x");
         assert_lets_in(&send(public).await, "", "");
     }

@@ -78,7 +78,7 @@ async fn request_is_let_through_only_if_all_of_it_was_read() {
         let_in += 1;
         let all = |name: &str| -> Vec<String> {
             let of_name = headers.iter().filter(|(known, _)| *known == name);
-            of_name.map(|(_, value)| String::from_utf8(value.trim_ascii().to_vec()).expect("text")).collect()
+            of_name.map(|(_, value)| String::from_utf8_lossy(value.trim_ascii()).into_owned()).collect()
         };
         let one = |name: &str| <[String; 1]>::try_from(all(name)).expect("exactly one")[0].clone();
         let method = one("x-forwarded-method");
@@ -90,7 +90,7 @@ async fn request_is_let_through_only_if_all_of_it_was_read() {
             "{changes:?}"
         );
         let path = one("x-forwarded-uri");
-        assert!(path.starts_with('/') && path.bytes().all(|byte| byte.is_ascii_graphic()), "{changes:?}");
+        assert!(path.starts_with('/') && !path.contains([' ', '\t', '#']), "{changes:?}");
         let cookies = headers.iter().filter(|(name, _)| *name == "cookie");
         let mut cookies = cookies.flat_map(|(_, line)| line.split(|byte| *byte == b';')).map(<[u8]>::trim_ascii);
         assert!(path.starts_with("/public") || cookies.any(|cookie| cookie == pass.as_bytes()), "{changes:?}");

@@ -10,7 +10,7 @@ pub use path::{InvalidPrefix, PathPrefix};
 pub use requirement::{Member, Requirement, SessionProofs, Shortfall};
 pub use target::{InvalidTarget, Target};
 
-use path::Reading;
+use path::CanonicalPath;
 
 /// The rules, in the order in which an operator wrote them. The first that matches a request decides.
 #[derive(Clone, Debug, Default)]
@@ -140,7 +140,7 @@ impl Method {
 pub enum Unmatched {
     /// No rule is about such a request.
     NoRule,
-    /// Programs read the path in different ways, which lead to different rules.
+    /// The path is not canonical, and the host has paths without a rule.
     AmbiguousPath,
 }
 
@@ -155,15 +155,31 @@ impl Rules {
         self.0.iter()
     }
 
-    /// Returns what the first matching rule demands. Both readings of the path have to lead to the same rule.
-    pub fn access(&self, target: &Target, method: &Method) -> Result<&Access, Unmatched> {
-        let readings = Reading::both(target.path()).ok_or(Unmatched::AmbiguousPath)?;
-        let first = |reading| self.0.iter().position(|rule| rule.covers(target.host(), &reading, method));
-        let [sent, normalised] = readings.map(first);
-        if sent != normalised {
-            return Err(Unmatched::AmbiguousPath);
+    /// Returns the requirements of a request, each of which must be met; none if it is public.
+    ///
+    /// The first matching rule decides a canonical path. An application may route any other path anywhere, so that
+    /// needs the requirements of all paths of the host.
+    pub fn requirements(&self, target: &Target, method: &Method) -> Result<Vec<&Requirement>, Unmatched> {
+        let rules = self.0.iter().filter(|rule| rule.applies_to(target.host(), method));
+        if let Some(path) = CanonicalPath::parse(target.path()) {
+            let first = rules.clone().enumerate().find_map(|(at, rule)| Some((at, rule, rule.matched_depth(&path)?)));
+            let (at, rule, depth) = first.ok_or(Unmatched::NoRule)?;
+            if rules.clone().take(at).flat_map(|earlier| &earlier.paths).all(|prefix| path.is_outside(prefix, depth)) {
+                return Ok(rule.requirement().into_iter().collect());
+            }
         }
-        sent.and_then(|at| self.0.get(at)).map(|rule| &rule.access).ok_or(Unmatched::NoRule)
+        let (mut requirements, mut covered) = (Vec::new(), Vec::<&PathPrefix>::new());
+        for rule in rules {
+            if rule.paths.is_empty() || rule.paths.iter().any(|prefix| prefix.depth() == 0) {
+                requirements.extend(rule.requirement());
+                return Ok(requirements);
+            }
+            if !rule.paths.iter().all(|prefix| covered.iter().any(|earlier| earlier.covers_all_of(prefix))) {
+                requirements.extend(rule.requirement());
+            }
+            covered.extend(&rule.paths);
+        }
+        Err(if covered.is_empty() { Unmatched::NoRule } else { Unmatched::AmbiguousPath })
     }
 
     /// Returns the positions of rules that never decide, each with that of the earlier rule that covers all of it.
@@ -177,9 +193,21 @@ impl Rules {
 }
 
 impl Rule {
-    fn covers(&self, host: &str, path: &Reading, method: &Method) -> bool {
+    const fn requirement(&self) -> Option<&Requirement> {
+        match &self.access {
+            Access::Public => None,
+            Access::Restricted(requirement) => Some(requirement),
+        }
+    }
+
+    /// Returns how many segments of a path the rule names; `None` if it does not match.
+    fn matched_depth(&self, path: &CanonicalPath<'_>) -> Option<usize> {
+        let depths = self.paths.iter().filter(|prefix| path.is_inside(prefix)).map(PathPrefix::depth);
+        if self.paths.is_empty() { Some(0) } else { depths.max() }
+    }
+
+    fn applies_to(&self, host: &str, method: &Method) -> bool {
         self.hosts.iter().any(|pattern| pattern.covers(host))
-            && (self.paths.is_empty() || self.paths.iter().any(|prefix| path.begins_with(prefix)))
             && (self.methods.is_empty() || self.methods.iter().any(|own| own.covers(method)))
     }
 

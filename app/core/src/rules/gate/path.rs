@@ -1,34 +1,41 @@
-//! Paths, as applications and the proxies before them may read them. They disagree about escapes, doubled slashes,
-//! parameters and capitals, so that a path can look public to one and lead to an administrator's page in another.
+//! Path matching. Applications and proxies disagree about escapes, doubled slashes, parameters and case, so a path can
+//! look public to one and lead to an admin page in another.
 //!
-//! Two readings are enough: the path as it was sent, and the one in which everything is normalised that any program
-//! normalises. The names in a [`PathPrefix`] are the same in both. So a prefix that covers the path as it was sent covers
-//! every other reading, and one that covers any reading covers the normalised one: where both readings lead to the same
-//! rule, all others do.
+//! This module does not predict how a path is normalised. It recognises the paths that leave no room for it, in time
+//! linear in their length.
 
-use data_encoding::HEXLOWER_PERMISSIVE;
+use std::borrow::Cow;
+
+use percent_encoding::percent_decode_str;
+
+/// Characters that can change the structure of a decoded path, then the Unicode compatibility forms of `.`, `/` and `\`.
+const DELIMITERS: &str = "%/\\;?#\u{2024}\u{2025}\u{fe30}\u{fe52}\u{ff0e}\u{ff0f}\u{fe68}\u{ff3c}";
 
 /// The beginning of a path, of whole segments: `/admin` covers `/admin` and `/admin/users`, not `/administrator`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PathPrefix(Vec<String>);
 
-/// Error returned when a text is not the beginning of a path, or not one that every program reads in the same way.
+/// Error returned when a text is not a literal, canonical path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("a path is like /admin, without escapes, parameters, doubled slashes and dots at the end of a name")]
-pub struct InvalidPrefix;
+pub enum InvalidPrefix {
+    /// It is not a canonical path.
+    #[error("a path is like /admin, without escapes, parameters, doubled slashes and dots at the end of a name")]
+    Malformed,
+    /// It looks like a glob, a regular expression, a route template or a list.
+    #[error("patterns are not supported")]
+    Pattern,
+}
 
 impl PathPrefix {
     /// Parses a path such as `/admin`. A slash at its end makes no difference.
     pub fn read(text: &str) -> Result<Self, InvalidPrefix> {
-        let inside = text.strip_prefix('/').ok_or(InvalidPrefix)?;
-        let inside = inside.strip_suffix('/').filter(|inside| !inside.is_empty()).unwrap_or(inside);
-        let segments: Vec<&str> = if inside.is_empty() { Vec::new() } else { inside.split('/').collect() };
-        let is_plain = |segment: &&str| {
-            let is_odd = |c: char| c.is_control() || "%?#;\\".contains(c);
-            !segment.is_empty() && !segment.ends_with(['.', ' ']) && !segment.contains(is_odd)
-        };
-        let is_valid = segments.iter().all(is_plain);
-        if is_valid { Ok(Self(segments.into_iter().map(str::to_owned).collect())) } else { Err(InvalidPrefix) }
+        let has_operator = text.contains(|c| "*^|,()[]{}<>".contains(c)) || text.ends_with('$');
+        if has_operator || text.contains("/:") || text.contains(".+") {
+            return Err(InvalidPrefix::Pattern);
+        }
+        let names = text.strip_prefix('/').ok_or(InvalidPrefix::Malformed)?.split_terminator('/');
+        let parse = |name: &str| (is_single_segment(name) && !name.ends_with(['.', ' '])).then(|| name.to_owned());
+        names.map(parse).collect::<Option<_>>().map(Self).ok_or(InvalidPrefix::Malformed)
     }
 
     /// Returns whether all paths that begin with `other` begin with this one.
@@ -36,165 +43,97 @@ impl PathPrefix {
         other.0.starts_with(&self.0)
     }
 
-    fn covers(&self, segments: &[Vec<u8>], is_same: impl Fn(&[u8], &[u8]) -> bool) -> bool {
-        let mut pairs = self.0.iter().zip(segments);
-        self.0.len() <= segments.len() && pairs.all(|(prefix, segment)| is_same(prefix.as_bytes(), segment))
+    /// Returns the number of segments.
+    pub(super) fn depth(&self) -> usize {
+        self.0.len()
     }
 }
 
-/// One of the two readings of a path.
-#[derive(Debug)]
-pub(super) enum Reading {
-    AsSent(Vec<Vec<u8>>),
-    Normalised(Vec<Vec<u8>>),
-}
+/// A path that every program splits into the same segments.
+pub(super) struct CanonicalPath<'a>(Vec<Segment<'a>>);
 
-impl Reading {
-    /// Returns both readings. Returns `None` for a path that no browser sends, and that is refused therefore: with dots
-    /// that lead to another folder, or with control characters, at which some programs stop reading.
-    pub(super) fn both(path: &str) -> Option<[Self; 2]> {
-        // Browsers escape what is not printable ASCII, so prefixes are compared without these escapes.
-        let sent = decoded(path.as_bytes(), |byte| !byte.is_ascii_graphic());
-        let sent = sent.strip_prefix(b"/").unwrap_or(&sent).split(|byte| *byte == b'/').map(<[u8]>::to_vec).collect();
-        Some([Self::AsSent(sent), Self::Normalised(normalised(path)?)])
+impl<'a> CanonicalPath<'a> {
+    /// Returns `None` if the path is not canonical.
+    pub(super) fn parse(path: &'a str) -> Option<Self> {
+        path.strip_prefix('/')?.split_terminator('/').map(Segment::parse).collect::<Option<_>>().map(Self)
     }
 
-    /// Returns whether the path, read in this way, begins with `prefix`.
-    pub(super) fn begins_with(&self, prefix: &PathPrefix) -> bool {
-        match self {
-            Self::AsSent(segments) => prefix.covers(segments, |prefix, segment| prefix == segment),
-            Self::Normalised(segments) => prefix.covers(segments, <[u8]>::eq_ignore_ascii_case),
+    /// Returns whether the path begins with `prefix`, spelled exactly as a browser sends it.
+    pub(super) fn is_inside(&self, prefix: &PathPrefix) -> bool {
+        prefix.depth() <= self.0.len() && self.0.iter().zip(&prefix.0).all(|(segment, name)| segment.equals(name))
+    }
+
+    /// Returns whether the path is certainly not below `prefix`. Its first `configured` segments equal those of a rule,
+    /// so their special characters are the operator's and not a disguise.
+    pub(super) fn is_outside(&self, prefix: &PathPrefix, configured: usize) -> bool {
+        let mut pairs = self.0.iter().zip(&prefix.0).enumerate();
+        let Some((index, (segment, name))) = pairs.find(|(_, (segment, name))| !segment.equals(name)) else {
+            return self.0.len() < prefix.depth();
+        };
+        if index < configured || segment.raw.bytes().all(is_plain) {
+            // Some applications ignore case, and Windows ignores trailing dots.
+            let letters = segment.decoded.trim_end_matches('.').chars().flat_map(char::to_lowercase);
+            return letters.ne(name.chars().flat_map(char::to_lowercase));
         }
+        // Any other character may be decoded, folded or cut off, so only a difference before it is certain.
+        let mut plain = segment.raw.bytes().zip(name.bytes()).take_while(|(a, b)| is_plain(*a) && is_plain(*b));
+        plain.any(|(a, b)| !a.eq_ignore_ascii_case(&b))
     }
 }
 
-/// Decodes the escapes (`%2f`) of the bytes that `includes` selects.
-fn decoded(path: &[u8], includes: impl Fn(u8) -> bool) -> Vec<u8> {
-    let mut decoded = Vec::with_capacity(path.len());
-    let mut rest = path;
-    while let Some((&byte, after)) = rest.split_first() {
-        let digits = if byte == b'%' { after.split_at_checked(2) } else { None };
-        let escaped = digits.and_then(|(digits, after)| {
-            let byte = HEXLOWER_PERMISSIVE.decode(digits).ok()?.first().copied()?;
-            includes(byte).then_some((byte, after))
-        });
-        let (byte, after) = escaped.unwrap_or((byte, after));
-        decoded.push(byte);
-        rest = after;
-    }
-    decoded
+struct Segment<'a> {
+    raw: &'a str,
+    decoded: Cow<'a, str>,
 }
 
-/// Decodes a path until nothing is left to decode, reads backslashes as slashes, merges slashes, and removes parameters
-/// after a semicolon (as Java servers do) and dots and spaces at the end of a name (as Windows does).
-fn normalised(path: &str) -> Option<Vec<Vec<u8>>> {
-    let mut text = path.as_bytes().to_vec();
-    loop {
-        let next = decoded(&text, |_| true);
-        // Each escape that is decoded makes the text shorter.
-        if next.len() == text.len() {
-            break;
-        }
-        text = next;
+impl<'a> Segment<'a> {
+    fn parse(raw: &'a str) -> Option<Self> {
+        let decoded = percent_decode_str(raw).decode_utf8().ok()?;
+        (raw.is_ascii() && is_single_segment(&decoded)).then_some(Self { raw, decoded })
     }
-    if text.iter().any(u8::is_ascii_control) {
-        return None;
+
+    /// Returns whether this is `name`, with escapes only for the bytes that cannot be sent otherwise.
+    fn equals(&self, name: &str) -> bool {
+        let encoded_len = |byte: u8| if byte.is_ascii_graphic() { 1 } else { 3 };
+        self.decoded == name && self.raw.len() == name.bytes().map(encoded_len).sum::<usize>()
     }
-    let mut segments = Vec::new();
-    for segment in text.split(|byte| matches!(byte, b'/' | b'\\')) {
-        let name = segment.split(|byte| matches!(byte, b';' | b'?' | b'#')).next().unwrap_or_default();
-        match name.iter().rposition(|byte| !matches!(byte, b'.' | b' ')) {
-            Some(last) => segments.push(name[..=last].to_vec()),
-            None if name.is_empty() => {}
-            None => return None,
-        }
-    }
-    Some(segments)
+}
+
+/// Returns whether a decoded name can neither split, vanish nor lead to the parent folder.
+fn is_single_segment(name: &str) -> bool {
+    name.contains(|c: char| !c.is_whitespace() && !matches!(c, '.' | '+' | '\u{feff}'))
+        && !name.starts_with("..")
+        && !name.contains(|c: char| c.is_control() || DELIMITERS.contains(c))
+}
+
+/// Returns whether a byte is unreserved (RFC 3986 2.3) or `@`.
+fn is_plain(byte: u8) -> bool {
+    byte.is_ascii_alphanumeric() || b"-._~@".contains(&byte)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// Whether a path begins with a prefix, as it was sent and normalised.
-    fn below(path: &str, prefix: &str) -> [bool; 2] {
-        let prefix = PathPrefix::read(prefix).expect(prefix);
-        Reading::both(path).expect(path).map(|reading| reading.begins_with(&prefix))
-    }
-
     #[test]
-    fn prefix_covers_whole_segments() {
-        for path in ["/admin", "/admin/", "/admin/users/7"] {
-            for prefix in ["/admin", "/admin/", "/"] {
-                assert_eq!(below(path, prefix), [true; 2], "{path} {prefix}");
-            }
-        }
-        for path in ["/", "/administrator", "/x/admin", "/admi", "/admin.php"] {
-            assert_eq!(below(path, "/admin"), [false; 2], "{path}");
-        }
-    }
-
-    #[test]
-    fn path_that_some_program_reads_as_another_one_is_read_in_both_ways() {
-        for path in [
-            "/%61dmin",
-            "/%2561dmin",
-            "/%25252561dmin",
-            "//admin",
-            "/;x/admin",
-            "/admin;x=1/users",
-            "/admin%3fx",
-            "/admin%5cusers",
-            "/admin\\users",
-            "/admin%2fusers",
-            "/admin%20/",
-            "/admin./",
-            "/ADMIN",
-        ] {
-            assert_eq!(below(path, "/admin"), [false, true], "{path}");
-        }
-    }
-
-    #[test]
-    fn escapes_that_browsers_always_write_make_no_difference() {
-        for (path, prefix) in [("/b%C3%BCcher/1", "/b\u{fc}cher"), ("/my%20files", "/my files"), ("/100%25", "/")] {
-            assert_eq!(below(path, prefix), [true; 2], "{path}");
-        }
-        assert_eq!(below("/%zz%f%", "/"), [true; 2], "no escapes at all");
-    }
-
-    #[test]
-    fn dots_that_lead_elsewhere_and_control_characters_are_refused_however_deep() {
-        for path in [
-            "/a/../b",
-            "/./a",
-            "/a/..",
-            "/%2e%2e/a",
-            "/%252e/a",
-            "/..;x/a",
-            "/a\\..\\b",
-            "/a%2f..%2fb",
-            "/.%20/a",
-            "/a/...",
-            "/admin%00.png",
-            "/admin%0a",
-            "/admin%250D",
-            "/%7f",
-        ] {
-            assert!(Reading::both(path).is_none(), "{path}");
-        }
-        for path in ["/.well-known/x", "/a...b", "/a/.b."] {
-            assert!(Reading::both(path).is_some(), "{path}");
-        }
-    }
-
-    #[test]
-    fn prefix_that_can_be_read_in_two_ways_is_invalid() {
+    fn non_canonical_prefix_is_rejected() {
         for text in [
             "", "admin", "/a//b", "//", "/a/../b", "/./a", "/a%20b", "/a?b", "/a#b", "/a;b", "/a\\b", "/a\nb", "/a.",
             "/a /b",
         ] {
-            assert_eq!(PathPrefix::read(text), Err(InvalidPrefix), "{text:?}");
+            assert_eq!(PathPrefix::read(text), Err(InvalidPrefix::Malformed), "{text:?}");
         }
+    }
+
+    #[test]
+    fn pattern_is_rejected_as_prefix() {
+        for text in ["/admin/*", "/*.php", "^/a", "/a$", "/a/.+", "/(a|b)", "/[ab]", "/a/{id}", "/a/:id", "/a,/b"] {
+            assert_eq!(PathPrefix::read(text), Err(InvalidPrefix::Pattern), "{text:?}");
+        }
+    }
+
+    #[test]
+    fn nested_escapes_are_rejected_instead_of_decoded_repeatedly() {
+        assert!(CanonicalPath::parse(&format!("/%{}", "25".repeat(15_000))).is_none());
     }
 }

@@ -38,7 +38,7 @@ impl Target {
         };
         let host = host_name(name).ok_or(InvalidTarget)?;
         // Browsers keep the fragment to themselves, so applications disagree about a `#`.
-        let is_plain = |byte: u8| byte.is_ascii_graphic() && byte != b'#';
+        let is_plain = |byte: u8| !byte.is_ascii_control() && !matches!(byte, b' ' | b'#');
         if !path_and_query.starts_with('/') || !path_and_query.bytes().all(is_plain) {
             return Err(InvalidTarget);
         }
@@ -166,7 +166,6 @@ mod tests {
             "https://b\u{fc}cher.example/",
             "https://app.example.org/a b",
             "https://app.example.org/a#b",
-            "https://app.example.org/\u{fc}",
             "https://app.example.org/a\tb",
         ] {
             assert_eq!(text.parse::<Target>(), Err(InvalidTarget), "{text:?}");

@@ -35,10 +35,8 @@ fn rules() -> Rules {
 /// The level that a request needs, 0 if it is public.
 fn level(method: &str, address: &str) -> Result<u8, Unmatched> {
     let (rules, method) = (rules(), Method::read(method).expect(method));
-    rules.access(&address.parse().expect(address), &method).map(|access| match access {
-        Access::Public => 0,
-        Access::Restricted(requirement) => requirement.level,
-    })
+    let requirements = rules.requirements(&address.parse().expect(address), &method)?;
+    Ok(requirements.iter().map(|requirement| requirement.level).max().unwrap_or(0))
 }
 
 #[test]
@@ -103,20 +101,48 @@ fn request_without_a_rule_is_refused() {
         assert_eq!(level(method, address), Err(Unmatched::NoRule), "{method} {address}");
     }
     let (rules, target) = (Rules::default(), "https://a.example/".parse().expect("a target"));
-    assert_eq!(rules.access(&target, &Method::get()), Err(Unmatched::NoRule));
+    assert_eq!(rules.requirements(&target, &Method::get()), Err(Unmatched::NoRule));
+}
+
+/// Returns the levels that a path needs on a host with these prefixes and levels.
+fn levels(prefixes: &[(&str, u8)], path: &str) -> Result<Vec<u8>, Unmatched> {
+    let rules = prefixes.iter().map(|(prefix, level)| rule(&["a.example"], &[prefix], &[], restricted(*level)));
+    let (rules, target) = (Rules::new(rules.collect()), Target::new("https", "a.example", path).expect(path));
+    Ok(rules.requirements(&target, &Method::get())?.iter().map(|requirement| requirement.level).collect())
 }
 
 #[test]
-fn path_that_leads_to_two_rules_is_refused() {
-    for path in
-        ["/public/../admin", "/public/%2e%2e/admin", "//admin", "/%61dmin", "/ADMIN", "/%70ublic/x", "/public%00"]
-    {
-        let address = format!("https://wiki.example.org{path}");
-        assert_eq!(level("GET", &address), Err(Unmatched::AmbiguousPath), "{path}");
+fn non_canonical_path_needs_the_requirements_of_all_paths() {
+    let paths = "/;%2fx/admin //x/admin /\\x/admin /x/../admin /x/%2e%2e/admin /x/..;/admin /x/.%20/a /./admin \
+                 /%61dmin /%2561dmin /ADMIN /admin. /admin%20 /admin::$DATA /adm%C4%B1n /admin%C2%A0 /admin%3fx \
+                 /x%00 /x/%c0%ae /x/%E2%80%A5/admin /x/%zz /x/\u{fc} /f/50%2510.txt";
+    for path in paths.split(' ') {
+        assert_eq!(levels(&[("/admin", 3), ("/y", 2), ("/", 1)], path), Ok(vec![3, 2, 1]), "{path}");
+        assert_eq!(levels(&[("/", 1)], path), Ok(vec![1]), "{path}");
+        assert!(levels(&[("/admin", 3), ("/x", 1)], path).is_err(), "{path}");
     }
-    // Where all of them lead to the same rule, odd paths make no difference.
-    for path in ["/a//b", "/a%2fb", "/admin/x//y", "/a;b", "/a%20b", "/x/https://example.com/"] {
-        level("GET", &format!("https://wiki.example.org{path}")).expect(path);
+}
+
+#[test]
+fn non_canonical_path_ignores_shadowed_rules_and_those_of_other_hosts_and_methods() {
+    assert_eq!(levels(&[("/a", 2), ("/a/b", 3), ("/", 1), ("/c", 3)], "//"), Ok(vec![2, 1]));
+    assert_eq!(level("OPTIONS", "https://files.example.org//"), Ok(0));
+    assert_eq!(level("POST", "https://files.example.org//"), Err(Unmatched::NoRule));
+    assert_eq!(levels(&[("/a", 1)], "/a//"), Err(Unmatched::AmbiguousPath));
+}
+
+#[test]
+fn canonical_path_needs_only_its_own_rule() {
+    let prefixes = [("/admin/", 3), ("/\u{fc}ber uns", 2), ("/", 1)];
+    for (level, paths) in [
+        (3, "/admin /admin/ /admin/users/7"),
+        (2, "/%C3%BCber%20uns /%c3%bcber%20uns/x"),
+        (1, "/ /administrator /admi /admin.php /x/admin /.well-known/x /@ada /?q=m\u{fc}ller&a=//../%25"),
+        (1, "/wiki/M%C3%BCller /wiki/Special:Search /wiki/Acme_Inc. /f/a%20(1).txt /dav/ada%40example.org/"),
+    ] {
+        for path in paths.split(' ') {
+            assert_eq!(levels(&prefixes, path), Ok(vec![level]), "{path}");
+        }
     }
 }
 
@@ -138,8 +164,8 @@ proptest! {
         let Ok(target) = format!("https://wiki.example.org{path}").parse::<Target>() else { return Ok(()) };
         let served = serve(target.path(), decodings, merges);
         if let Ok(found) = level("GET", &target.to_string()) {
-            prop_assert_eq!(found == 3, served.first().is_some_and(|first| first == "admin"), "{} {:?}", path, served);
-            prop_assert_eq!(found == 0, served.first().is_some_and(|first| first == "public"), "{} {:?}", path, served);
+            prop_assert!(found == 3 || served.first().is_none_or(|first| first != "admin"), "{} {:?}", path, served);
+            prop_assert!(found > 0 || served.first().is_some_and(|first| first == "public"), "{} {:?}", path, served);
         }
     }
 }
