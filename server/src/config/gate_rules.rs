@@ -3,12 +3,15 @@
 use std::path::Path;
 use std::time::Duration;
 
-use postern_core::rules::gate::{Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules};
+use postern_core::rules::gate::{
+    Access, HostPattern, InvalidPrefix, Member, Method, PathPrefix, Requirement, Rule, Rules,
+};
 use postern_core::rules::sign_up::AllowListEntry;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
 use super::mistake::{InvalidValue, Mistake, Source};
+use super::toml_file::decimal;
 
 /// The members of a rule, for the message about any other.
 const MEMBERS: &str = "A rule has hosts, paths and methods, then allow = \"public\" or level, fresh and who";
@@ -133,7 +136,7 @@ impl RulesReader<'_> {
     ) -> Option<T> {
         let text = match value.get_ref() {
             DeValue::String(text) => parse(text),
-            DeValue::Integer(number) => parse(number.as_str()),
+            DeValue::Integer(number) => decimal(number).and_then(|text| parse(&text)),
             other => Err(InvalidValue::new(format!("is of type {}", other.type_str()), MEMBERS)),
         };
         text.map_err(|wrong| self.wrong(name, value.span().start, wrong)).ok()
@@ -162,7 +165,13 @@ fn host(text: &str) -> Result<HostPattern, InvalidValue> {
 fn path(text: &str) -> Result<PathPrefix, InvalidValue> {
     let right =
         "Give beginnings of paths like /admin, without escapes, parameters, doubled slashes and dots at the end";
-    PathPrefix::read(text).map_err(|_| InvalidValue::new(format!("{text:?} is not the beginning of a path"), right))
+    PathPrefix::read(text).map_err(|error| match error {
+        InvalidPrefix::Malformed => InvalidValue::new(format!("{text:?} is not the beginning of a path"), right),
+        InvalidPrefix::Pattern => InvalidValue::new(
+            format!("{text:?} looks like a pattern, and patterns are not supported"),
+            "Give literal prefixes: /admin covers everything below it",
+        ),
+    })
 }
 
 fn method(text: &str) -> Result<Method, InvalidValue> {

@@ -58,7 +58,7 @@ impl ConfigSources {
 pub type Values = BTreeMap<&'static str, (Secret<String>, Source)>;
 
 /// Merges the sources: flags override the environment, which overrides the file, which overrides defaults. An empty
-/// text restores the default.
+/// variable or flag counts as unset, because shells and Compose produce one from an undefined variable.
 pub fn gather(given: &ConfigSources, mistakes: &mut Vec<Mistake>) -> Values {
     let mut values: Values = SETTINGS
         .iter()
@@ -66,14 +66,14 @@ pub fn gather(given: &ConfigSources, mistakes: &mut Vec<Mistake>) -> Values {
         .collect();
     let mut empty = Vec::new();
     let mut put = |setting: &'static Setting, text: String, source: Source| {
-        if setting.secrecy == Secrecy::Is && text.trim().is_empty() {
-            empty.push((setting, source.clone()));
+        let is_in_file = matches!(source, Source::File { .. });
+        if !text.trim().is_empty() {
+            values.insert(setting.name, (text.into(), source));
+        } else if setting.secrecy == Secrecy::Is || (is_in_file && !setting.is_list) {
+            empty.push((setting, source));
+        } else if is_in_file {
+            values.insert(setting.name, (String::new().into(), source));
         }
-        match (text.trim().is_empty(), setting.default) {
-            (false, _) => values.insert(setting.name, (text.into(), source)),
-            (true, Some(default)) => values.insert(setting.name, (default.to_owned().into(), Source::Default)),
-            (true, None) => values.remove(setting.name),
-        };
     };
     if let Some((path, named_by)) = given.file() {
         toml_file::read(&path, &named_by, &mut put, mistakes);
@@ -97,11 +97,11 @@ pub fn gather(given: &ConfigSources, mistakes: &mut Vec<Mistake>) -> Values {
             put(setting, value.clone(), Source::Flag(setting.flag().unwrap_or_default()));
         }
     }
-    // An empty secret is more likely a placeholder that nobody filled in than a deliberate choice.
+    // An empty value is more likely a placeholder that nobody filled in than a deliberate choice.
     mistakes.extend(empty.into_iter().map(|(setting, source)| Mistake {
         key: setting.name.to_owned(),
         source,
-        wrong: InvalidValue::new("is empty", "Give a secret, or leave the setting out"),
+        wrong: InvalidValue::new("is empty", "Give a value, or leave the setting out"),
     }));
     mistakes.extend(given.not_utf8.iter().map(|name| Mistake {
         key: SETTINGS.iter().find(|setting| setting.variable() == *name).map_or(name.as_str(), |s| s.name).to_owned(),

@@ -23,20 +23,26 @@ pub struct Setting {
     pub file_of: Option<&'static str>,
     /// An older name that is still accepted. Where both are given, the current one wins.
     pub alias: Option<&'static str>,
+    /// Whether the value is a comma-separated list, which the file may give as an array.
+    pub is_list: bool,
 }
 
 impl Setting {
     const fn open(name: &'static str, default: Option<&'static str>, help: &'static str) -> Self {
-        Self { name, help, default, secrecy: Secrecy::Open, file_of: None, alias: None }
+        Self { name, help, default, secrecy: Secrecy::Open, file_of: None, alias: None, is_list: false }
     }
 
     const fn guarded(name: &'static str, secrecy: Secrecy, help: &'static str) -> Self {
-        Self { name, help, default: None, secrecy, file_of: None, alias: None }
+        Self { name, help, default: None, secrecy, file_of: None, alias: None, is_list: false }
     }
 
     /// A setting that names a file with a secret, as containers receive them.
     const fn file(name: &'static str, file_of: &'static str, help: &'static str) -> Self {
-        Self { name, help, default: None, secrecy: Secrecy::Open, file_of: Some(file_of), alias: None }
+        Self { name, help, default: None, secrecy: Secrecy::Open, file_of: Some(file_of), alias: None, is_list: false }
+    }
+
+    const fn list(self) -> Self {
+        Self { is_list: true, ..self }
     }
 
     const fn formerly(self, alias: &'static str) -> Self {
@@ -93,7 +99,7 @@ pub const SETTINGS: &[Setting] = &[
         "master_key",
         Secrecy::Is,
         "Base64 of 32 random bytes; several separated by commas, newest first. Needed unless the public origin is localhost",
-    ),
+    ).list(),
     Setting::file(
         "master_key_file",
         "master_key",
@@ -162,7 +168,7 @@ pub const SETTINGS: &[Setting] = &[
         "trusted_proxies",
         None,
         "Addresses or networks (CIDR) of reverse proxies whose `X-Forwarded-For` is believed",
-    ),
+    ).list(),
     Setting::open(
         "limits.connections",
         Some("2048"),
@@ -215,7 +221,7 @@ pub const SETTINGS: &[Setting] = &[
         "sign_up",
         Some("open"),
         "Who may make an account: `open`, `closed`, or addresses and domains with commas between. Others need `postern accounts invite`",
-    ),
+    ).list(),
     Setting::open(
         "require_second_factor",
         Some("false"),
@@ -236,7 +242,7 @@ pub const SETTINGS: &[Setting] = &[
         "clients.hosts",
         None,
         "Further names of this portal, with commas between, such as `mfa-api`, by which services reach `/api/v1/mfa`, `/api/v1/vault` and `/api/v1/quorum`, but no page",
-    ),
+    ).list(),
     Setting::guarded(
         "clients.gateway_key",
         Secrecy::Is,
@@ -263,7 +269,7 @@ pub const SETTINGS: &[Setting] = &[
         "gate.cookie_domains",
         None,
         "Domains of the applications behind the gate, such as `example.org`; all their hosts get its cookie",
-    ),
+    ).list(),
     Setting::open(
         "gate.remote_user",
         Some("id"),
@@ -275,7 +281,7 @@ pub const SETTINGS: &[Setting] = &[
         "backup.keep",
         Some("14"),
         "How many of them are kept; `14,8,12` also keeps the last one of each of 8 weeks and 12 months",
-    ),
+    ).list(),
     Setting::open(
         "backup.bucket",
         None,
@@ -312,6 +318,6 @@ pub const SETTINGS: &[Setting] = &[
         "log",
         Some("info"),
         "What is logged: `error`, `warn`, `info`, `debug`, `trace`, or `target=level` several times",
-    ),
+    ).list(),
     Setting::open("log_format", Some("auto"), "`pretty`, `json`, or `auto`: pretty on a terminal, JSON elsewhere"),
 ];

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use toml::de::{DeTable, DeValue};
+use toml::de::{DeInteger, DeTable, DeValue};
 
 use super::mistake::{InvalidValue, Mistake, Source, did_you_mean};
 use super::setting::{SETTINGS, Setting};
@@ -81,26 +81,43 @@ impl Reader<'_> {
     }
 
     fn setting(&mut self, setting: &'static Setting, at: usize, value: &DeValue<'_>) {
-        if let Some(text) = text_of(value) {
-            let source = self.source(at);
-            (self.put)(setting, text, source);
-        } else {
-            let what = format!("is of type {}", value.type_str());
-            self.wrong(setting.name, at, InvalidValue::new(what, "Give a text in quotes, or a list of texts"));
+        match text_of(setting, value) {
+            Ok(text) => {
+                let source = self.source(at);
+                (self.put)(setting, text, source);
+            }
+            Err(wrong) => self.wrong(setting.name, at, wrong),
         }
     }
 }
 
-/// Returns a value as text: strings as they are, whole numbers and booleans as written, lists joined with commas.
-fn text_of(value: &DeValue<'_>) -> Option<String> {
-    match value {
-        DeValue::String(text) => Some(text.to_string()),
-        DeValue::Integer(number) => Some(number.as_str().to_owned()),
-        DeValue::Boolean(truth) => Some(truth.to_string()),
-        DeValue::Array(items) => {
-            let texts = items.iter().map(|item| item.get_ref().as_str()).collect::<Option<Vec<_>>>();
-            texts.map(|texts| texts.join(","))
+/// Converts a value to the syntax of environment variables without changing its meaning. Every setting accepts a
+/// string; integers and booleans are accepted where the default is one.
+fn text_of(setting: &Setting, value: &DeValue<'_>) -> Result<String, InvalidValue> {
+    let default = setting.default.unwrap_or_default();
+    let (is_number, is_boolean) = (default.parse::<u64>().is_ok(), default.parse::<bool>().is_ok());
+    let expected = match value {
+        DeValue::String(text) => return Ok(text.to_string()),
+        DeValue::Integer(number) if is_number => return decimal(number),
+        DeValue::Boolean(truth) if is_boolean => return Ok(truth.to_string()),
+        DeValue::Array(items) if setting.is_list => {
+            let texts = items.iter().map(|item| text_of(setting, item.get_ref()));
+            let list = texts.collect::<Result<Vec<_>, _>>()?.join(",");
+            if setting.name == "sign_up" && list.trim() == "open" {
+                return Err(InvalidValue::new("has a keyword in a list", "Give \"open\" without brackets"));
+            }
+            return Ok(list);
         }
-        _ => None,
-    }
+        _ if is_number => "Give an integer",
+        _ if is_boolean => "Give true or false",
+        _ if setting.is_list => "Give a string in quotes, or an array of strings",
+        _ => "Give a string in quotes",
+    };
+    Err(InvalidValue::new(format!("is of type {}", value.type_str()), expected))
+}
+
+/// Returns an integer of any base in decimal notation.
+pub fn decimal(number: &DeInteger<'_>) -> Result<String, InvalidValue> {
+    let value = i64::from_str_radix(number.as_str(), number.radix());
+    value.map(|value| value.to_string()).map_err(|_| InvalidValue::new("is out of range", "Give a 64-bit integer"))
 }

@@ -221,8 +221,9 @@ pub fn connections(text: &str) -> Read<usize> {
 
 /// Parses host names without ports.
 pub fn host_names(text: &str) -> Read<Vec<String>> {
-    let is_name =
-        |name: &str| url::Url::parse(&format!("http://{name}/")).is_ok_and(|url| url.host_str() == Some(name));
+    let is_name = |name: &str| {
+        !name.contains('*') && url::Url::parse(&format!("http://{name}/")).is_ok_and(|url| url.host_str() == Some(name))
+    };
     let names = text.split(',').map(|name| name.trim().to_ascii_lowercase()).filter(|name| !name.is_empty());
     names.map(|name| if is_name(&name) { Ok(name) } else { Err(name) }).collect::<Result<_, _>>().map_err(|name| {
         InvalidValue::new(

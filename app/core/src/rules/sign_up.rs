@@ -26,6 +26,10 @@ pub enum AllowListEntry {
 impl AllowListEntry {
     /// Parses an address such as `ada@example.org`, or a domain such as `example.org` or `@example.org`.
     pub fn read(text: &str) -> Result<Self, AddressError> {
+        // `*@example.org` is a valid address, but whoever writes it means a pattern.
+        if text.contains('*') {
+            return Err(AddressError::Malformed);
+        }
         let text = text.trim();
         let domain = text.strip_prefix('@').unwrap_or(text);
         if domain.contains('@') {

@@ -13,6 +13,7 @@ use std::sync::atomic::{AtomicU8, AtomicU32, Ordering};
 use postern::cli;
 use postern::config::{Config, ConfigSources, FrontPage, Mistakes, SETTINGS, Secrecy};
 use postern_core::port::Entropy;
+use postern_core::rules::sign_up::SignUp;
 
 const KEY: &str = "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVphYmNkZWY=";
 const HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$AdweBLwcflnNX2HVW8i1Mtu7frrn4Ki7h/rYSGuU7Is";
@@ -102,14 +103,51 @@ fn a_flag_counts_over_the_environment_that_over_the_file_and_that_over_the_defau
     }
 }
 
-#[test]
-fn an_empty_value_takes_a_setting_back_to_its_default() {
+fn load_file(text: &str, given: ConfigSources) -> Result<Config, Mistakes> {
     let folder = Folder::new();
-    let mut given = variables(&[("POSTERN_REDIS_URL", ""), ("POSTERN_TOTP_SKEW", " ")]);
-    given.file = Some(folder.file("p.toml", "redis.url = \"redis://localhost\"\ntotp.skew = 0\n"));
-    let config = Config::load(&given).expect("all right");
-    assert!(config.redis_url.is_none());
-    assert_eq!(config.totp_skew, 1);
+    Config::load(&ConfigSources { file: Some(folder.file("p.toml", text)), ..given })
+}
+
+#[test]
+fn empty_variable_or_flag_does_not_override_the_file() {
+    let mut given = variables(&[("POSTERN_SIGN_UP", ""), ("POSTERN_REQUIRE_SECOND_FACTOR", " ")]);
+    given.flags = vec![("totp.skew", String::new())];
+    let config = load_file("sign_up = 'closed'\nrequire_second_factor = true\ntotp.skew = 0", given).expect("valid");
+    assert_eq!((config.sign_up, config.require_second_factor, config.totp_skew), (SignUp::Closed, true, 0));
+}
+
+#[test]
+fn empty_sign_up_list_allows_nobody() {
+    for text in ["sign_up = []", "sign_up = ''", "sign_up = [' ']"] {
+        assert_eq!(load_file(text, variables(&[])).expect(text).sign_up, SignUp::Listed(Vec::new()), "{text}");
+    }
+}
+
+#[test]
+fn toml_integers_keep_their_value_in_every_notation() {
+    for number in ["256", "+2_56", "0x100", "0o400", "0b1_0000_0000"] {
+        let config = load_file(&format!("limits.connections = {number}"), variables(&[])).expect(number);
+        assert_eq!(config.max_connections, 256, "{number}");
+    }
+}
+
+#[test]
+fn empty_values_wrong_types_and_patterns_in_the_file_are_rejected() {
+    for (text, expected) in [
+        ("require_second_factor = ''", "is empty"),
+        ("clients.gateway_key_file = ''", "is empty"),
+        ("require_second_factor = []", "type array"),
+        ("portal.name = true", "type boolean"),
+        ("data_dir = 0x10", "type integer"),
+        ("log = []", "no log filter"),
+        ("backup.keep = []", "backup.keep"),
+        ("sign_up = ['open']", "keyword in a list"),
+        ("sign_up = ['*@example.org']", "neither an address nor a domain"),
+        ("gate.cookie_domains = '*.example.org'", "no host name"),
+    ] {
+        let error = load_file(text, variables(&[])).expect_err(text).to_string();
+        assert!(error.contains(expected), "{text}: {error}");
+    }
 }
 
 #[test]
