@@ -91,6 +91,7 @@ pub struct App {
     mail: Arc<ReplaceableCarrier>,
     platform: Platform,
     vaults: Vaults,
+    gate: Gate,
     backups: BackupSchedule,
     tls: Option<Tls>,
     orders: Option<CertificateOrders>,
@@ -137,8 +138,14 @@ impl App {
         let store_health = Arc::clone(&health.store);
         let vaults = Vaults::new(portal.backend());
         let vaults = vaults.within(config.vault_max_bytes).unused_for(config.vault_unused_lasts);
-        let process_state =
-            ProcessState { health, streams: streams.clone(), proxies: proxies.clone(), vaults: vaults.clone() };
+        let gate = Gate::new(Arc::clone(&portal), config.gate.clone());
+        let process_state = ProcessState {
+            health,
+            streams: streams.clone(),
+            proxies: proxies.clone(),
+            vaults: vaults.clone(),
+            gate: gate.clone(),
+        };
         let router = router(config, &opened, &platform, &portal, factors, process_state)?;
         let router = match figures {
             Some(figures) => router.layer(shared(from_fn_with_state(figures.clone(), http::figures::layer))),
@@ -171,6 +178,7 @@ impl App {
             mail,
             platform,
             vaults,
+            gate,
             backups,
             tls,
             orders,
@@ -195,6 +203,11 @@ impl App {
     /// Returns the mail carrier, to be replaced when its settings are read again.
     pub fn mail(&self) -> Arc<ReplaceableCarrier> {
         Arc::clone(&self.mail)
+    }
+
+    /// Returns the gate, whose settings are replaced on reload.
+    pub fn gate(&self) -> Gate {
+        self.gate.clone()
     }
 
     /// Returns the address of the metrics listener, if there is one.
@@ -314,6 +327,7 @@ struct ProcessState {
     streams: Streams,
     proxies: Proxies,
     vaults: Vaults,
+    gate: Gate,
 }
 
 fn router(
@@ -324,14 +338,14 @@ fn router(
     factors: FactorModules,
     process_state: ProcessState,
 ) -> Result<Router, TelemetryError> {
-    let ProcessState { health, streams, proxies, vaults } = process_state;
+    let ProcessState { health, streams, proxies, vaults, gate } = process_state;
     let (files, assets) = assets::routes();
     let app = AppServices {
         portal: Arc::clone(portal),
         clients: Clients::new(Arc::clone(portal)).behind(config.gateway_key.clone()),
         vaults,
         quorum: Quorum::new(portal.backend()).with_max_shares(config.quorum_max_shares),
-        gate: Gate::new(Arc::clone(portal), config.gate.clone()),
+        gate,
         factors: factors.catalog(),
         assets,
         origin: config.public_origin.as_str().to_owned(),

@@ -34,7 +34,8 @@ pub async fn serve(config: &Config, given: ConfigSources, telemetry: Telemetry) 
         let socket = bind("tls.redirect_address", address).await?;
         tokio::spawn(redirect::serve(socket, config.public_origin.clone(), app.portal(), stopped(stopping.clone())));
     }
-    let reload = Reload { given, config: config.clone(), telemetry: telemetry.clone(), mail: app.mail() };
+    let reload =
+        Reload { given, config: config.clone(), telemetry: telemetry.clone(), mail: app.mail(), gate: app.gate() };
     tokio::spawn(signals.act(reload, app.draining(), config.drain, stop));
     tokio::spawn(process::watch_descriptors());
     tokio::spawn(telemetry.report_lost_lines());

@@ -3,8 +3,8 @@
 //! | Signal | Effect |
 //! |---|---|
 //! | `SIGTERM`, `SIGINT` | Drains if configured (`drain`), then stops. A second signal ends the draining. |
-//! | `SIGHUP` | Reloads the configuration. Changes of the log filter and of the mail server take effect, certificates
-//! included. |
+//! | `SIGHUP` | Reloads the configuration. Changes of the log filter, the gate and the mail server take effect,
+//! certificates included. |
 //! | `SIGUSR1`, `SIGUSR2` | Writes a log line. By default these signals would end the process. |
 
 use std::io;
@@ -12,6 +12,7 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use postern_app::gate::Gate;
 use tokio::signal::unix::{Signal, SignalKind, signal};
 use tokio::sync::watch;
 
@@ -104,6 +105,7 @@ pub struct Reload {
     pub config: Config,
     pub telemetry: Telemetry,
     pub mail: Arc<ReplaceableCarrier>,
+    pub gate: Gate,
 }
 
 impl Reload {
@@ -124,13 +126,19 @@ impl Reload {
                 return;
             }
         };
+        self.gate.replace_settings(config.gate.clone());
         if let Err(error) = self.telemetry.set_filter(&config.log) {
             tracing::error!(%error, "SIGHUP: the log filter could not be changed");
         }
-        let holds = |name: &str| name == "log" || (has_mail && (name.starts_with("smtp.") || name == "mail.from"));
+        let holds = |name: &str| {
+            name == "log"
+                || name.starts_with("gate.")
+                || (has_mail && (name.starts_with("smtp.") || name == "mail.from"))
+        };
         let restart_for: Vec<_> = self.config.differences(&config).into_iter().filter(|name| !holds(name)).collect();
         let restart_for = restart_for.join(", ");
-        tracing::warn!(log = %config.log, restart_for, "SIGHUP: configuration read again");
+        let gate_rules = config.gate.rules.iter().count();
+        tracing::warn!(log = %config.log, gate_rules, restart_for, "SIGHUP: configuration read again");
     }
 
     /// Replaces the mail carrier. Returns `false` for the demo, whose outbox is chosen at the start.

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use postern::process::own_user;
 use postern_app::words::overview;
-use reqwest::Client;
+use reqwest::{Client, Method};
 use testkit::browser::Browser;
-use testkit::process::Process;
+use testkit::process::{MASTER_KEY, Process};
 use testkit::smtp::SmtpServer;
 
 use crate::http::journey::forms;
@@ -63,6 +63,36 @@ async fn letters_go_by_the_mail_server_that_the_configuration_names_after_a_hang
     let page = other.open("/email-code").await;
     other.submit(&page, forms::SEND, &[("address", "bob@example.org")]).await;
     assert_eq!(after.wait_for(1).await.len(), 1);
+    process.stop();
+}
+
+#[tokio::test]
+async fn sighup_replaces_gate_rules_and_keeps_them_if_the_new_ones_are_invalid() {
+    let (file, mail) = (tempfile::NamedTempFile::new().expect("a file"), SmtpServer::start().await);
+    let write =
+        |rule: &str| std::fs::write(&file, format!("[[rule]]\nhosts = 'a.example.org'\n{rule}")).expect("written");
+    write("allow = 'public'");
+    let mut process = Process::start(&[
+        ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
+        ("POSTERN_MASTER_KEY", MASTER_KEY),
+        ("POSTERN_SMTP_URL", &mail.url()),
+        ("POSTERN_MAIL_FROM", "mfa@example.org"),
+        ("POSTERN_TRUSTED_PROXIES", "127.0.0.1"),
+        ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
+        ("POSTERN_GATE_RULES_FILE", &file.path().to_string_lossy()),
+    ]);
+    let proxy = Browser::program(process.address, "http://postern.internal");
+    let status = async || {
+        let request = proxy.request(Method::GET, "/api/v1/auth-request").header("x-original-method", "GET");
+        request.header("x-original-url", "https://a.example.org/").send().await.expect("a response").status()
+    };
+    assert_eq!(status().await, 200);
+    for (rule, logged) in [("level = 2", "read again"), ("allow = 'public'\npaths = '/*'", "looks like a pattern")] {
+        write(rule);
+        send("-HUP", process.pid());
+        process.line_with(logged);
+        assert_eq!(status().await, 401, "{rule}");
+    }
     process.stop();
 }
 
