@@ -28,6 +28,9 @@ http:
           X-Forwarded-Prefix: ""
           X-Original-URL: ""
           X-Rewrite-URL: ""
+          # Only WebSockets may leave HTTP. After `Upgrade: h2c`, a client could send requests that nobody checks.
+          # Traefik drops this header again unless the client asks for an upgrade.
+          Upgrade: websocket
     postern-auth:
       forwardAuth:
         # Where Postern listens. It needs the address of this Traefik in trusted_proxies.
