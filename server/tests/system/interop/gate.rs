@@ -17,6 +17,7 @@ use tokio::net::{TcpListener, TcpStream};
 use crate::interop::{Running, tool};
 
 pub const ADA: &str = "ada@example.org";
+pub const DEBIAN_NGINX: &str = "/usr/sbin/nginx";
 const PASS: &str = "__Secure-postern-gate";
 const HOSTS: [&str; 3] = ["wiki.example.org", "public.example.org", "shop.example.net"];
 
@@ -69,7 +70,7 @@ async fn repeat(stream: TcpStream) -> Option<()> {
     let one = |name: &str| headers.iter().find(|(known, _)| known == name).map(|(_, value)| value.as_str());
     let mut body = vec![0; one("content-length").and_then(|length| length.parse().ok()).unwrap_or(0)];
     stream.read_exact(&mut body).await.ok()?;
-    let answer = if one("upgrade").is_some() {
+    let answer = if one("upgrade").is_some() && one("sec-websocket-key").is_some() {
         "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n\
          Sec-WebSocket-Accept: s3pPLBMiTxaQ9kYGzzhZRbK+xOo=\r\n\r\n"
             .to_owned()
@@ -95,9 +96,26 @@ fn deployed(name: &str, portal: SocketAddr) -> String {
     text.replace("127.0.0.1:3000", &portal.to_string())
 }
 
+/// Returns a complete `nginx.conf` with these directives in its `http` block.
+/// It names a user because the default group of some builds, `nobody`, does not exist on Debian.
+pub fn nginx_config(http: &str) -> String {
+    let temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
+    let temporary = temporary.map(|kind| format!("{kind}_temp_path {kind};\n")).concat();
+    format!(
+        "daemon off; master_process off; user daemon; pid nginx.pid; error_log stderr crit;\nevents {{}}\n\
+         http {{ access_log off; {temporary} {http} }}\n"
+    )
+}
+
+pub fn nginx_command(program: &Path, folder: &Path) -> Command {
+    let mut command = Command::new(program);
+    command.arg("-p").arg(folder).args(["-e", "stderr", "-c", "nginx.conf"]);
+    command
+}
+
 impl Proxy {
     /// Writes files into a new folder, starts the command that `with` returns for it, and waits until it listens.
-    async fn start(files: &[(&str, String)], address: SocketAddr, with: impl FnOnce(&Path) -> Command) -> Self {
+    pub async fn start(files: &[(&str, String)], address: SocketAddr, with: impl FnOnce(&Path) -> Command) -> Self {
         let folder = tempfile::tempdir().expect("a folder");
         for (name, text) in files {
             std::fs::write(folder.path().join(name), text).expect("written");
@@ -109,7 +127,7 @@ impl Proxy {
         Self { address, _running: running, _folder: folder }
     }
 
-    pub async fn nginx(portal: SocketAddr, application: SocketAddr) -> Self {
+    pub async fn nginx(program: &Path, portal: SocketAddr, application: SocketAddr) -> Self {
         let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
         let server = |host: &str| {
             format!(
@@ -117,38 +135,29 @@ impl Proxy {
                  proxy_set_header X-Remote-User $postern_user; proxy_pass http://{application}; }} }}\n"
             )
         };
-        let temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"];
-        let temporary = temporary.map(|kind| format!("{kind}_temp_path {kind};\n")).concat();
-        let main = format!(
-            "daemon off; master_process off; pid nginx.pid; error_log stderr crit;\nevents {{}}\n\
-             http {{ access_log off; {temporary} include http.conf;\n{} }}\n",
-            HOSTS.map(server).concat()
-        );
+        let main = nginx_config(&format!("include http.conf;\n{}", HOSTS.map(server).concat()));
         let files = [
             ("nginx.conf", main),
             ("http.conf", deployed("nginx-http.conf", portal)),
             ("server.conf", deployed("nginx-server.conf", portal)),
             ("location.conf", deployed("nginx-location.conf", portal)),
         ];
-        Self::start(&files, address, |folder| {
-            let mut command = Command::new("/usr/sbin/nginx");
-            command.arg("-p").arg(folder).args(["-e", "stderr", "-c", "nginx.conf"]);
-            command
-        })
-        .await
+        Self::start(&files, address, |folder| nginx_command(program, folder)).await
     }
 
-    async fn caddy(portal: SocketAddr, application: SocketAddr) -> Self {
+    async fn caddy(program: &Path, portal: SocketAddr, application: SocketAddr) -> Self {
         let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
         let site = |host: &str| {
-            format!("http://{host}:{} {{\n\timport postern-gate\n\treverse_proxy {application}\n}}\n", address.port())
+            // Caddy sorts directives, and the gate has to run before both of these.
+            let routes = format!("handle /x {{\nreverse_proxy {application}\n}}\nreverse_proxy {application}");
+            format!("http://{host}:{} {{\n{routes}\nimport postern-gate\n}}\n", address.port())
         };
         let main = format!(
             "{{\n\tadmin off\n\tauto_https off\n\tlog {{\n\t\tlevel ERROR\n\t}}\n}}\nimport gate\n{}",
             HOSTS.map(site).concat()
         );
         Self::start(&[("Caddyfile", main), ("gate", deployed("Caddyfile", portal))], address, |folder| {
-            let mut command = Command::new(tool("bin/caddy"));
+            let mut command = Command::new(program);
             command.args(["run", "--adapter", "caddyfile", "--config", "Caddyfile"]).current_dir(folder);
             command
         })
@@ -292,7 +301,7 @@ async fn try_everything(app: &TestApp, proxy: &Proxy) {
     for name in ["remote-user", "remote-email", "remote-name", "remote-groups", "remote-level"] {
         assert_eq!(public.header(name), [""; 0], "{name}: {public:?}");
     }
-    assert_eq!(public.header("cookie"), ["a=1"]);
+    assert_eq!((public.header("cookie"), public.header("upgrade")), (vec!["a=1"], vec![]));
     for line in [
         "GET /",
         "GET /x?/public",
@@ -371,15 +380,34 @@ pub async fn portal() -> (TestApp, NamedTempFile) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn nginx_lets_through_what_the_gate_allows_and_nothing_else() {
+async fn debian_nginx_lets_through_what_the_gate_allows_and_nothing_else() {
     let (app, _rules) = portal().await;
-    try_everything(&app, &Proxy::nginx(app.address, application().await).await).await;
+    try_everything(&app, &Proxy::nginx(DEBIAN_NGINX.as_ref(), app.address, application().await).await).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn caddy_lets_through_what_the_gate_allows_and_nothing_else() {
+async fn current_nginx_lets_through_what_the_gate_allows_and_nothing_else() {
     let (app, _rules) = portal().await;
-    try_everything(&app, &Proxy::caddy(app.address, application().await).await).await;
+    try_everything(&app, &Proxy::nginx(&tool("nginx-1.31.1/sbin/nginx"), app.address, application().await).await).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn debian_caddy_lets_through_what_the_gate_allows_and_nothing_else() {
+    let (app, _rules) = portal().await;
+    try_everything(&app, &Proxy::caddy(Path::new("/usr/bin/caddy"), app.address, application().await).await).await;
+}
+
+/// In this version, `copy_headers` keeps forged headers (GHSA-7r4p-vjf4-gxv4).
+#[tokio::test(flavor = "multi_thread")]
+async fn caddy_2_11_1_lets_through_what_the_gate_allows_and_nothing_else() {
+    let (app, _rules) = portal().await;
+    try_everything(&app, &Proxy::caddy(&tool("caddy-2.11.1/bin/caddy"), app.address, application().await).await).await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn current_caddy_lets_through_what_the_gate_allows_and_nothing_else() {
+    let (app, _rules) = portal().await;
+    try_everything(&app, &Proxy::caddy(&tool("caddy-2.11.2/bin/caddy"), app.address, application().await).await).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -8,7 +8,7 @@ use testkit::browser::Browser;
 use testkit::redis::free_port;
 use tokio::net::TcpStream;
 
-use crate::interop::gate::{ADA, Proxy, portal, sign_in};
+use crate::interop::gate::{ADA, DEBIAN_NGINX, Proxy, portal, sign_in};
 use crate::interop::{Running, tool};
 
 const CREATE: &str = "/forms/account/app-password";
@@ -65,7 +65,7 @@ async fn radicale() -> (SocketAddr, Running, tempfile::TempDir) {
 async fn calendar_app_uses_radicale_with_an_app_password() {
     let (app, _rules) = portal().await;
     let (calendar, _running, _folder) = radicale().await;
-    let proxy = Proxy::nginx(app.address, calendar).await;
+    let proxy = Proxy::nginx(DEBIAN_NGINX.as_ref(), app.address, calendar).await;
     let (mut browser, _) = sign_in(&app, &proxy).await;
     let password = create(&mut browser).await;
     let port = proxy.address.port();

@@ -7,6 +7,7 @@ mod acme;
 mod bucket;
 mod gate;
 mod gate_domains;
+mod gate_paths;
 mod gate_programs;
 mod gate_smuggling;
 mod open2fa;

@@ -1,0 +1,111 @@
+//! Differential fuzzing of path rules: what the gate treats as public must be public in Tomcat, Node and nginx.
+
+use std::collections::BTreeSet;
+use std::net::SocketAddr;
+use std::process::Command;
+
+use futures::{StreamExt as _, stream};
+use postern_core::rules::gate::{Method, Target};
+use testkit::browser::raw;
+use testkit::redis::free_port;
+
+use crate::interop::gate::{DEBIAN_NGINX, Proxy, nginx_command, nginx_config, portal};
+use crate::interop::here;
+
+const PATHS: usize = 40_000;
+const KNOWN_BYPASSES: [&str; 3] = ["/;%2fx/admin", "//x/admin", "/\\x/admin"];
+const NAMES: &str = "admin admin admin public public public x x .. . ADMIN %61dmin %70ublic %EF%BD%81dmin %2e%2e";
+const NOISE: &str = "/ / // \\ ; ; ;x . .. %2e %2f %2F %5c %3b %3f %23 %25 %252e %252f %00 %09 %0a %20 + : @ ? # % \
+                     %c0%ae %u002e %C3%BC %C2%A0 %EF%BC%8F %E2%80%A5 \u{fc}";
+
+fn generate_paths() -> BTreeSet<String> {
+    let mut rng = fastrand::Rng::with_seed(1);
+    let [names, noise] = [NAMES, NOISE].map(|list| list.split(' ').collect::<Vec<_>>());
+    let mut paths = BTreeSet::from(KNOWN_BYPASSES.map(str::to_owned));
+    while paths.len() < PATHS {
+        let mut parts: Vec<_> = (0..rng.u8(1..=3)).flat_map(|_| ["/", names[rng.usize(..names.len())]]).collect();
+        for _ in 0..rng.u8(0..=2) {
+            parts.insert(rng.usize(1..=parts.len()), noise[rng.usize(..noise.len())]);
+        }
+        paths.insert(parts.concat());
+    }
+    paths
+}
+
+async fn start_script(program: &str, options: &[&str], script: &str) -> Proxy {
+    let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
+    Proxy::start(&[], address, |folder| {
+        let mut command = Command::new(program);
+        command.args(options).arg(here().join(script)).arg(address.port().to_string()).current_dir(folder);
+        command
+    })
+    .await
+}
+
+async fn start_tomcat() -> Proxy {
+    let jars = [
+        "catalina",
+        "annotations-api",
+        "api",
+        "coyote",
+        "jaspic-api",
+        "jni",
+        "juli",
+        "servlet-api",
+        "util",
+        "util-scan",
+    ];
+    let class_path = jars.map(|jar| format!("/usr/share/java/tomcat10-{jar}.jar")).join(":");
+    start_script("java", &["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", &class_path], "PathServer.java").await
+}
+
+async fn start_nginx() -> Proxy {
+    let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
+    let locations = [("~ ^/admin(/|$)", "admin"), ("~ ^/public(/|$)", "public"), ("/", "other")]
+        .map(|(pattern, area)| format!("location {pattern} {{ add_header Area {area}; return 200; }}"));
+    let config = nginx_config(&format!("server {{ listen {address}; {} }}", locations.concat()));
+    Proxy::start(&[("nginx.conf", config)], address, |folder| nginx_command(DEBIAN_NGINX.as_ref(), folder)).await
+}
+
+/// Returns the areas that a server routes a path to; none if it rejects the request.
+async fn route(server: SocketAddr, path: &str) -> Vec<String> {
+    let request = format!("GET {path} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n");
+    let response = raw(server, request.as_bytes()).await;
+    response.lines().filter_map(|line| line.strip_prefix("Area: ")).map(str::to_owned).collect()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn fuzzed_public_paths_never_reach_a_protected_area() {
+    let (app, _rules) = portal().await;
+    let (rules, paths) = (app.config().gate.rules, generate_paths());
+    let public_paths = |host: &str| -> BTreeSet<&String> {
+        let is_public = |target| rules.requirements(&target, &Method::get()).is_ok_and(|all| all.is_empty());
+        paths.iter().filter(|path| Target::new("https", host, path).is_ok_and(is_public)).collect()
+    };
+    // The first host protects only /admin, the second everything but /public.
+    let (outside_admin, inside_public) = (public_paths("public.example.org"), public_paths("wiki.example.org"));
+    println!("{PATHS} paths: {} allowed outside /admin, {} inside /public", outside_admin.len(), inside_public.len());
+    assert!(inside_public.len() > 200, "too few paths are allowed to show anything");
+
+    // A sample of the other paths shows that the generator produces real attacks.
+    let sent: BTreeSet<_> = paths.iter().step_by(10).chain(outside_admin.union(&inside_public).copied()).collect();
+    println!("{} paths are sent to each server", sent.len());
+
+    let node = start_script("node", &["--no-deprecation"], "path_server.mjs").await;
+    for (name, server) in [("Tomcat", start_tomcat().await), ("Node", node), ("nginx", start_nginx().await)] {
+        let routes: Vec<_> = stream::iter(&sent).map(|path| route(server.address, path)).buffered(16).collect().await;
+        let (mut served, mut disguised, mut bypasses) = (0, 0, Vec::new());
+        for (path, areas) in sent.iter().copied().zip(routes) {
+            let reaches_admin = areas.iter().any(|area| area == "admin");
+            let leaves_public = areas.iter().any(|area| area != "public");
+            served += usize::from(!areas.is_empty());
+            disguised += usize::from(reaches_admin && !path.starts_with("/admin"));
+            if (reaches_admin && outside_admin.contains(path)) || (leaves_public && inside_public.contains(path)) {
+                bypasses.push(path);
+            }
+        }
+        println!("{name}: {served} served, {disguised} reach /admin in disguise, {} bypasses", bypasses.len());
+        assert!(bypasses.is_empty(), "{name}: {bypasses:?}");
+        assert!(disguised > 100, "{name}: too few paths are attacks to show anything");
+    }
+}
