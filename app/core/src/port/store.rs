@@ -326,7 +326,7 @@ pub trait Store: Send + Sync + 'static {
     /// Begins to read all live values of a scope, in no particular order.
     async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>>;
 
-    /// Writes values that another store contained, without a condition. Meant for an empty store.
+    /// Writes values that another store contained, without a condition. Entries of a log are appended to it.
     async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()>;
 
     /// Returns the slots that have a live record of this name, sorted.

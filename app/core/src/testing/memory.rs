@@ -365,9 +365,9 @@ impl Store for MemoryStore {
         Ok(Box::new(MemoryScan(self.rows()?.live_values(&scope, now))))
     }
 
-    async fn import(&self, values: Vec<StoredValue>, _: Timestamp) -> Result<()> {
+    async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {
         self.room()?;
-        self.rows()?.import(values);
+        self.rows()?.import(values, now);
         Ok(())
     }
 

@@ -33,7 +33,7 @@ impl Rows {
         records.chain(counts).chain(logs).chain(sums).map(value).collect()
     }
 
-    pub(super) fn import(&mut self, values: Vec<StoredValue>) {
+    pub(super) fn import(&mut self, values: Vec<StoredValue>, now: Timestamp) {
         for StoredValue { key, content } in values {
             match content {
                 Content::Record(record, ends) => {
@@ -41,7 +41,10 @@ impl Rows {
                     self.records.insert(key, (LoadedRecord { revision, ..record }, ends));
                 }
                 Content::Attempts(state, forgotten) => _ = self.counts.insert(key, (state, forgotten)),
-                Content::Log(entries, ends) => {
+                Content::Log(entries, _) if entries.is_empty() => {}
+                Content::Log(mut entries, ends) => {
+                    let existing = self.logs.remove(&key).filter(|log| lives(log.ends, now));
+                    entries.extend(existing.into_iter().flat_map(|log| log.newest_first));
                     self.logs.insert(key, Log { newest_first: entries.into(), ends });
                 }
                 Content::Sum(sum) => _ = self.tallies.insert(key, sum),
