@@ -11,8 +11,9 @@ use askama::Template;
 
 use crate::words::emails::{EmailText, words};
 use crate::words::language;
+use crate::words::notifications::moment;
 use postern_core::model::{ApiKey, Language, Letter, MailAddress, Secret, SessionHandle, Timestamp};
-use postern_core::rules::limits::INVITATION_LIFETIME;
+use postern_core::rules::limits::{INVITATION_LIFETIME, NOTIFICATION_LIFETIME};
 
 pub use code::{CodeForm, email_code};
 pub use digest::{Repeated, digest};
@@ -102,6 +103,12 @@ pub fn invitation(from: LetterSender<'_>, to: MailAddress, now: Timestamp) -> Le
     let text = (words().invitation)(from.portal, INVITATION_LIFETIME.as_secs() / 86_400);
     let cover = Envelope { to, written_at: now, lasts: INVITATION_LIFETIME, asked_by: None };
     Email::new(from, text, Some(format!("{}/sign-in", from.origin))).put(cover)
+}
+
+/// Writes the email that tells an owner that the portal was restored from a backup of the time `as_of`.
+pub fn restored(from: LetterSender<'_>, to: MailAddress, as_of: Timestamp, now: Timestamp) -> Letter {
+    let cover = Envelope { to, written_at: now, lasts: NOTIFICATION_LIFETIME, asked_by: None };
+    Email::new(from, (words().restored)(&moment(as_of)), Some(format!("{}/sign-in", from.origin))).put(cover)
 }
 
 /// Writes the email with which an operator tests the delivery of emails.

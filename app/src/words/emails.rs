@@ -39,6 +39,8 @@ pub struct Words {
 
     pub api_key: fn(hours: u64) -> EmailText,
     pub invitation: fn(portal: &str, days: u64) -> EmailText,
+    /// Tells an owner that the portal was restored from a backup of the time `as_of`.
+    pub restored: fn(as_of: &str) -> EmailText,
     /// The email with which an operator tests the delivery of emails.
     pub test: fn() -> EmailText,
 }

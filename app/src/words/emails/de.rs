@@ -70,6 +70,21 @@ pub static WORDS: Words = Words {
         ],
     },
 
+    restored: |as_of| EmailText {
+        subject: "Prüfen Sie Ihr Konto nach einer Wiederherstellung".to_owned(),
+        heading: "Prüfen Sie Ihr Konto".to_owned(),
+        text: format!(
+            "Dieses Portal wurde aus einer Sicherung wiederhergestellt (Stand: {as_of}). Spätere Änderungen können verloren gegangen sein."
+        ),
+        question: Some(
+            "Melden Sie sich an und prüfen Sie Ihre Faktoren. Entfernen Sie nicht mehr verwendete und fügen Sie fehlende hinzu.",
+        ),
+        button: "Anmelden",
+        notes: vec![
+            "Fehlen auf Ihrer Kontoseite Wiederherstellungscodes oder App-Passwörter, erstellen Sie neue.".to_owned(),
+        ],
+    },
+
     test: || EmailText {
         subject: "Test-E-Mail".to_owned(),
         heading: "Test-E-Mail".to_owned(),

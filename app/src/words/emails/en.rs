@@ -65,6 +65,19 @@ pub static WORDS: Words = Words {
         ],
     },
 
+    restored: |as_of| EmailText {
+        subject: "Check your account after a restore".to_owned(),
+        heading: "Check your account".to_owned(),
+        text: format!(
+            "An operator restored this portal from a backup. Changes that you made after {as_of} may have been undone."
+        ),
+        question: Some(
+            "Sign in and check your factors. Remove those that you no longer use, and add any that are missing.",
+        ),
+        button: "Sign in",
+        notes: vec!["If your account page shows no recovery codes or app passwords, create new ones.".to_owned()],
+    },
+
     test: || EmailText {
         subject: "Test email".to_owned(),
         heading: "Test email".to_owned(),
