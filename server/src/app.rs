@@ -18,7 +18,7 @@ use postern_app::quorum::Quorum;
 use postern_app::vault::Vaults;
 use postern_app::web::context::AppServices;
 use postern_core::model::{Language, MailAddress};
-use postern_core::port::{Clock, Entropy};
+use postern_core::port::{Clock, Entropy, Store};
 use tokio::net::TcpListener;
 use tokio::sync::{Notify, watch};
 use tokio::task::JoinSet;
@@ -47,7 +47,7 @@ use crate::telemetry::{RateLimit, Telemetry, TelemetryError};
 use crate::vault_sweep::sweep_vaults;
 
 pub use error::ServeError;
-pub use portal::portal;
+pub use portal::{portal, portal_on};
 
 /// How long requests in progress may continue after the process was told to stop.
 pub const GRACE: Duration = Duration::from_secs(10);
@@ -188,6 +188,10 @@ impl App {
 
     pub fn portal(&self) -> Arc<Portal> {
         Arc::clone(&self.portal)
+    }
+
+    pub fn store(&self) -> Arc<dyn Store> {
+        self.opened.store()
     }
 
     /// Returns the routes with all middleware, to be called without a listener.

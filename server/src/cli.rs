@@ -77,10 +77,13 @@ pub enum Command {
         #[arg(long = "move")]
         moves: bool,
     },
-    /// Fills an empty store from a backup, while the portal does not run
+    /// Restores a backup and its journal, while the portal does not run
     Restore(RestoreArgs),
     /// Seals all records with the newest master key, while the portal runs
     RotateKeys {
+        /// Lets you remove the older keys at once, after a leak. Their sessions and emailed links stop working
+        #[arg(long)]
+        drop_old: bool,
         /// Prints JSON
         #[arg(long)]
         json: bool,

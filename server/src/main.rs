@@ -92,8 +92,9 @@ async fn act(invocation: Invocation, config: &Config, telemetry: Telemetry) -> R
         },
         Command::Backup { target, moves } => operator::save(config, &target, moves, app::portal).await,
         Command::Restore(args) => restore::restore(config, args).await,
-        Command::RotateKeys { json } => {
-            operator::run(config, OperatorCommand { request: Request::RotateKeys, json, yes: false }, app::portal).await
+        Command::RotateKeys { drop_old, json } => {
+            let request = Request::RotateKeys { drop_old };
+            operator::run(config, OperatorCommand { request, json, yes: false }, app::portal).await
         }
         Command::Health => Ok(health_check::check(config).await?),
         Command::Quorum(_)

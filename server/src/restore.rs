@@ -1,246 +1,290 @@
-//! `postern restore`: fills an empty store from a backup, or only checks the backup.
+//! `postern restore`: restores a backup and its journal, or only checks them.
 
-use std::fmt;
+use std::fmt::Display;
 use std::fs::File;
-use std::io::BufReader;
+use std::io::{BufReader, ErrorKind};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use postern_app::factors::FactorModules;
-use postern_app::portal::{self, Checked, Restorer};
+use postern_app::portal::{self, RestorePlan, RestoreReport, Restorer, Snapshot};
 use postern_core::model::Timestamp;
-use postern_core::port::{Store, StoredValue};
+use postern_core::port::Store;
+use postern_core::seal::MasterBytes;
 
 use crate::app::{self, Platform, ServeError};
 use crate::backup::{self, Decoder, Header, Replay};
 use crate::config::Config;
 use crate::operator::CommandError;
-use crate::store;
+use crate::store::{self, EmbeddedStore, OpenStore};
 
-/// How many changed values are written at once.
-const PAGE: usize = 1_000;
+/// The folder inside the data folder in which a new embedded store is built.
+const STAGING: &str = "restoring";
 
 /// The arguments of `postern restore`.
 #[derive(Debug, Args)]
 #[expect(clippy::struct_excessive_bools, reason = "one for each flag")]
 pub struct RestoreArgs {
-    /// The backup, or a folder with backups, of which the newest is used
+    /// The backup, or a folder with backups, of which the newest is used. The journal beside it is replayed
     #[arg(value_name = "FILE", required_unless_present = "undo_move")]
     file: Option<PathBuf>,
-    /// Restores the state at this time, such as 2027-01-15T08:00:00Z, by the journal in the folder of the backup
+    /// Restores vaults as of this time, such as 2027-01-15T08:00:00Z; with --discard-newer also accounts and API keys
     #[arg(long, value_name = "TIME")]
     at: Option<Timestamp>,
+    /// Ignores the replaced store and changes after --at. Deleted accounts and removed factors come back
+    #[arg(long)]
+    discard_newer: bool,
     /// Lets portals open the store here again, after `postern backup --move`. Only if the backup is not used elsewhere
     #[arg(long, exclusive = true)]
     undo_move: bool,
-    /// Only checks that the backup is complete and that the master key opens it
+    /// Only checks that the backup and its journal are complete and that the master key opens them
     #[arg(long)]
     check: bool,
-    /// Leaves out accounts that cannot be read, instead of refusing the backup
+    /// Leaves out unreadable records, and the journal after a gap or damage, instead of failing
     #[arg(long)]
     partial: bool,
-    /// Replaces the embedded store, and keeps it in the data folder under another name
+    /// Replaces an existing store, and keeps its newer accounts and API keys
     #[arg(long, conflicts_with = "check")]
     replace: bool,
 }
 
-/// Restores or checks a backup. No portal may use the store meanwhile.
+/// Restores or checks a backup. Reads and checks everything before it changes anything.
 pub async fn restore(config: &Config, args: RestoreArgs) -> Result<(), ServeError> {
-    let RestoreArgs { file, at, undo_move: _, check, partial, replace } = args;
     let platform = Platform::default();
-    let Some(file) = file else {
-        portal::undo_move(&*store::open(config).await?.store(), platform.clock.now()).await?;
-        println!("Portals open the store here again.");
+    let now = platform.clock.now();
+    let Some(path) = &args.file else {
+        portal::undo_move(&*store::open(config).await?.store(), now).await?;
+        println!("Portals open the store here again. Delete the file of the move.");
         return Ok(());
     };
     let masters = config.known_master_keys()?.ok_or_else(|| config.no_master_keys())?;
     let methods = FactorModules::built_in(config.totp_skew.into()).methods();
-    let now = platform.clock.now();
-    let mut restorer =
-        Restorer::new(&masters, platform.entropy.clone(), &methods, now).ok_or_else(|| config.no_master_keys())?;
-    let file = if file.is_dir() { newest_in(&file, at)? } else { file };
-    // Everything is read and checked before anything is changed.
-    let source = Source::check(file, at, &mut restorer, partial)?;
-    println!("{source}");
-    if check {
-        return Ok(());
+    let restorer = Restorer::new(&masters, platform.entropy, &methods, now).ok_or_else(|| config.no_master_keys())?;
+    let command = Restore { config, args: &args, masters, restorer, now };
+    let mut snapshot = command.read(path, args.at)?;
+    let vaults_as_of = snapshot.as_of;
+    if args.at.is_some() && !args.discard_newer {
+        let earlier = std::mem::replace(&mut snapshot, command.read(path, None)?);
+        snapshot.take_vaults_from(earlier);
     }
-    if !store::is_shared(config) && store::is_there(config) {
-        if !replace {
-            let folder = config.data_dir.display();
-            return Err(refused(format!("there is a store in {folder} (data_dir): say --replace to keep it aside")));
-        }
-        if let Err(error) = deleted_in(config, &mut restorer).await {
-            eprintln!("postern: accounts that were deleted since the backup come back: {error}");
-        }
-        println!("the store that was there is now {}", store::put_aside(config, now)?.display());
+    if args.check {
+        return command.plan(snapshot, None).await.map(drop);
     }
+    let as_of = snapshot.as_of;
     config.make_data_dir()?;
-    let opened = store::open(config).await?;
-    let store = opened.store();
-    if !store.is_vacant(&[], now).await? {
-        return Err(refused("the store is not empty: restore into an empty one"));
-    }
-    source.fill(&*store, &restorer, partial).await?;
-    let Checked::Opens { identity, .. } = portal::check(&*store, &masters, None, now).await? else {
-        return Err(refused("the backup has no identity records"));
+    let (report, identity) = if store::is_shared(config) {
+        command.restore_in_place(snapshot).await?
+    } else {
+        command.restore_embedded(snapshot).await?
     };
     store::keep_marker(&config.data_dir, &identity);
-    drop((store, opened));
-    if source.may_lack_entries() {
-        app::portal(config).await?.complete_index().await.map_err(|error| refused(format!("{error:?}")))?;
-    }
     store::hand_over(config)?;
-    println!(
-        "Restored. Everybody has to sign in again, recovery codes are void, and API keys are what they were at the \
-         time of the backup: compare them with `postern clients list`."
-    );
+    print_report(&report, as_of, vaults_as_of);
+    if args.at.is_some() && !args.discard_newer {
+        println!("--at applied to vaults only. To roll back accounts and API keys too, add --discard-newer.");
+    }
     Ok(())
 }
 
-/// Reads from the store that is to be replaced which accounts were deleted.
-async fn deleted_in(config: &Config, restorer: &mut Restorer) -> Result<(), ServeError> {
-    Ok(restorer.leave_out_deleted(&*store::open(config).await?.store()).await?)
+struct Restore<'a> {
+    config: &'a Config,
+    args: &'a RestoreArgs,
+    masters: Vec<MasterBytes>,
+    restorer: Restorer,
+    now: Timestamp,
+}
+
+impl Restore<'_> {
+    /// Reads a backup and replays its journal, up to `at` or to the end.
+    fn read(&self, path: &Path, at: Option<Timestamp>) -> Result<Snapshot, ServeError> {
+        let path = if path.is_dir() { self.newest_in(path, at)? } else { path.to_owned() };
+        let invalid = |why: &dyn Display| refused(format!("{} cannot be restored: {why}", path.display()));
+        let file = File::open(&path).map_err(|error| invalid(&error))?;
+        let (mut decoder, header) = Decoder::begin(BufReader::new(file)).map_err(|error| invalid(&error))?;
+        if header.store_version > Restorer::STORE_VERSION {
+            return Err(invalid(&format!("it was made by a newer Postern ({})", header.version)));
+        }
+        if at.is_some_and(|at| at < header.created_at) {
+            return Err(invalid(&format!("it was made later, at {}", header.created)));
+        }
+        if at.is_some() && header.position.is_none() {
+            return Err(invalid(&"--at needs a journal, which only the embedded store has"));
+        }
+        let mut values = Vec::new();
+        while let Some(page) = decoder.next_values().map_err(|error| invalid(&error))? {
+            values.extend(page);
+        }
+        let (hash, sealed) = decoder.end().map_err(|error| invalid(&error))?;
+        if !self.restorer.verifies(&hash, &sealed) {
+            return Err(invalid(
+                &"it was changed, or was made with another master key than the one given (master_key)",
+            ));
+        }
+        let mut replay = Replay::new(&header);
+        let verifies = |hash: &[u8; 32], sealed: &[u8]| self.restorer.verifies(hash, sealed);
+        if let Err(error) = replay.read(backup::folder_of(&path), at, verifies) {
+            self.accept_loss(&format!("{error}. Changes after {} cannot be replayed", replay.as_of))?;
+        }
+        let Header { created, version, .. } = &header;
+        println!("{}: complete, {} values, made {created} by Postern {version}", path.display(), values.len());
+        let (as_of, position) = (replay.as_of, replay.position);
+        if position != header.position {
+            println!("the journal continues it until {as_of}");
+        }
+        if replay.is_truncated {
+            println!("the last journal entry is incomplete, as after a crash, and is left out");
+        }
+        let is_move = header.is_move && position == header.position && !self.args.discard_newer;
+        Ok(Snapshot { values: replay.apply_to(values), as_of, position, is_move })
+    }
+
+    /// Returns the newest backup in a folder that was not made after `at`.
+    fn newest_in(&self, folder: &Path, at: Option<Timestamp>) -> Result<PathBuf, ServeError> {
+        // After a failed upgrade, the folder also has backups of the newer version.
+        let is_usable = |header: Header| {
+            header.store_version <= Restorer::STORE_VERSION && at.is_none_or(|at| header.created_at <= at)
+        };
+        let mut backups = backup::backups_in(folder)?.into_iter();
+        let newest = backups.rfind(|path| self.args.at.is_none() || backup::read_header(path).is_ok_and(is_usable));
+        newest.ok_or_else(|| {
+            let before = at.map(|at| format!(" that was made before {at}")).unwrap_or_default();
+            refused(format!("{} has no backup{before}", folder.display()))
+        })
+    }
+
+    /// Fails unless the operator accepts losses with `--partial`.
+    fn accept_loss(&self, problem: &str) -> Result<(), ServeError> {
+        if !self.args.partial {
+            return Err(refused(format!("{problem}. Nothing was changed; use --partial to restore the rest")));
+        }
+        eprintln!("postern: left out: {problem}");
+        Ok(())
+    }
+
+    async fn plan(&self, snapshot: Snapshot, replaced: Option<&dyn Store>) -> Result<RestorePlan, ServeError> {
+        let replaced = replaced.filter(|_| !self.args.discard_newer);
+        let plan = self.restorer.plan(snapshot, replaced).await;
+        plan.report.problems.iter().try_for_each(|problem| self.accept_loss(problem))?;
+        if replaced.is_some() && !plan.report.used_newer_store {
+            println!(
+                "the existing store does not continue this backup, or has a newer format: only its deletions of \
+                 accounts are kept"
+            );
+        }
+        Ok(plan)
+    }
+
+    /// Restores into Redis, which cannot rename a set of keys atomically.
+    async fn restore_in_place(&self, snapshot: Snapshot) -> Result<(RestoreReport, String), ServeError> {
+        let opened = store::open(self.config).await?;
+        let (target, as_of) = (opened.store(), snapshot.as_of);
+        store::check_no_instances(&*target).await?;
+        let exists = !target.is_vacant(&[], self.now).await?;
+        if exists && !self.args.replace {
+            return Err(refused("the store is not empty: use --replace, which keeps its newer accounts and API keys"));
+        }
+        let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
+        self.write(plan, &opened, as_of).await
+    }
+
+    /// Builds a new embedded store and renames it last, so that an interruption leaves the existing one as it was.
+    async fn restore_embedded(&self, mut snapshot: Snapshot) -> Result<(RestoreReport, String), ServeError> {
+        let (folder, as_of) = (&self.config.data_dir, snapshot.as_of);
+        let mut existing = None;
+        if store::is_there(self.config) {
+            if !self.args.replace {
+                return Err(refused(format!("there is a store in {} (data_dir): use --replace", folder.display())));
+            }
+            // A store that is in use or belongs to another user must not be mistaken for a damaged one.
+            drop(EmbeddedStore::lock(folder)?);
+            existing = EmbeddedStore::open(folder).inspect_err(|error| eprintln!("postern: {error}")).ok();
+            snapshot.is_move &= existing.is_some();
+        }
+        let plan = self.plan(snapshot, existing.as_ref().map(|store| store as &dyn Store)).await?;
+        drop(existing);
+        let lock = (self.args.replace && store::is_there(self.config)).then(|| EmbeddedStore::lock(folder));
+        let lock = lock.transpose()?;
+
+        let staging = self.staging_config();
+        match std::fs::remove_dir_all(&staging.data_dir) {
+            Err(error) if error.kind() != ErrorKind::NotFound => return Err(error.into()),
+            _ => staging.make_data_dir()?,
+        }
+        let installed = async {
+            let written = self.write(plan, &store::open(&staging).await?, as_of).await?;
+            if lock.is_some() {
+                println!("the previous store is kept as {}", EmbeddedStore::preserve(folder, self.now)?.display());
+            } else if store::is_there(self.config) {
+                return Err(refused("a portal was started during the restore: stop it, and use --replace"));
+            }
+            std::fs::rename(EmbeddedStore::path_in(&staging.data_dir), EmbeddedStore::path_in(folder))?;
+            File::open(folder)?.sync_all()?;
+            Ok(written)
+        }
+        .await;
+        // If this fails, the next restore removes the folder.
+        let _ = std::fs::remove_dir_all(&staging.data_dir);
+        installed
+    }
+
+    /// Returns the configuration with a data folder that has no identity marker of the replaced store.
+    fn staging_config(&self) -> Config {
+        let mut config = self.config.clone();
+        config.data_dir.push(STAGING);
+        config
+    }
+
+    /// Returns the report and the identity of the restored store.
+    async fn write(
+        &self,
+        plan: RestorePlan,
+        target: &OpenStore,
+        as_of: Timestamp,
+    ) -> Result<(RestoreReport, String), ServeError> {
+        let report = plan.write(&*target.store()).await?;
+        let portal = app::portal_on(&self.staging_config(), target, &self.masters).await?;
+        portal.complete_restore(&report, as_of).await.map_err(CommandError::from)?;
+        Ok((report, portal.store_identity().to_owned()))
+    }
+}
+
+fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestamp) {
+    println!("Restored. Everybody has to sign in again.");
+    if report.is_move {
+        println!("Recovery codes, app passwords and HOTP counters are unchanged. Delete the file of the move.");
+        return;
+    }
+    println!("Every account gets an email when the portal starts.");
+    println!("Vaults are as of {vaults_as_of}.");
+    println!("Records that stay deleted: {}", report.deleted_records);
+    if report.used_newer_store {
+        println!("Accounts kept as they are in the newer store: {}", report.accounts_from_newer_store);
+        if report.accounts_from_backup.is_empty() && report.records_from_backup.is_empty() {
+            println!("API keys and their users were kept too. No revocation in that store was undone.");
+            return;
+        }
+        println!("Missing or unreadable in the newer store, and taken from the backup:");
+        for address in &report.accounts_from_backup {
+            println!("  account {}", address.lookup_form());
+        }
+        for (kind, count) in &report.records_from_backup {
+            println!("  {kind} records: {count}");
+        }
+    }
+    println!(
+        "Accounts taken from the backup: {}. Their recovery codes, app passwords and trusted browsers are void.\n\
+         For everything taken from the backup, changes after {as_of} are lost:\n\
+         - Deleted accounts, removed or suspended factors, removed groups and replaced addresses may have come back.\n\
+         - An account that enrolled its first second factor later opens with an email code alone.\n\
+         - Disabled, rotated or deleted API keys, their removed users, and used invitations may work again.\n\
+         Repeat these changes; `postern accounts list` and `postern clients list` show the current state.",
+        report.accounts_from_backup.len()
+    );
+    if !report.used_newer_store {
+        println!("Accounts that were created later are lost, and their addresses are free for sign-up.");
+    }
 }
 
 fn refused(why: impl Into<String>) -> ServeError {
     CommandError::Refused(why.into()).into()
-}
-
-/// Returns the newest backup in a folder that was not made after `at`.
-fn newest_in(folder: &Path, at: Option<Timestamp>) -> Result<PathBuf, ServeError> {
-    let backups = backup::backups_in(folder).map_err(CommandError::Io)?;
-    let is_early =
-        |path: &PathBuf| at.is_none_or(|at| backup::read_header(path).is_ok_and(|header| header.created_at <= at));
-    backups.into_iter().rev().find(is_early).ok_or_else(|| {
-        let before = at.map(|at| format!(" that was made before {at}")).unwrap_or_default();
-        refused(format!("{} has no backup{before}", folder.display()))
-    })
-}
-
-/// A backup, and what the journal changes in it.
-struct Source {
-    path: PathBuf,
-    header: Header,
-    replay: Replay,
-    /// The number of values in the backup.
-    count: usize,
-}
-
-impl fmt::Display for Source {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { path, header, replay, count, .. } = self;
-        write!(
-            f,
-            "{}: complete, {count} values, made {} by Postern {}",
-            path.display(),
-            header.created,
-            header.version
-        )?;
-        replay.last.map_or(Ok(()), |last| write!(f, "; the journal continues it until {last}"))
-    }
-}
-
-impl Source {
-    /// Whether accounts can be there without the entries by which they are found, because the values were read at different
-    /// times. The data of an older version has to be upgraded first, and is left as it is.
-    const fn may_lack_entries(&self) -> bool {
-        self.header.position.is_none() && self.header.store_version == Restorer::STORE_VERSION
-    }
-
-    /// Reads a whole backup and its journal, and prepares every value without using it.
-    fn check(path: PathBuf, at: Option<Timestamp>, restorer: &mut Restorer, partial: bool) -> Result<Self, ServeError> {
-        let (mut decoder, header) = open(&path)?;
-        if header.store_version > Restorer::STORE_VERSION {
-            return Err(refused(format!("{} was made by a newer Postern ({})", path.display(), header.version)));
-        }
-        let mut replay = match at {
-            Some(at) if at < header.created_at => {
-                return Err(refused(format!("{} was made later, at {}", path.display(), header.created)));
-            }
-            Some(at) => {
-                let verifies = |hash: &[u8; 32], sealed: &[u8]| restorer.verifies(hash, sealed);
-                Replay::read(backup::folder_of(&path), &header, at, verifies).map_err(|error| named(&path, &error))?
-            }
-            None => Replay::nothing(&header),
-        };
-        restorer.made_at(at.unwrap_or(header.created_at));
-        let (mut count, mut unreadable) = (0, None);
-        let mut check = |value| unreadable = unreadable.take().or_else(|| restorer.renew(value).err());
-        while let Some(mut values) = decoder.next_values().map_err(|error| named(&path, &error))? {
-            count += values.len();
-            replay.complete(&values);
-            values.retain(|value| replay.keeps(value));
-            values.into_iter().for_each(&mut check);
-        }
-        replay.values().for_each(check);
-        let (hash, sealed) = decoder.end().map_err(|error| named(&path, &error))?;
-        if !restorer.verifies(&hash, &sealed) {
-            return Err(refused(format!(
-                "{} was changed, or was made with another master key than the one given (master_key)",
-                path.display()
-            )));
-        }
-        match unreadable {
-            Some(fault) if !partial => Err(refused(format!(
-                "{}: {fault}. Give all master keys that were in use (master_key), or say --partial to leave out what cannot be read",
-                path.display()
-            ))),
-            _ => Ok(Self { path, header, replay, count }),
-        }
-    }
-
-    /// Writes all values, those that identify the store last. A store that was filled only in part is therefore refused
-    /// at the next start.
-    async fn fill(&self, store: &dyn Store, restorer: &Restorer, partial: bool) -> Result<(), ServeError> {
-        let (mut decoder, _) = open(&self.path)?;
-        let now = Platform::default().clock.now();
-        restorer.begin(store).await?;
-        let (mut identity, mut replayed) = (Vec::new(), self.replay.values());
-        while let Some(mut values) = decoder.next_values().map_err(|error| named(&self.path, &error))? {
-            values.retain(|value| self.replay.keeps(value));
-            import(store, restorer, values, &mut identity, now).await?;
-        }
-        loop {
-            let values: Vec<_> = replayed.by_ref().take(PAGE).collect();
-            if values.is_empty() {
-                break;
-            }
-            import(store, restorer, values, &mut identity, now).await?;
-        }
-        if partial {
-            // Nothing is left that a missing master key has sealed.
-            identity.retain(|value| !Restorer::is_list_of_master_keys(value));
-        }
-        restorer.finish(store).await?;
-        Ok(store.import(identity, now).await?)
-    }
-}
-
-/// Writes values, except those that identify the store, which are added to `identity`.
-async fn import(
-    store: &dyn Store,
-    restorer: &Restorer,
-    values: Vec<StoredValue>,
-    identity: &mut Vec<StoredValue>,
-    now: Timestamp,
-) -> Result<(), ServeError> {
-    let (of_store, values): (Vec<StoredValue>, _) = values.into_iter().partition(Restorer::is_identity);
-    identity.extend(of_store);
-    let renewed = values.into_iter().filter_map(|value| {
-        restorer.renew(value).unwrap_or_else(|fault| {
-            eprintln!("postern: left out: {fault}");
-            None
-        })
-    });
-    Ok(store.import(renewed.collect(), now).await?)
-}
-
-fn open(path: &Path) -> Result<(Decoder<BufReader<File>>, Header), ServeError> {
-    let file = File::open(path).map_err(|error| refused(format!("{}: {error}", path.display())))?;
-    Decoder::begin(BufReader::new(file)).map_err(|error| named(path, &error))
-}
-
-fn named(path: &Path, error: &dyn fmt::Display) -> ServeError {
-    refused(format!("{} cannot be restored: {error}", path.display()))
 }

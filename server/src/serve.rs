@@ -9,6 +9,7 @@ use crate::connections::bind;
 use crate::process;
 use crate::redirect;
 use crate::signals::{Reload, Signals, stopped};
+use crate::store::{self, InstanceLease};
 use crate::telemetry::Telemetry;
 
 /// Runs the portal until the process is stopped. SIGHUP reloads the configuration from `given`.
@@ -43,9 +44,14 @@ pub async fn serve(config: &Config, given: ConfigSources, telemetry: Telemetry) 
     if let Some(address) = app.metrics_address() {
         tracing::info!(%address, "metrics can be read");
     }
+    let lease = if store::is_shared(config) { Some(InstanceLease::acquire(app.store()).await) } else { None };
     tracing::info!(%address, origin = config.public_origin.as_str(), demo = config.is_demo(), "ready");
     if let Err(error) = process::report_ready() {
         tracing::warn!(%error, "systemd cannot be told that the portal is ready");
     }
-    app.run(listener, stopping).await
+    let serving = Box::pin(app.run(listener, stopping));
+    match lease {
+        Some(lease) => lease.hold_during(serving).await,
+        None => serving.await,
+    }
 }

@@ -1,40 +1,41 @@
-//! What a backup contains, and how its values are prepared for a restored store.
-//!
-//! A restored store is not the old one at an earlier time: since the backup, codes were used, sessions ended and
-//! accounts deleted, and none of that may be undone.
+//! What a backup contains, and the records that a later restore needs from the running portal.
 
-use std::collections::HashSet;
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures::stream::{self, Stream};
 
-use super::keys::HOLDER;
 use super::opening::{MOVED, STORE_VERSION};
 use super::readiness::identity_key;
-use super::{Answer, FactorMethod, InternalError, Portal, master_keys};
-use postern_core::engine::records;
-use postern_core::factor::{Factor, Factors};
-use postern_core::model::{Holder, HolderId, Timestamp};
-use postern_core::port::{
-    Content, Entropy, Expect, Key, LoadedRecord, LogEntry, PORTAL_SLOT, Scope, Store, StoreFault, StoredValue, Write,
-};
-use postern_core::seal::{MasterBytes, Sealer};
+use super::{Answer, InternalError, Portal};
+use postern_core::figures;
+use postern_core::model::{HolderId, Timestamp};
+use postern_core::port::{Content, Entropy, Expect, Key, LogEntry, Scope, Store, StoreFault, StoredValue, Write};
+use postern_core::seal::Sealer;
 
 /// For how long a code that a client's user entered just before the restore could still be accepted: three time steps
 /// of the longest period.
-const CODES_LAST: Duration = Duration::from_mins(3);
+pub(super) const CODES_LAST: Duration = Duration::from_mins(3);
 
 /// How long, and for how many accounts, a deletion is remembered, so that an older backup does not bring the account
 /// back.
-const DELETIONS: (Duration, usize) = (Duration::from_hours(400 * 24), 10_000);
+pub(super) const DELETIONS: (Duration, usize) = (Duration::from_hours(400 * 24), 10_000);
+
+/// Enough for a year of hourly backups.
+pub(super) const MAX_CHECKPOINTS: usize = 10_000;
+
+/// The log of the states that this store descends from: the last commit numbers of the stores that it was restored from,
+/// and a random id for each backup of a store that does not number its commits.
+pub(super) fn checkpoints() -> Key {
+    identity_key("checkpoints")
+}
 
 /// The record that exists while codes from before a restore could be accepted again.
-fn restored() -> Key {
+pub(super) fn restored() -> Key {
     identity_key("restored")
 }
 
-fn deletions() -> Key {
+pub(super) fn deletions() -> Key {
     identity_key("deletions")
 }
 
@@ -44,7 +45,7 @@ fn deletion(id: &str, now: Timestamp) -> LogEntry {
 }
 
 /// The place under which hashes of backups are sealed.
-fn backup_seal() -> Key {
+pub(super) fn backup_seal() -> Key {
     identity_key("backup")
 }
 
@@ -55,7 +56,7 @@ pub struct BackupSealer {
 }
 
 impl BackupSealer {
-    /// Seals a hash, which [`Restorer::verifies`].
+    /// Seals a hash, which [`Restorer::verifies`](super::Restorer::verifies).
     pub fn seal(&self, hash: &[u8; 32]) -> Vec<u8> {
         self.sealer.seal(&backup_seal(), hash, &*self.entropy)
     }
@@ -81,8 +82,16 @@ impl Portal {
     /// [position](postern_core::port::Scan::position).
     pub async fn backup(&self) -> Answer<(Option<u64>, impl Stream<Item = Answer<Vec<StoredValue>>> + use<>)> {
         let now = self.backend.clock.now();
-        let scan = self.backend.store.scan(Scope::Everything, now).await?;
+        let mut scan = self.backend.store.scan(Scope::Everything, now).await?;
         let position = scan.position();
+        if position.is_none() {
+            let mut value = vec![0; 16];
+            self.backend.entropy.fill(&mut value);
+            let checkpoint = LogEntry { log: checkpoints(), value, most: MAX_CHECKPOINTS, ends: None };
+            // A full store can still be backed up; the previous checkpoint then identifies the backup.
+            figures::follow_up("backup checkpoint", self.backend.store.append(checkpoint, now).await);
+            scan = self.backend.store.scan(Scope::Everything, now).await?;
+        }
         let pages = stream::try_unfold(scan, move |mut scan| async move {
             let Some(mut values) = scan.next().await? else { return Ok(None) };
             values.retain(|value| value.is_lasting(now));
@@ -137,122 +146,4 @@ pub(super) async fn restored_at(store: &dyn Store, now: Timestamp) -> Result<Opt
     let found = store.load(&restored(), now).await?;
     let millis = found.and_then(|found| String::from_utf8_lossy(&found.value).parse().ok());
     Ok(millis.map(Timestamp::from_millis))
-}
-
-/// Prepares the values of a backup for a new store.
-pub struct Restorer {
-    sealer: Sealer,
-    entropy: Arc<dyn Entropy>,
-    factors: Factors,
-    /// Accounts that were deleted since the backup.
-    deleted: HashSet<String>,
-    now: Timestamp,
-    /// How long ago the backup was made.
-    age: Duration,
-}
-
-impl Restorer {
-    /// The version of the stored data that this version can restore, and all earlier ones.
-    pub const STORE_VERSION: u32 = STORE_VERSION;
-
-    /// Returns `None` if there is no master key.
-    pub fn new(
-        masters: &[MasterBytes],
-        entropy: Arc<dyn Entropy>,
-        methods: &[Arc<dyn FactorMethod>],
-        now: Timestamp,
-    ) -> Option<Self> {
-        let factors = Factors::new(methods.iter().map(|method| -> Arc<dyn Factor> { Arc::clone(method) as _ }));
-        Some(Self {
-            sealer: Sealer::new(masters)?,
-            entropy,
-            factors,
-            deleted: HashSet::new(),
-            now,
-            age: Duration::ZERO,
-        })
-    }
-
-    /// Sets when the backup was made. Values are kept for as much longer, since nobody could use them meanwhile.
-    pub fn made_at(&mut self, at: Timestamp) {
-        self.age = at.until(self.now);
-    }
-
-    /// Returns whether a value lists the master keys that are in use.
-    pub fn is_list_of_master_keys(value: &StoredValue) -> bool {
-        value.key == master_keys::place()
-    }
-
-    /// Returns whether a portal with one of the master keys sealed this hash of a backup.
-    pub fn verifies(&self, hash: &[u8; 32], sealed: &[u8]) -> bool {
-        self.sealer.open(&backup_seal(), sealed).is_ok_and(|sealed| sealed.as_slice() == hash)
-    }
-
-    /// Leaves out the accounts that were deleted in `replaced`, the store that the restored one replaces.
-    pub async fn leave_out_deleted(&mut self, replaced: &dyn Store) -> Result<(), StoreFault> {
-        let deleted = replaced.recent(&deletions(), DELETIONS.1, self.now).await?;
-        self.deleted.extend(deleted.into_iter().map(|id| String::from_utf8_lossy(&id).into_owned()));
-        Ok(())
-    }
-
-    /// Writes which accounts stay deleted, as the first values of the restored store. A restore that is repeated finds them
-    /// there.
-    pub async fn begin(&self, store: &dyn Store) -> Result<(), StoreFault> {
-        for id in &self.deleted {
-            store.append(deletion(id, self.now), self.now).await?;
-        }
-        Ok(())
-    }
-
-    /// Returns whether a value identifies the store. Such values are written last: without them, a store that was
-    /// filled only in part is refused.
-    pub fn is_identity(value: &StoredValue) -> bool {
-        value.key.slot() == PORTAL_SLOT
-    }
-
-    /// Returns a value as the restored store gets it, or `None` if it is left out. An account has no sessions, no known
-    /// browsers, no app passwords and no recovery codes, and codes that were accepted since the backup are not accepted
-    /// again.
-    pub fn renew(&self, value: StoredValue) -> Result<Option<StoredValue>, InternalError> {
-        if self.deleted.contains(value.key.slot()) {
-            return Ok(None);
-        }
-        let StoredValue { key, content } = value;
-        let later = |ends: Option<Timestamp>| ends.map(|ends| ends + self.age);
-        let content = match content {
-            // Unused vaults are counted from now on.
-            Content::Record(..) if key.name() == "unused-began" => return Ok(None),
-            Content::Record(record, ends) if key.name() == HOLDER => {
-                let mut holder = records::open::<Holder>(&self.sealer, &key, &record.value)?;
-                self.renew_holder(&mut holder)?;
-                let value = records::seal(&self.sealer, &key, &holder, &*self.entropy)?;
-                Content::Record(LoadedRecord { value, ..record }, later(ends))
-            }
-            Content::Record(record, ends) => Content::Record(record, later(ends)),
-            content => content,
-        };
-        Ok(Some(StoredValue { key, content }))
-    }
-
-    fn renew_holder(&self, holder: &mut Holder) -> Result<(), InternalError> {
-        holder.sessions.clear();
-        if let Some(account) = &mut holder.account {
-            account.end_sign_ins();
-            account.forget_devices();
-            account.app_passwords.clear();
-        }
-        for record in &mut holder.factors {
-            if let Some(factor) = self.factors.of(&record.kind) {
-                record.state = factor.after_restore(&record.state, self.now)?;
-            }
-        }
-        Ok(())
-    }
-
-    /// Records in the restored store that it was restored.
-    pub async fn finish(&self, store: &dyn Store) -> Result<(), StoreFault> {
-        let at = self.now.as_millis().to_string().into_bytes();
-        let mark = Write::new(restored(), Expect::Anything, at, Some(self.now + CODES_LAST));
-        store.write(mark, self.now).await.map(drop)
-    }
 }

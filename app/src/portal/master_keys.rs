@@ -13,12 +13,13 @@ use super::{Answer, InternalError, OpenError, Portal};
 use crate::backend::WRITES_AT_ONCE;
 use postern_core::model::{ADDRESS_RESTORE_PERIOD, Timestamp};
 use postern_core::port::{
-    Content, Expect, Key, LoadedRecord, PORTAL_SLOT, Scope, Store, StoreFault, StoredValue, Write, WriteOutcome,
+    Content, Expect, Key, LoadedRecord, Scope, Store, StoreFault, StoredValue, Write, WriteOutcome,
 };
+use postern_core::rules::record_sizes;
 use postern_core::seal::{KeyAge, Sealer};
 
-/// Records that expire within this time are not sealed again, and neither are emails with their links. An older key has
-/// to be kept for as long: a day longer than the link that restores a replaced address.
+/// The usual grace period of older keys, for sessions, emails and their links, which are not sealed again. It is
+/// a day longer than the link that restores a replaced address.
 pub const OLDER_KEYS_LAST: Duration = Duration::from_hours(8 * 24);
 const _: () = assert!(OLDER_KEYS_LAST.as_secs() > ADDRESS_RESTORE_PERIOD.as_secs());
 
@@ -27,6 +28,11 @@ const OF_CLIENTS: [&str; 4] = ["totp", "keys", "credential", "rotation"];
 
 fn is_of_client(name: &str) -> bool {
     OF_CLIENTS.contains(&name.split('/').next().unwrap_or(name))
+}
+
+/// Returns whether records and log entries with this name are sealed with a master key.
+pub(super) fn is_sealed_by_portal(name: &str) -> bool {
+    record_sizes::max_bytes(name).is_some() && !is_of_client(name)
 }
 
 /// A master key that sealed records.
@@ -120,12 +126,14 @@ impl std::ops::AddAssign for Resealed {
 impl Portal {
     /// Seals all records with the newest master key, page by page. Requests are served meanwhile. An interrupted
     /// rotation continues where it ended, because records that are sealed already are left as they are.
-    pub async fn reseal(&self) -> Answer<impl Stream<Item = Answer<Resealed>>> {
+    ///
+    /// Skips records that expire within `grace`, the time for which the older keys are kept.
+    pub async fn reseal(&self, grace: Duration) -> Answer<impl Stream<Item = Answer<Resealed>>> {
         let scan = self.backend.store.scan(Scope::Everything, self.backend.clock.now()).await?;
         Ok(stream::try_unfold(scan, move |mut scan| async move {
             let Some(values) = scan.next().await? else { return Ok(None) };
             let mut resealed =
-                stream::iter(values).map(|value| self.reseal_one(value)).buffer_unordered(WRITES_AT_ONCE);
+                stream::iter(values).map(|value| self.reseal_one(value, grace)).buffer_unordered(WRITES_AT_ONCE);
             let mut done = Resealed::default();
             while let Some(one) = resealed.try_next().await? {
                 done += one;
@@ -134,20 +142,20 @@ impl Portal {
         }))
     }
 
-    /// Records that the older keys are not needed any more once everything has expired that was not sealed again.
-    pub async fn retire_older_keys(&self) -> Answer<()> {
+    /// Records that the older keys are not needed after `grace`.
+    pub async fn retire_older_keys(&self, grace: Duration) -> Answer<()> {
         let (store, now) = (&*self.backend.store, self.backend.clock.now());
         let newest = self.backend.records.sealer.ids().swap_remove(0);
         let retire = |keys: &mut Vec<KeyInUse>| {
-            keys.retain(|key| key.until.is_none_or(|until| now < until));
             for key in keys.iter_mut().filter(|key| key.id != newest) {
-                key.until.get_or_insert(now + OLDER_KEYS_LAST);
+                key.until = Some(key.until.map_or(now + grace, |until| until.min(now + grace)));
             }
+            keys.retain(|key| key.until.is_none_or(|until| now < until));
         };
         Ok(update(store, now, retire).await?)
     }
 
-    async fn reseal_one(&self, value: StoredValue) -> Result<Resealed, InternalError> {
+    async fn reseal_one(&self, value: StoredValue, grace: Duration) -> Result<Resealed, InternalError> {
         let mut done = Resealed::default();
         let StoredValue { key, content } = value;
         let (sealed, ends) = match &content {
@@ -163,7 +171,8 @@ impl Portal {
             Content::Attempts(..) | Content::Sum(_) => return Ok(done),
         };
         let now = self.backend.clock.now();
-        if key.slot() == PORTAL_SLOT || ends.is_some_and(|ends| ends <= now + OLDER_KEYS_LAST) {
+        let is_sealed = is_sealed_by_portal(key.name()) || is_of_client(key.name());
+        if !is_sealed || ends.is_some_and(|ends| ends <= now + grace) {
             return Ok(done);
         }
         match self.backend.records.sealer.age(sealed) {

@@ -23,6 +23,7 @@ mod opening;
 pub mod operator;
 mod readiness;
 mod record_cache;
+mod restore;
 mod send_limits;
 mod session_seal;
 mod submissions;
@@ -45,7 +46,7 @@ pub use account::{
     Choice, ClaimableFactor, Export, PasskeyDetails, PendingSignInState, SignIn, SignedIn, TicketDetails,
     UnauthorizedReport,
 };
-pub use backup::{BackupSealer, Restorer, undo_move};
+pub use backup::{BackupSealer, undo_move};
 pub use certificate::{AuthorityAccount, OrderedCertificate};
 pub use check::{Checked, check, seal_canary};
 pub use demo::{Moves, PhoneCode};
@@ -56,6 +57,7 @@ pub use master_keys::{OLDER_KEYS_LAST, Resealed};
 pub use opening::OpenError;
 pub use postern_core::engine::{Answer, InternalError, UseCaseError};
 pub use readiness::NotReady;
+pub use restore::{RestorePlan, RestoreReport, Restorer, SAME_STORE, Snapshot};
 pub use submissions::{
     Begun, LARGEST_OUTCOME, Lease, OUTCOME_LASTS, Submission, SubmissionToken, Submitter, TOKEN_LASTS,
 };

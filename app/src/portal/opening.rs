@@ -42,6 +42,8 @@ pub enum OpenError {
         "the store was moved: a backup was made of it to be used elsewhere, so nothing may change here any more. If that backup is not used, run `postern restore --undo-move`"
     )]
     Moved,
+    #[error("a restore of the store is running or was interrupted: repeat it with `postern restore --replace`")]
+    RestoreUnfinished,
     #[error("the store holds data but not its {0}, without which none of it can be used: restore it from a backup")]
     IdentityLost(String),
     #[error(
@@ -85,9 +87,16 @@ type StoredRecord = (Key, Vec<u8>);
 /// The version of a store that was moved. Earlier versions of Postern refuse it too.
 pub(super) const MOVED: &str = "moved";
 
+/// The version of a store while a restore writes it.
+pub(super) const RESTORING: &str = "restoring";
+
 /// Returns the error for a store whose version this binary does not know.
 pub(super) fn refuse_version(text: String) -> OpenError {
-    if text == MOVED { OpenError::Moved } else { OpenError::NewerStore(text) }
+    match text.as_str() {
+        MOVED => OpenError::Moved,
+        RESTORING => OpenError::RestoreUnfinished,
+        _ => OpenError::NewerStore(text),
+    }
 }
 
 /// Refuses a store of a later version than `known`. Raises the version of an older store, so that older binaries refuse

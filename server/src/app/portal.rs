@@ -65,7 +65,17 @@ pub async fn portal(config: &Config) -> Result<Arc<Portal>, ServeError> {
         Checked::Opens { is_older: true, .. } => return Err(CommandError::OlderStore.into()),
         Checked::Opens { is_older: false, .. } => {}
     }
-    over(config, &opened, &platform, &masters, &factors(config, &platform), Arc::new(|| {})).await
+    portal_on(config, &opened, &masters).await
+}
+
+/// Opens the portal for a command on a store that is already open.
+pub async fn portal_on(
+    config: &Config,
+    opened: &OpenStore,
+    masters: &[MasterBytes],
+) -> Result<Arc<Portal>, ServeError> {
+    let platform = Platform::default();
+    over(config, opened, &platform, masters, &factors(config, &platform), Arc::new(|| {})).await
 }
 
 /// Returns the kinds of second factor that this portal offers.

@@ -41,6 +41,9 @@ pub struct Header {
     /// The number of the last change in it, if a journal can continue it.
     #[serde(default)]
     pub position: Option<u64>,
+    /// Whether `postern backup --move` made it.
+    #[serde(default)]
+    pub is_move: bool,
 }
 
 /// A value of the store. Times are in milliseconds since 1970.
@@ -190,7 +193,7 @@ impl<R: BufRead> Decoder<R> {
 }
 
 /// Reads a length and as many bytes. Memory is used only for bytes that exist.
-pub(super) fn read_with_length(input: &mut impl BufRead) -> Result<Vec<u8>, FormatError> {
+fn read_with_length(input: &mut impl BufRead) -> Result<Vec<u8>, FormatError> {
     let mut length = [0; 4];
     input.read_exact(&mut length)?;
     let (length, mut bytes) = (u64::from(u32::from_be_bytes(length)), Vec::new());
@@ -224,6 +227,7 @@ mod tests {
             created_at: Timestamp::from_secs(1_798_138_800),
             identity: "ab".to_owned(),
             position: Some(7),
+            is_move: false,
         };
         let (mut encoder, mut bytes) = Encoder::begin(&header);
         bytes.extend(encoder.values(values()));

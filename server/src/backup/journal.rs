@@ -17,7 +17,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::Duration;
 
-use postern_app::portal::BackupSealer;
+use postern_app::portal::{BackupSealer, SAME_STORE};
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Key, LogEntry};
 use serde::{Deserialize, Serialize};
@@ -25,12 +25,14 @@ use serde_bytes::ByteBuf;
 use sha2::{Digest as _, Sha256};
 
 use super::files;
-use super::format::{FormatError, Header, read_with_length, with_length};
-use super::replay::SAME_STORE;
+use super::format::{FormatError, Header, with_length};
 use crate::platform::SystemClock;
 use crate::store::{Change, ChangeLog};
 
 const FIRST_LINE: &[u8] = b"postern journal 1\n";
+
+/// The length of a sealed hash in bytes: 32, and 45 that sealing adds.
+const SEALED_HASH_LENGTH: u32 = 77;
 
 /// The time after which a new file is begun, so that old ones can be copied elsewhere and removed.
 const FILE_LASTS: Duration = Duration::from_hours(1);
@@ -238,6 +240,8 @@ pub(super) struct JournalReader {
     input: BufReader<File>,
     hash: Sha256,
     since: u64,
+    /// Whether the file ended inside an entry.
+    pub(super) is_truncated: bool,
 }
 
 impl JournalReader {
@@ -245,14 +249,15 @@ impl JournalReader {
     pub(super) fn open(path: &Path) -> Result<Option<Self>, FormatError> {
         let mut input = BufReader::new(File::open(path)?);
         let (mut line, mut since) = ([0; FIRST_LINE.len()], [0; 8]);
-        if input.read_exact(&mut line).and_then(|()| input.read_exact(&mut since)).is_err() {
-            return Ok(None);
+        match input.read_exact(&mut line).and_then(|()| input.read_exact(&mut since)) {
+            Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => return Ok(None),
+            read => read?,
         }
         if line != FIRST_LINE {
             return Err(FormatError::Unknown);
         }
         let hash = Sha256::new_with_prefix([&line[..], &since].concat());
-        Ok(Some(Self { input, hash, since: u64::from_be_bytes(since) }))
+        Ok(Some(Self { input, hash, since: u64::from_be_bytes(since), is_truncated: false }))
     }
 
     /// Returns the next entry, or `None` at the end or where an entry is cut off. `verifies` is called with a hash and the
@@ -261,17 +266,47 @@ impl JournalReader {
         if self.input.fill_buf()?.is_empty() {
             return Ok(None);
         }
-        let mut read = || match read_with_length(&mut self.input) {
-            Err(FormatError::Damaged) => Ok(None),
-            read => read.map(Some),
+        let entry = self.read_entry(verifies)?;
+        self.is_truncated = entry.is_none();
+        Ok(entry)
+    }
+
+    /// Returns `None` if the file ends inside the entry. A corrupt length also points past the end of the file, so both
+    /// lengths are checked: MessagePack delimits itself, and a sealed hash has a fixed size.
+    fn read_entry(&mut self, verifies: impl Fn(&[u8; 32], &[u8]) -> bool) -> Result<Option<Entry>, FormatError> {
+        let Some(length) = self.read_length()? else { return Ok(None) };
+        let bytes = self.read_up_to(length)?;
+        let (is_short, mut rest) = (bytes.len() < length as usize, bytes.as_slice());
+        let decoded = rmp_serde::from_read::<_, Entry>(&mut rest);
+        let entry = match (decoded, is_short, rest.is_empty()) {
+            (Ok(entry), false, true) => entry,
+            (Err(_), true, true) => return Ok(None),
+            _ => return Err(FormatError::Damaged),
         };
-        let Some((bytes, sealed)) = read()?.zip(read()?) else { return Ok(None) };
+        let sealed = match self.read_length()? {
+            Some(SEALED_HASH_LENGTH) => self.read_up_to(SEALED_HASH_LENGTH)?,
+            Some(_) => return Err(FormatError::Damaged),
+            None => return Ok(None),
+        };
+        if sealed.len() < SEALED_HASH_LENGTH as usize {
+            return Ok(None);
+        }
         self.hash.update(with_length(&bytes));
         if !verifies(&self.hash.clone().finalize().into(), &sealed) {
             return Err(FormatError::Damaged);
         }
         self.hash.update(with_length(&sealed));
-        rmp_serde::from_slice(&bytes).map(Some).map_err(|_| FormatError::Damaged)
+        Ok(Some(entry))
+    }
+
+    fn read_length(&mut self) -> io::Result<Option<u32>> {
+        Ok(self.read_up_to(4)?.try_into().ok().map(u32::from_be_bytes))
+    }
+
+    fn read_up_to(&mut self, length: u32) -> io::Result<Vec<u8>> {
+        let mut bytes = Vec::new();
+        self.input.by_ref().take(length.into()).read_to_end(&mut bytes)?;
+        Ok(bytes)
     }
 }
 
@@ -286,4 +321,56 @@ fn continued_since(folder: &Path, last: u64) -> Result<Option<u64>, FormatError>
         found = Some(entry.number);
     }
     Ok((found == Some(last)).then_some(reader.since))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn seal(hash: &[u8]) -> Vec<u8> {
+        [hash, &[0; 45]].concat()
+    }
+
+    /// Returns a journal of two entries, and the offsets at which they end.
+    fn journal() -> (Vec<u8>, [usize; 2]) {
+        let mut bytes = [FIRST_LINE, &[0; 8]].concat();
+        let ends = [1, 2].map(|number| {
+            let change = Change::Written { key: Key::new("ada", "holder"), value: vec![7; 20], ends: None };
+            let entry = Entry { at: Timestamp::from_secs(1_000), number, changes: vec![change.into()] };
+            bytes.extend(with_length(&rmp_serde::to_vec(&entry).expect("MessagePack")));
+            bytes.extend(with_length(&seal(&Sha256::digest(&bytes))));
+            bytes.len()
+        });
+        (bytes, ends)
+    }
+
+    /// Returns the number of entries, and whether a further one is truncated.
+    fn read(bytes: &[u8]) -> Result<(usize, bool), FormatError> {
+        let mut file = tempfile::NamedTempFile::new()?;
+        file.write_all(bytes)?;
+        let (mut reader, mut count) = (JournalReader::open(file.path())?.expect("a header"), 0);
+        while reader.next(|hash, sealed| seal(hash) == sealed)?.is_some() {
+            count += 1;
+        }
+        Ok((count, reader.is_truncated))
+    }
+
+    #[test]
+    fn every_flipped_bit_is_an_error() {
+        let (bytes, _) = journal();
+        for bit in 0..bytes.len() * 8 {
+            let mut changed = bytes.clone();
+            changed[bit / 8] ^= 1 << (bit % 8);
+            assert!(read(&changed).is_err(), "bit {bit}");
+        }
+    }
+
+    #[test]
+    fn truncated_journal_yields_its_complete_entries() {
+        let (bytes, ends) = journal();
+        for length in FIRST_LINE.len() + 9..=bytes.len() {
+            let complete = ends.iter().filter(|end| **end <= length).count();
+            assert_eq!(read(&bytes[..length]).ok(), Some((complete, !ends.contains(&length))), "{length} bytes");
+        }
+    }
 }

@@ -21,6 +21,7 @@ mod replay;
 mod schedule;
 
 use std::collections::BTreeMap;
+use std::io;
 
 use futures::TryStreamExt as _;
 use postern_app::portal::{Answer, Portal, Restorer};
@@ -42,8 +43,24 @@ pub struct Contents {
     pub by_master_key: BTreeMap<String, u64>,
 }
 
+/// Writes a backup to a file, which the caller then finishes.
+pub async fn write_file(portal: &Portal, file: &mut BackupFile, is_move: bool) -> io::Result<Contents> {
+    let (sender, mut pieces) = mpsc::channel(1);
+    let writing = async move { write(portal, &sender, is_move).await };
+    // Owns the receiver, so that `writing` ends when the file cannot be written.
+    let saving = async move {
+        while let Some(piece) = pieces.recv().await {
+            file.append(&piece)?;
+        }
+        Ok::<_, io::Error>(())
+    };
+    let (written, saved) = tokio::join!(writing, saving);
+    saved?;
+    written.map_err(|error| io::Error::other(format!("{error:?}")))
+}
+
 /// Sends a backup in pieces.
-pub async fn write(portal: &Portal, pieces: &mpsc::Sender<Vec<u8>>) -> Answer<Contents> {
+pub async fn write(portal: &Portal, pieces: &mpsc::Sender<Vec<u8>>, is_move: bool) -> Answer<Contents> {
     let vaults = Vaults::new(portal.backend());
     // Otherwise a scan could miss both forms of a vault that is converted meanwhile.
     vaults.convert_all_of_layout_1(SystemClock.now()).await?;
@@ -56,6 +73,7 @@ pub async fn write(portal: &Portal, pieces: &mpsc::Sender<Vec<u8>>) -> Answer<Co
         created_at: now,
         identity: portal.store_identity().to_owned(),
         position,
+        is_move,
     };
     let (mut encoder, head) = format::Encoder::begin(&header);
     let (sealer, mut count, mut values) = (portal.backup_sealer(), 0, std::pin::pin!(values));

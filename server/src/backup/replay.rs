@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::path::Path;
 
+use postern_app::portal::SAME_STORE;
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Key, LoadedRecord, LogEntry, Revision, StoredValue};
 
@@ -11,17 +12,17 @@ use super::format::{FormatError, Header};
 use super::journal::JournalReader;
 use crate::store::Change;
 
-/// The numbers of the commits of two stores differ by more than this.
-pub(super) const SAME_STORE: u64 = 1 << 40;
-
 /// The records and logs that changed between a backup and a later time, as they were at that time.
 pub struct Replay {
-    at: Timestamp,
+    /// The time of the last replayed change, or of the backup.
+    pub as_of: Timestamp,
+    /// The number of the last commit. `None` if the store has no journal.
+    pub position: Option<u64>,
+    /// Whether the journal ends inside an entry.
+    pub is_truncated: bool,
     /// `None`: deleted.
     records: HashMap<Key, Option<Record>>,
     logs: HashMap<Key, Log>,
-    /// When the last change was made.
-    pub last: Option<Timestamp>,
 }
 
 struct Record {
@@ -41,9 +42,7 @@ struct Log {
 /// Error returned when a time cannot be restored.
 #[derive(Debug, thiserror::Error)]
 pub enum ReplayError {
-    #[error("no journal continues it: it was made of Redis, or by an older Postern")]
-    NoPosition,
-    #[error("the journal lacks changes between {0} and {1}: restore {0}, or a time after the next backup")]
+    #[error("the journal lacks changes between {0} and {1}, which only a later backup contains")]
     Gap(Timestamp, Timestamp),
     #[error("{0}: {1}")]
     File(String, FormatError),
@@ -51,48 +50,59 @@ pub enum ReplayError {
 
 impl Replay {
     /// Returns the state of a backup itself.
-    pub fn nothing(backup: &Header) -> Self {
-        Self { at: backup.created_at, records: HashMap::new(), logs: HashMap::new(), last: None }
+    pub fn new(backup: &Header) -> Self {
+        let (records, logs) = (HashMap::new(), HashMap::new());
+        Self { as_of: backup.created_at, position: backup.position, is_truncated: false, records, logs }
     }
 
-    /// Reads the changes after a backup and not after `at` from the journal in a folder. `verifies` is called with the
-    /// hashes of entries and the sealed ones.
+    /// Reads the journal in a folder, up to `until` or to its end. `verifies` is called with the hashes of entries and the
+    /// sealed ones. After an error, the changes before it can still be applied.
     pub fn read(
+        &mut self,
         folder: &Path,
-        backup: &Header,
-        at: Timestamp,
+        until: Option<Timestamp>,
         verifies: impl Fn(&[u8; 32], &[u8]) -> bool,
-    ) -> Result<Self, ReplayError> {
-        let mut replay = Self { at, ..Self::nothing(backup) };
-        let mut next = backup.position.ok_or(ReplayError::NoPosition)? + 1;
+    ) -> Result<(), ReplayError> {
+        let Some(mut next) = self.position.map(|position| position + 1) else { return Ok(()) };
+        let created_at = self.as_of;
         let named = |path: &Path| {
             let path = path.display().to_string();
             move |error| ReplayError::File(path, error)
         };
-        let journals = files::journals_in(folder).map_err(|error| named(folder)(error.into()))?;
-        // Earlier files may be sealed with a master key that is not needed any more.
+        let mut journals = files::journals_in(folder).map_err(|error| named(folder)(error.into()))?;
+        // Earlier files, and those of other stores, may be sealed with a master key that is not needed any more.
+        journals.retain(|(first, _)| first.abs_diff(next) < SAME_STORE);
         let first = journals.iter().rposition(|(first, _)| *first <= next).unwrap_or(0);
         for (_, path) in &journals[first..] {
-            let Some(mut reader) = JournalReader::open(path).map_err(named(path))? else { continue };
+            let reader = JournalReader::open(path).map_err(named(path))?;
+            self.is_truncated = reader.is_none();
+            let Some(mut reader) = reader else { continue };
             while let Some(entry) = reader.next(&verifies).map_err(named(path))? {
-                // Others are from before the backup, of another store, or of this one before it was put back.
-                if entry.at < backup.created_at || !(next..next + SAME_STORE).contains(&entry.number) {
+                // Such entries are from before the backup, or from before the store's file was put back.
+                if entry.at < created_at || entry.number < next {
                     continue;
                 }
-                let last = replay.last.unwrap_or(backup.created_at);
-                if entry.number != next && at > last {
-                    return Err(ReplayError::Gap(last, entry.at));
+                if entry.number != next && until.is_none_or(|until| until > self.as_of) {
+                    return Err(ReplayError::Gap(self.as_of, entry.at));
                 }
-                if entry.number != next || entry.at > at {
-                    return Ok(replay);
+                if entry.number != next || until.is_some_and(|until| entry.at > until) {
+                    return Ok(());
                 }
+                (self.as_of, self.position) = (entry.at, Some(next));
                 next += 1;
-                replay.last = Some(entry.at);
-                let at = entry.at;
-                entry.into_changes().for_each(|change| replay.apply(change, at));
+                entry.into_changes().for_each(|change| self.apply(change, self.as_of));
             }
+            self.is_truncated = reader.is_truncated;
         }
-        Ok(replay)
+        Ok(())
+    }
+
+    /// Returns the values of the backup with the changes applied.
+    pub fn apply_to(mut self, mut values: Vec<StoredValue>) -> Vec<StoredValue> {
+        self.complete(&values);
+        values.retain(|value| self.keeps(value));
+        values.extend(self.values());
+        values
     }
 
     fn apply(&mut self, change: Change, at: Timestamp) {
@@ -118,7 +128,7 @@ impl Replay {
     }
 
     /// Adds the entries that logs have in the backup. Must be called once with all of its values.
-    pub fn complete(&mut self, values: &[StoredValue]) {
+    fn complete(&mut self, values: &[StoredValue]) {
         for value in values {
             if let Content::Log(older, _) = &value.content
                 && let Some(log) = self.logs.get_mut(&value.key).filter(|log| !log.is_whole)
@@ -130,18 +140,18 @@ impl Replay {
     }
 
     /// Returns whether a value of the backup was the same at the later time.
-    pub fn keeps(&self, value: &StoredValue) -> bool {
+    fn keeps(&self, value: &StoredValue) -> bool {
         let is_replaced = match value.content {
             Content::Record(..) => self.records.contains_key(&value.key),
             Content::Log(..) => self.logs.contains_key(&value.key),
             Content::Attempts(..) | Content::Sum(_) => false,
         };
         // The deletion of a value that was about to expire is not recorded.
-        !is_replaced && value.is_lasting(self.at)
+        !is_replaced && value.is_lasting(self.as_of)
     }
 
     /// Returns the changed values as they were at the time. Those that a backup would not contain are left out.
-    pub fn values(&self) -> impl Iterator<Item = StoredValue> {
+    fn values(&self) -> impl Iterator<Item = StoredValue> {
         let records = self.records.iter().filter_map(|(key, record)| Some((key, record.as_ref()?)));
         let records = records.map(|(key, Record { value, ends })| {
             let record = LoadedRecord { value: value.clone(), revision: Revision(0) };
@@ -151,7 +161,7 @@ impl Replay {
             key: key.clone(),
             content: Content::Log(log.newest_first.clone(), log.ends),
         });
-        records.chain(logs).filter(|value| value.is_lasting(self.at))
+        records.chain(logs).filter(|value| value.is_lasting(self.as_of))
     }
 }
 
@@ -166,8 +176,13 @@ mod tests {
 
     /// Replays changes, one a second, over a log of two entries.
     fn log_after(changes: Vec<Change>) -> Vec<u8> {
-        let mut replay =
-            Replay { at: Timestamp::from_secs(50), records: HashMap::new(), logs: HashMap::new(), last: None };
+        let mut replay = Replay {
+            as_of: Timestamp::from_secs(50),
+            records: HashMap::new(),
+            logs: HashMap::new(),
+            position: None,
+            is_truncated: false,
+        };
         for (at, change) in (1..).zip(changes) {
             replay.apply(change, Timestamp::from_secs(at));
         }

@@ -7,7 +7,6 @@ use std::time::Duration;
 
 use postern_app::portal::Portal;
 use postern_core::port::Clock as _;
-use tokio::sync::mpsc;
 use url::Url;
 
 use super::bucket::Bucket;
@@ -115,18 +114,7 @@ impl BackupSchedule {
 
     async fn back_up(&self, settings: &BackupSettings) -> io::Result<PathBuf> {
         let mut file = BackupFile::create(&settings.folder, SystemClock.now())?;
-        let (sender, mut pieces) = mpsc::channel(1);
-        let writing = async move { super::write(&self.portal, &sender).await };
-        // Owns the receiver, so that `writing` ends when the file cannot be written.
-        let saving = async move {
-            while let Some(piece) = pieces.recv().await {
-                file.append(&piece)?;
-            }
-            Ok::<_, io::Error>(file)
-        };
-        let (written, saved) = tokio::join!(writing, saving);
-        let file = saved?;
-        let contents = written.map_err(|error| io::Error::other(format!("{error:?}")))?;
+        let contents = super::write_file(&self.portal, &mut file, false).await?;
         let path = file.finish()?;
         if let Some(figures) = &self.figures {
             figures.record_backup(Duration::ZERO);

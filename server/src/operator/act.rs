@@ -3,11 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::pin::pin;
 use std::sync::Arc;
+use std::time::Duration;
 
 use data_encoding::BASE64;
 use futures::TryStreamExt as _;
 use postern_app::client::{Answer, ClientRefusal, Clients, Pair, UseCaseError};
-use postern_app::portal::{Portal, Resealed};
+use postern_app::portal::{OLDER_KEYS_LAST, Portal, Resealed};
 use postern_core::model::Refusal;
 use tokio::sync::mpsc;
 
@@ -81,7 +82,7 @@ async fn attempt(portal: &Arc<Portal>, request: &Request, replies: &mpsc::Sender
         }
         Request::Backup => {
             let (sender, mut pieces) = mpsc::channel(1);
-            let writing = async move { backup::write(portal, &sender).await };
+            let writing = async move { backup::write(portal, &sender, false).await };
             let sending = async {
                 while let Some(piece) = pieces.recv().await {
                     if replies.send(Reply::Piece(BASE64.encode(&piece))).await.is_err() {
@@ -92,8 +93,7 @@ async fn attempt(portal: &Arc<Portal>, request: &Request, replies: &mpsc::Sender
             let (written, ()) = tokio::join!(writing, sending);
             Reply::BackedUp { values: written?.values }
         }
-        Request::MarkMoved => done(portal.mark_moved().await?),
-        Request::RotateKeys => rotate_keys(portal, replies).await?,
+        Request::RotateKeys { drop_old } => rotate_keys(portal, *drop_old, replies).await?,
         Request::ListClients => Reply::Clients(clients().list().await?),
         Request::DisableClient { key } => done(clients().disable_for_operator(&key.to_string()).await?),
         Request::DeleteClient { key } => done(clients().delete_for_operator(&key.to_string()).await?),
@@ -116,10 +116,11 @@ async fn attempt(portal: &Arc<Portal>, request: &Request, replies: &mpsc::Sender
 }
 
 /// Seals all records again, until a whole pass finds nothing to change. Only then nothing needs the older keys any more.
-async fn rotate_keys(portal: &Portal, replies: &mpsc::Sender<Reply>) -> Answer<Reply> {
+async fn rotate_keys(portal: &Portal, drop_old: bool, replies: &mpsc::Sender<Reply>) -> Answer<Reply> {
+    let grace = if drop_old { Duration::ZERO } else { OLDER_KEYS_LAST };
     let mut changed = 0;
     for _ in 0..PASSES {
-        let (mut pass, mut pages) = (Resealed::default(), pin!(portal.reseal().await?));
+        let (mut pass, mut pages) = (Resealed::default(), pin!(portal.reseal(grace).await?));
         while let Some(page) = pages.try_next().await? {
             pass += page;
             // Continues without its caller, who may have ended the command.
@@ -127,10 +128,12 @@ async fn rotate_keys(portal: &Portal, replies: &mpsc::Sender<Reply>) -> Answer<R
         }
         changed += pass.changed;
         if pass.changed + pass.contended == 0 {
-            if pass.unreadable == 0 {
-                portal.retire_older_keys().await?;
+            // A damaged record is no reason to keep a leaked key.
+            if drop_old || pass.unreadable == 0 {
+                portal.retire_older_keys(grace).await?;
             }
-            return Ok(Reply::Resealed(Resealed { changed, newest: pass.newest.saturating_sub(changed), ..pass }));
+            let total = Resealed { changed, newest: pass.newest.saturating_sub(changed), ..pass };
+            return Ok(if drop_old { Reply::KeysDropped(total) } else { Reply::Resealed(total) });
         }
     }
     Ok(Reply::NotDone("records changed under every attempt to seal them again: run the command once more".to_owned()))

@@ -14,7 +14,7 @@ mod text;
 use std::io::{self, BufRead, IsTerminal, Write};
 use std::sync::Arc;
 
-use postern_app::portal::Portal;
+use postern_app::portal::{Portal, UseCaseError};
 use tokio::sync::mpsc;
 
 use crate::config::Config;
@@ -56,6 +56,15 @@ pub enum CommandError {
     OlderStore,
     #[error(transparent)]
     Io(#[from] io::Error),
+}
+
+impl From<UseCaseError> for CommandError {
+    fn from(error: UseCaseError) -> Self {
+        Self::Refused(match error {
+            UseCaseError::Refused(refusal) => format!("refused: {}", refusal.code()),
+            UseCaseError::InternalError(fault) => fault.to_string(),
+        })
+    }
 }
 
 /// Runs a command and prints its result. `open_portal` opens the store if there is no running portal that could run the

@@ -51,10 +51,12 @@ pub enum Request {
     ListGroups,
     /// Sends a backup, in pieces.
     Backup,
-    /// Marks the store as moved.
-    MarkMoved,
     /// Seals all records with the newest master key.
-    RotateKeys,
+    RotateKeys {
+        /// Retires the older keys without a grace period.
+        #[serde(default)]
+        drop_old: bool,
+    },
     ListClients,
     DisableClient {
         key: ApiKey,
@@ -126,8 +128,8 @@ impl Request {
             Self::SetGroup { is_member: true, .. } => "accounts group add",
             Self::SetGroup { is_member: false, .. } => "accounts group remove",
             Self::ListGroups => "accounts group list",
-            Self::Backup | Self::MarkMoved => "backup",
-            Self::RotateKeys => "rotate-keys",
+            Self::Backup => "backup",
+            Self::RotateKeys { .. } => "rotate-keys",
             Self::ListClients => "clients list",
             Self::DisableClient { .. } => "clients disable",
             Self::DeleteClient { .. } => "clients delete",
@@ -160,8 +162,7 @@ impl Request {
             | Self::SetGroup { .. }
             | Self::ListGroups
             | Self::Backup
-            | Self::MarkMoved
-            | Self::RotateKeys
+            | Self::RotateKeys { .. }
             | Self::ListClients
             | Self::DisableClient { .. }
             | Self::DeleteClient { .. }
@@ -199,6 +200,8 @@ pub enum Reply {
     },
     /// What a rotation of the master keys has done so far.
     Resealed(Resealed),
+    /// A rotation is complete, and the older keys can be removed at once.
+    KeysDropped(Resealed),
     Done,
     /// The reason, as text.
     NotDone(String),
@@ -239,7 +242,7 @@ impl Reply {
             Self::Users(users) => json!(users),
             Self::Piece(_) => json!(null),
             Self::BackedUp { values } => json!({ "values": values }),
-            Self::Resealed(done) => json!(done),
+            Self::Resealed(done) | Self::KeysDropped(done) => json!(done),
             Self::Done => json!({ "done": true }),
             Self::NotDone(why) => json!({ "error": why }),
         }

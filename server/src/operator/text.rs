@@ -20,21 +20,29 @@ pub fn text(reply: &Reply) -> String {
         Reply::Clients(list) => clients(list),
         Reply::Piece(_) | Reply::Imported(_) | Reply::Client(_) | Reply::Users(_) => String::new(),
         Reply::BackedUp { values } => format!("{values} values are in the backup.\n"),
-        Reply::Resealed(done) => resealed(done),
+        Reply::Resealed(done) => resealed(done, false),
+        Reply::KeysDropped(done) => resealed(done, true),
         Reply::Done => "Done.\n".to_owned(),
         Reply::NotDone(why) => format!("{}\n", plain(why)),
     }
 }
 
-fn resealed(done: &Resealed) -> String {
+fn resealed(done: &Resealed, are_dropped: bool) -> String {
     let Resealed { changed, newest, of_clients, contended: _, unreadable } = done;
     let days = OLDER_KEYS_LAST.as_secs() / 86_400;
     let lines = [
         (true, format!("{changed} records were sealed with the newest master key, {newest} had been already.")),
         (*of_clients > 0, format!("{of_clients} belong to users of clients, and are sealed with API secrets.")),
-        (*unreadable > 0, format!("{unreadable} cannot be read with any master key. The older keys stay in use.")),
+        (*unreadable > 0, format!("{unreadable} cannot be read with any master key.")),
+        (*unreadable > 0 && !are_dropped, "The older keys stay in use.".to_owned()),
         (
-            *unreadable == 0,
+            are_dropped,
+            "Remove the older keys from master_key now, restart all instances, and make a new backup. The restart voids \
+             the sessions, queued emails and links that these keys sealed."
+                .to_owned(),
+        ),
+        (
+            *unreadable == 0 && !are_dropped,
             format!("Keep the older keys for {days} more days: sessions, emails and their links still need them."),
         ),
     ];

@@ -3,7 +3,6 @@
 
 use std::fmt;
 use std::os::unix::fs::{MetadataExt as _, lchown};
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -84,11 +83,6 @@ pub fn is_shared(config: &Config) -> bool {
 /// Whether the store exists, so that opening it does not create it.
 pub fn is_there(config: &Config) -> bool {
     is_shared(config) || EmbeddedStore::is_in(&config.data_dir)
-}
-
-/// Renames the file of the embedded store, and returns its new path. The store must not be open.
-pub fn put_aside(config: &Config, now: Timestamp) -> std::io::Result<PathBuf> {
-    EmbeddedStore::put_aside(&config.data_dir, now)
 }
 
 /// Gives the files of the store to the owner of the data folder, for a command that root has run. Follows no links: the

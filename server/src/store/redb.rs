@@ -62,13 +62,23 @@ impl EmbeddedStore {
         Self::path_in(folder).exists()
     }
 
-    /// Renames the file of a store that is not open, and returns its new path.
-    pub fn put_aside(folder: &Path, now: Timestamp) -> std::io::Result<PathBuf> {
-        // Another process would notice the loss of its file, and stop.
-        std::fs::File::open(folder.join(FILE))?.try_lock()?;
-        let aside = folder.join(format!("{FILE}.replaced-{}", now.as_millis()));
-        std::fs::rename(folder.join(FILE), &aside)?;
-        Ok(aside)
+    /// Keeps other processes from opening the store, even a damaged one, until the returned file is dropped.
+    pub fn lock(folder: &Path) -> std::result::Result<std::fs::File, OpenError> {
+        let path = Self::path_in(folder);
+        let cannot = |why: &dyn Display| OpenError(format!("{} (data_dir) cannot be locked: {why}", path.display()));
+        let file = std::fs::File::options().read(true).write(true).open(&path).map_err(|error| cannot(&error))?;
+        match file.try_lock() {
+            Ok(()) => Ok(file),
+            Err(std::fs::TryLockError::WouldBlock) => Err(cannot(&"another process has it open. Stop that one first")),
+            Err(error) => Err(cannot(&error)),
+        }
+    }
+
+    /// Gives the file of a store a second name, under which it stays when it is replaced. Returns that path.
+    pub fn preserve(folder: &Path, now: Timestamp) -> std::io::Result<PathBuf> {
+        let preserved = folder.join(format!("{FILE}.replaced-{}", now.as_millis()));
+        std::fs::hard_link(Self::path_in(folder), &preserved)?;
+        Ok(preserved)
     }
 
     /// Opens `postern.redb` in an existing folder, or creates it, accessible to its owner only.

@@ -3,6 +3,7 @@
 mod answer;
 mod interleaved;
 mod phone;
+pub mod restore;
 mod together;
 mod token;
 mod visitor;

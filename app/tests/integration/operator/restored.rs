@@ -4,33 +4,67 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::TryStreamExt as _;
-use postern_app::factors::FactorModules;
 use postern_app::gate::{Gate, GateSettings, ProgramAccess};
-use postern_app::portal::Restorer;
-use postern_core::model::{Secret, Visit};
-use postern_core::port::{Store as _, StoredValue};
+use postern_app::portal::operator::AccountLine;
+use postern_app::portal::{RestoreReport, Settings, SignIn, Snapshot};
+use postern_core::engine::records;
+use postern_core::factor::hotp;
+use postern_core::model::{Holder, Language, Secret, Visit};
+use postern_core::port::{Expect, Key, PORTAL_SLOT, Store as _, Write};
 use postern_core::rules::gate::{Access, HostPattern, Requirement, Rule, Rules};
+use postern_core::seal::Sealer;
 use postern_core::testing::{MemoryStore, SeededEntropy};
 
-use crate::operator::app::{ADA, TestApp, address};
+use crate::harness::restore::{back_up, restore_over};
+use crate::operator::app::{ADA, Person, TestApp, address};
 
-/// Fills a new store from a backup, as `postern restore` does. `replaced` is the store that it replaces.
-async fn restore(app: &TestApp, backup: Vec<StoredValue>, replaced: &MemoryStore) -> TestApp {
-    let (masters, methods) = ([Secret::new([1; 32])], FactorModules::built_in(1).methods());
-    let mut restorer =
-        Restorer::new(&masters, Arc::new(SeededEntropy::new(9)), &methods, app.now()).expect("a master key");
-    restorer.leave_out_deleted(replaced).await.expect("a store");
-    let store = Arc::new(MemoryStore::default());
-    let (identity, values): (Vec<_>, Vec<_>) = backup.into_iter().partition(Restorer::is_identity);
-    let values = values.into_iter().filter_map(|value| restorer.renew(value).expect("a readable value"));
-    store.import(values.collect(), app.now()).await.expect("a store");
-    restorer.finish(&*store).await.expect("a store");
-    store.import(identity, app.now()).await.expect("a store");
-    app.over(store, &[1]).await.expect("it opens")
+const BOB: &str = "bob@example.org";
+const EVE: &str = "eve@example.org";
+
+async fn restore(app: &TestApp, backup: &Snapshot, store: Arc<MemoryStore>) -> (TestApp, RestoreReport) {
+    let report = restore_over(&*store, backup, app.now()).await.expect("a restore");
+    // Repeating the key changes the seed, so that new ids differ from those of `app`.
+    let restored = app.over(store, &[1, 1]).await.expect("it opens");
+    restored.portal.complete_restore(&report, backup.as_of).await.expect("a store");
+    (restored, report)
 }
 
-async fn backup(app: &TestApp) -> Vec<StoredValue> {
-    app.portal.backup().await.expect("a store").1.try_concat().await.expect("a backup")
+async fn backup(app: &TestApp) -> Snapshot {
+    back_up(&app.portal, app.now()).await
+}
+
+/// Returns all accounts, without their sessions.
+async fn accounts(app: &TestApp) -> Vec<AccountLine> {
+    let mut lines = app.portal.accounts().await.expect("a store").try_concat().await.expect("a list");
+    lines.sort_by_key(|line| line.address.address.clone());
+    lines.into_iter().map(|line| AccountLine { sessions: 0, ..line }).collect()
+}
+
+fn holder_key(person: &Person<'_>) -> Key {
+    Key::new(person.visit.session.holder, "holder")
+}
+
+async fn factor_states(app: &TestApp, key: &Key) -> Vec<Vec<u8>> {
+    let record = app.store.load(key, app.now()).await.expect("a store").expect("a record");
+    let holder: Holder = records::open(&Sealer::with_key(&Secret::new([1; 32])), key, &record.value).expect("a holder");
+    holder.factors.iter().map(|factor| factor.state.expose().clone()).collect()
+}
+
+/// Returns a portal and a backup after which a factor, a group and an account were removed, an account enrolled its
+/// first factor, and another one was created.
+async fn changed_after_backup() -> (TestApp, Snapshot) {
+    let (app, admins) = (TestApp::open().await, "admins".parse().expect("a group"));
+    app.account(ADA).await.pairs_app().await;
+    app.portal.set_group(&address(ADA), &admins, true).await.expect("done");
+    let bob = app.account(BOB).await;
+    app.account(EVE).await;
+    let backup = backup(&app).await;
+    app.portal.reset_factors(&address(ADA)).await.expect("done");
+    app.portal.set_group(&address(ADA), &admins, false).await.expect("done");
+    app.portal.delete_for_operator(&address(EVE)).await.expect("done");
+    bob.pairs_app().await;
+    app.account("new@example.org").await.pairs_app().await;
+    (app, backup)
 }
 
 async fn create_app_password(app: &TestApp, visit: &Visit) {
@@ -53,7 +87,7 @@ async fn restored_account_has_its_factors_and_no_sessions() {
     let visitor = app.person().await;
     create_app_password(&app, &ada.visit).await;
     let before = app.portal.account(&address(ADA)).await.expect("an account");
-    let restored = restore(&app, backup(&app).await, &MemoryStore::default()).await;
+    let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
     let account = restored.portal.account(&address(ADA)).await.expect("an account");
     assert_eq!((&account.factors, &account.activity), (&before.factors, &before.activity));
     assert_eq!((before.sessions.len(), account.sessions.len()), (1, 0));
@@ -67,27 +101,142 @@ async fn account_whose_index_entry_the_backup_lacks_gets_it_back() {
     let app = TestApp::open().await;
     app.account(ADA).await;
     let mut backup = backup(&app).await;
-    backup.retain(|value| value.key.name() != "account-of-address");
-    let restored = restore(&app, backup, &MemoryStore::default()).await;
-    assert!(restored.portal.account(&address(ADA)).await.is_err());
-    assert_eq!(restored.portal.complete_index().await.expect("a store"), 1);
+    backup.values.retain(|value| value.key.name() != "account-of-address");
+    let (restored, _) = restore(&app, &backup, Arc::default()).await;
     assert!(restored.portal.account(&address(ADA)).await.is_ok());
-    assert_eq!(restored.portal.complete_index().await.expect("a store"), 0);
 }
 
 #[tokio::test]
-async fn account_that_was_deleted_since_the_backup_stays_deleted() {
-    let app = TestApp::open().await;
-    for name in [ADA, "bob@example.org"] {
-        app.account(name).await;
+async fn restore_keeps_the_accounts_of_the_newer_store_and_notifies_their_owners() {
+    let (app, backup) = changed_after_backup().await;
+    let expected = accounts(&app).await;
+    let activity = app.portal.account(&address(ADA)).await.expect("an account").activity;
+    let (restored, report) = restore(&app, &backup, app.store.clone()).await;
+    assert_eq!(accounts(&restored).await, expected);
+    assert_eq!(restored.portal.account(&address(ADA)).await.expect("an account").activity, activity);
+    assert_eq!((report.accounts_from_newer_store, report.accounts_from_backup.len()), (3, 0));
+    let emails = restored.letters().await;
+    assert_eq!(emails.iter().filter(|email| email.text.expose().contains("from a backup")).count(), 3);
+    for name in [BOB, "new@example.org"] {
+        assert!(matches!(restored.person().await.signs_in(name).await, Ok(SignIn::Second(_))), "{name}");
     }
+}
+
+#[tokio::test]
+async fn restore_interrupted_at_any_store_call_can_be_repeated_without_undoing_revocations() {
+    let (app, backup) = changed_after_backup().await;
+    let (expected, before) = (accounts(&app).await, app.store.snapshot());
+    for calls in 0.. {
+        let (failing, recovered) = (MemoryStore::default(), Arc::new(MemoryStore::default()));
+        failing.restore_snapshot(&before);
+        failing.fail_after(calls);
+        let outcome = restore_over(&failing, &backup, app.now()).await;
+        recovered.restore_snapshot(&failing.snapshot());
+        let (restored, _) = restore(&app, &backup, recovered).await;
+        assert_eq!(accounts(&restored).await, expected, "interrupted after {calls} calls");
+        if outcome.is_ok() {
+            assert!(calls > 10, "{calls}");
+            break;
+        }
+    }
+}
+
+#[tokio::test]
+async fn damaged_and_lost_accounts_are_taken_from_the_backup_and_reported() {
+    let app = TestApp::open().await;
+    let (ada, bob) = (app.account(ADA).await, app.account(BOB).await);
+    app.account(EVE).await;
+    let (backup, expected) = (backup(&app).await, accounts(&app).await);
+    let damage = Write::new(holder_key(&ada), Expect::Anything, vec![0; 99], None);
+    app.store.write(damage, app.now()).await.expect("a store");
+    app.store.delete(&holder_key(&bob), Expect::Anything, app.now()).await.expect("a store");
+    let (restored, mut report) = restore(&app, &backup, app.store.clone()).await;
+    assert_eq!(accounts(&restored).await, expected);
+    report.accounts_from_backup.sort_by_key(ToString::to_string);
+    assert_eq!(report.accounts_from_backup, [address(ADA), address(BOB)]);
+}
+
+#[tokio::test]
+async fn used_invitation_and_expired_account_do_not_return() {
+    let month = Duration::from_hours(30 * 24);
+    let app = TestApp::with(Settings { unused_lasts: Some(month), ..Settings::default() }).await;
+    let ada = app.account(ADA).await;
+    app.portal.invite(&address(BOB), Language::English).await.expect("an invitation");
     let backup = backup(&app).await;
-    app.advance(Duration::from_hours(30 * 24));
-    app.portal.delete_for_operator(&address(ADA)).await.expect("done");
-    let unaware = restore(&app, backup.clone(), &MemoryStore::default()).await;
-    assert!(unaware.portal.account(&address(ADA)).await.is_ok(), "nobody could know");
-    let restored = restore(&app, backup, &app.store).await;
-    assert!(restored.portal.account(&address(ADA)).await.is_err());
-    assert!(restored.portal.account(&address("bob@example.org")).await.is_ok());
-    restored.account(ADA).await;
+    ada.pairs_app().await;
+    app.account(BOB).await;
+    restore(&app, &backup, app.store.clone()).await;
+    assert!(app.store.keys(app.now()).iter().all(|key| key.name() != "invitation"));
+    app.advance(month * 2);
+    let (restored, _) = restore(&app, &backup, app.store.clone()).await;
+    assert_eq!(accounts(&restored).await, []);
+}
+
+#[tokio::test]
+async fn store_older_than_the_backup_does_not_win() {
+    let (app, first) = changed_after_backup().await;
+    let (standby, _) = restore(&app, &first, Arc::default()).await;
+    let (restored, report) = restore(&app, &backup(&app).await, standby.store.clone()).await;
+    assert!(!report.used_newer_store);
+    assert_eq!(accounts(&restored).await, accounts(&app).await);
+}
+
+#[tokio::test]
+async fn account_created_in_an_emptied_store_does_not_take_over_the_address() {
+    let app = TestApp::open().await;
+    app.account(ADA).await.pairs_app().await;
+    let (backup, expected) = (backup(&app).await, accounts(&app).await);
+    app.store.restore_snapshot(&MemoryStore::default().snapshot());
+    app.portal.check_identity().await.expect_err("the store was emptied");
+    app.account(ADA).await;
+    let (restored, _) = restore(&app, &backup, app.store.clone()).await;
+    assert_eq!(accounts(&restored).await, expected);
+}
+
+#[tokio::test]
+async fn store_in_a_newer_format_contributes_only_its_deletions() {
+    let (app, backup) = changed_after_backup().await;
+    let upgrade = Write::new(Key::new(PORTAL_SLOT, "version"), Expect::Anything, b"999".to_vec(), None);
+    app.store.write(upgrade, app.now()).await.expect("a store");
+    let (restored, report) = restore(&app, &backup, app.store.clone()).await;
+    assert_eq!((report.used_newer_store, report.accounts_from_backup.len()), (false, 2));
+    assert!(restored.portal.account(&address(EVE)).await.is_err());
+}
+
+#[tokio::test]
+async fn move_keeps_recovery_codes_app_passwords_and_counters_unless_its_file_is_a_day_old() {
+    let app = TestApp::open().await;
+    let ada = app.account(ADA).await;
+    ada.pairs_app().await;
+    app.portal.renew_recovery_codes(&ada.visit).await.expect("codes");
+    create_app_password(&app, &ada.visit).await;
+    app.portal.begin_hotp(&ada.visit, hotp::Setting::default(), None).await.expect("an enrolment");
+    let (key, backup) = (holder_key(&ada), Snapshot { is_move: true, ..backup(&app).await });
+    let (moved, _) = restore(&app, &backup, Arc::default()).await;
+    assert_eq!(factor_states(&moved, &key).await, factor_states(&app, &key).await);
+    assert_eq!(accounts(&moved).await[0].app_passwords, 1);
+    assert!(moved.letters().await.is_empty());
+
+    app.advance(Duration::from_hours(24));
+    let (late, _) = restore(&app, &backup, Arc::default()).await;
+    assert_ne!(factor_states(&late, &key).await, factor_states(&app, &key).await);
+    assert_eq!(accounts(&late).await[0].app_passwords, 0);
+}
+
+#[tokio::test]
+async fn vaults_come_from_the_earlier_snapshot_and_accounts_from_the_later_one() {
+    let app = TestApp::open().await;
+    let vault = Key::new("slot", "vault");
+    let sealed = Sealer::with_key(&Secret::new([1; 32])).seal(&vault, b"entries", &SeededEntropy::new(1));
+    app.store.write(Write::new(vault.clone(), Expect::Absent, sealed, None), app.now()).await.expect("a store");
+    let earlier = backup(&app).await;
+    app.store.delete(&vault, Expect::Anything, app.now()).await.expect("a store");
+    app.account(ADA).await;
+    let mut later = backup(&app).await;
+    later.take_vaults_from(earlier);
+    for store in [Arc::default(), app.store.clone()] {
+        let (restored, _) = restore(&app, &later, store).await;
+        assert!(restored.store.keys(app.now()).contains(&vault));
+        assert_eq!(accounts(&restored).await.len(), 1);
+    }
 }

@@ -60,19 +60,76 @@ async fn moved_store_is_not_opened_again() {
             assert!(status == 1 && said.contains("the store was moved"), "{said}");
         }
         let (status, said) = restore(&target, &file, &[]);
-        assert_eq!(status, 0, "{said}");
+        assert!(status == 0 && said.contains("HOTP counters are unchanged"), "{said}");
         assert_eq!(target.json(&["list"])[0]["address"], ADA);
         let (status, said) = postern.run(&["restore", "--undo-move"], &[], &[]);
         assert_eq!(status, 0, "{said}");
         assert_eq!(postern.json(&["list"])[0]["address"], ADA);
     }
-    let mut running = Postern::redis().with_ada().await.running();
-    let (status, said) = running.run(&["backup", "moved.backup", "--move"], &[], &[]);
-    assert_eq!(status, 0, "{said}");
-    assert_eq!(running.process.ended(), Some(1), "a portal that runs over it ends");
-    let running = Postern::embedded().await.running();
-    let (status, said) = running.run(&["backup", "moved.backup", "--move"], &[], &[]);
-    assert!(status == 1 && said.contains("stop the portal"), "{said}");
+}
+
+#[tokio::test]
+async fn move_and_restore_are_refused_while_a_portal_runs() {
+    for postern in [Postern::embedded().await, Postern::redis()] {
+        let mut postern = postern.running();
+        let (status, said) = postern.run(&["backup", "moved.backup", "--move"], &[], &[]);
+        assert!(status == 1 && said.contains("stop the portal"), "{said}");
+        let (status, said) = restore(&postern, &back_up(&postern), &["--replace"]);
+        assert!(status == 1 && said.to_lowercase().contains("stop"), "{said}");
+        postern.process.stop();
+        let (status, said) = postern.run(&["backup", "moved.backup", "--move"], &[], &[]);
+        assert_eq!(status, 0, "{said}");
+    }
+}
+
+#[tokio::test]
+async fn replace_keeps_revocations_in_both_stores_unless_they_are_discarded() {
+    for postern in [Postern::embedded().await, Postern::redis()] {
+        let (postern, key, secret) = postern.with_ada().await.with_client().await;
+        let file = back_up(&postern);
+        let replace = || {
+            let (status, said) = restore(&postern, &file, &["--replace"]);
+            assert!(status == 0 && said.contains("No revocation in that store was undone"), "{said}");
+        };
+        postern.accounts(&["reset-factors", ADA, "--yes"]).expect("done");
+        postern.clients(&["disable", &key]).expect("done");
+        replace();
+        assert_eq!(postern.json(&["list"])[0]["factors"], json!([]));
+        assert!(!postern.knows(&key, &secret).await);
+
+        postern.accounts(&["delete", ADA, "--yes"]).expect("done");
+        postern.clients(&["delete", &key, "--yes"]).expect("done");
+        replace();
+        assert_eq!((postern.json(&["list"]), postern.clients_json(&["list"])), (json!([]), json!([])));
+
+        let (status, said) = restore(&postern, &file, &["--replace", "--discard-newer"]);
+        assert!(status == 0 && said.contains("may have come back"), "{said}");
+        replace();
+        assert_eq!(postern.json(&["list"])[0]["factors"], json!(["totp"]));
+    }
+}
+
+#[tokio::test]
+async fn restore_killed_while_writing_leaves_the_existing_store_in_place() {
+    let postern = Postern::embedded().await.with_ada().await;
+    let (file, folder) = (back_up(&postern), postern.process.folder());
+    postern.accounts(&["delete", ADA, "--yes"]).expect("done");
+    // The kernel kills the process with SIGXFSZ at its first write to a store. Opening a valid store writes to
+    // it, so a placeholder stands in for the existing one.
+    let (store, copy) = (folder.join("postern.redb"), folder.join("copy"));
+    std::fs::rename(&store, &copy).expect("a file");
+    std::fs::write(&store, "existing").expect("a file");
+    let command = postern.process.command(&["restore", file.to_str().expect("a path"), "--replace"]);
+    let mut limited = std::process::Command::new("sh");
+    limited.args(["-c", "ulimit -f 1; exec \"$@\"", "sh"]).arg(command.get_program()).args(command.get_args());
+    limited.envs(command.get_envs().filter_map(|(name, value)| Some((name, value?)))).current_dir(folder);
+    assert!(!limited.output().expect("a shell").status.success());
+    assert_eq!(std::fs::read(&store).expect("a file"), b"existing");
+
+    std::fs::rename(&copy, &store).expect("a file");
+    let (status, said) = restore(&postern, &file, &["--replace"]);
+    assert_eq!((status, postern.json(&["list"])), (0, json!([])), "{said}");
+    assert!(!folder.join("restoring").exists());
 }
 
 #[tokio::test]
@@ -124,11 +181,17 @@ async fn every_moment_since_a_backup_can_be_restored() {
     postern.process.stop();
     for (at, accounts) in [(&before, json!([["totp"]])), (&without_factors, json!([[]])), (&deleted, json!([]))] {
         let empty = Postern::nowhere();
-        let (status, said) = empty.run(&["restore", &path, "--at", at], &[], &[]);
+        let (status, said) = empty.run(&["restore", &path, "--at", at, "--discard-newer"], &[], &[]);
         assert_eq!(status, 0, "{said}");
         let found = empty.json(&["list"]);
         let factors = found.as_array().expect("a list").iter().map(|account| account["factors"].clone());
         assert_eq!(json!(factors.collect::<Vec<_>>()), accounts, "{at}: {said}");
+    }
+    // By default the whole journal is replayed, and --at undoes no revocation.
+    for args in [&[][..], &["--at", &before]] {
+        let empty = Postern::nowhere();
+        let (status, said) = restore(&empty, &folder, args);
+        assert_eq!((status, empty.json(&["list"])), (0, json!([])), "{said}");
     }
     let (status, said) = Postern::nowhere().run(&["restore", &path, "--at", "2026-01-01T00:00:00Z"], &[], &[]);
     assert!(status == 1 && said.contains("no backup that was made before"), "{said}");
@@ -138,14 +201,17 @@ async fn every_moment_since_a_backup_can_be_restored() {
     let journal = journal.filter(|path| path.extension().is_some_and(|it| it == "journal")).min().expect("a journal");
     let whole = std::fs::read(&journal).expect("a file");
     let mut changed = whole.clone();
-    changed[whole.len() / 2] ^= 1;
+    // The highest byte of the first entry's length.
+    changed[26] ^= 1;
     std::fs::write(&journal, changed).expect("a file");
-    let restore = || Postern::nowhere().run(&["restore", &path, "--at", &deleted], &[], &[]);
+    let (status, said) = restore(&Postern::nowhere(), &folder, &["--partial"]);
+    assert!(status == 0 && said.contains("cannot be replayed"), "{said}");
+    let restore = || Postern::nowhere().run(&["restore", &path, "--check"], &[], &[]);
     let (status, said) = restore();
     assert!(status == 1 && said.contains("damaged"), "{said}");
     std::fs::write(&journal, &whole[..whole.len() - 1]).expect("a file");
     let (status, said) = restore();
-    assert!(status == 0 && said.contains("the journal continues it until"), "{said}");
+    assert!(status == 0 && said.contains("the last journal entry is incomplete"), "{said}");
     std::fs::write(&journal, whole).expect("a file");
 
     // A command that opens the store itself writes no journal.
@@ -216,6 +282,9 @@ async fn master_key_is_changed_while_the_portal_runs() {
         postern.process.stop();
         let (status, said) = postern.run(&["serve"], &[("POSTERN_MASTER_KEY", &new)], &[]);
         assert!(status == 1 && said.contains("a master key that is not given"), "{said}");
+        let (status, said) = postern.run(&["rotate-keys", "--drop-old"], &[], &[]);
+        assert!(status == 0 && said.contains("Remove the older keys"), "{said}");
+        postern.process.set("POSTERN_MASTER_KEY", &new);
         assert!(postern.accounts(&["list"]).expect("a list").contains(ADA));
     }
 }

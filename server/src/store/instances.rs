@@ -1,0 +1,62 @@
+//! Leases by which commands detect that a portal is running on a shared store.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::HEXLOWER;
+use postern_core::port::{Clock as _, Entropy as _, Expect, Key, Store, StoreFault, Write};
+
+use crate::platform::{SystemClock, SystemEntropy};
+
+const NAME: &str = "instance";
+const LIFETIME: Duration = Duration::from_secs(30);
+const RENEWAL_INTERVAL: Duration = Duration::from_secs(10);
+
+/// A record that exists while this process serves requests.
+pub struct InstanceLease {
+    store: Arc<dyn Store>,
+    key: Key,
+}
+
+impl InstanceLease {
+    pub async fn acquire(store: Arc<dyn Store>) -> Self {
+        let mut id = [0; 8];
+        SystemEntropy.fill(&mut id);
+        let lease = Self { store, key: Key::new(HEXLOWER.encode(&id), NAME) };
+        lease.renew().await;
+        lease
+    }
+
+    /// Renews the lease until `work` ends, and then releases it.
+    pub async fn hold_during<T>(self, work: impl Future<Output = T>) -> T {
+        let renewing = async {
+            loop {
+                tokio::time::sleep(RENEWAL_INTERVAL).await;
+                self.renew().await;
+            }
+        };
+        let output = tokio::select! {
+            output = work => output,
+            never = renewing => never,
+        };
+        // If this fails, the lease expires.
+        let _ = self.store.delete(&self.key, Expect::Anything, SystemClock.now()).await;
+        output
+    }
+
+    async fn renew(&self) {
+        let now = SystemClock.now();
+        let write = Write::new(self.key.clone(), Expect::Anything, Vec::new(), Some(now + LIFETIME));
+        // The health check reports an unavailable store.
+        let _ = self.store.write(write, now).await;
+    }
+}
+
+/// Fails if a portal holds a lease on the store.
+pub async fn check_no_instances(store: &dyn Store) -> Result<(), StoreFault> {
+    if store.slots(NAME, SystemClock.now()).await?.is_empty() {
+        return Ok(());
+    }
+    let seconds = LIFETIME.as_secs();
+    Err(StoreFault(format!("it is in use: stop the portal on all machines. If one was killed, wait {seconds} seconds")))
+}
