@@ -20,7 +20,7 @@ resource "aws_ecs_task_definition" "restore" {
       logConfiguration = local.container.logConfiguration
     },
     merge(local.container, {
-      command   = ["restore", "/backup"]
+      command   = ["restore", "/backup", "--replace"]
       dependsOn = [{ containerName = "download", condition = "SUCCESS" }]
       mountPoints = [
         { sourceVolume = "backup", containerPath = "/backup", readOnly = true },
