@@ -154,6 +154,10 @@ impl App {
         let peers = Peers { bounds, proxies: proxies.trusted() };
         let (https, health) = (config.public_origin.is_https(), store_health);
         let backups = BackupSchedule::new(config.backup.clone(), &opened, Arc::clone(&portal), figures.cloned())?;
+        // After the journal has started, so that it contains the checkpoint.
+        if let last_commit @ Some(_) = opened.last_commit() {
+            portal.add_checkpoint(last_commit).await;
+        }
         let orders = config.tls.as_ref().zip(tls.as_ref()).and_then(|(settings, tls)| match &settings.certificate {
             CertificateSource::Files(_) => None,
             CertificateSource::Acme(settings) => {

@@ -164,6 +164,12 @@ impl Restore<'_> {
     async fn plan(&self, snapshot: Snapshot, replaced: Option<&dyn Store>) -> Result<RestorePlan, ServeError> {
         let replaced = replaced.filter(|_| !self.args.discard_newer);
         let plan = self.restorer.plan(snapshot, replaced).await;
+        if plan.report.has_diverged {
+            return Err(refused(
+                "the existing store has accounts, vaults or API keys, but does not continue this backup: it belongs to \
+                 another portal, or was rolled back or emptied. Nothing was changed; add --discard-newer to discard it",
+            ));
+        }
         plan.report.problems.iter().try_for_each(|problem| self.accept_loss(problem))?;
         if replaced.is_some() && !plan.report.used_newer_store {
             println!(

@@ -24,8 +24,23 @@ pub(super) const DELETIONS: (Duration, usize) = (Duration::from_hours(400 * 24),
 /// Enough for a year of hourly backups.
 pub(super) const MAX_CHECKPOINTS: usize = 10_000;
 
-/// The log of the states that this store descends from: the last commit numbers of the stores that it was restored from,
-/// and a random id for each backup of a store that does not number its commits.
+/// The length of a checkpoint's random id in bytes.
+const CHECKPOINT_ID: usize = 16;
+
+/// Returns a random id, followed by the number of the last commit before it if the store numbers them.
+pub(super) fn new_checkpoint(entropy: &dyn Entropy, position: Option<u64>) -> Vec<u8> {
+    let mut checkpoint = vec![0; CHECKPOINT_ID];
+    entropy.fill(&mut checkpoint);
+    checkpoint.extend(position.into_iter().flat_map(u64::to_be_bytes));
+    checkpoint
+}
+
+pub(super) fn position_before(checkpoint: &[u8]) -> Option<u64> {
+    checkpoint.get(CHECKPOINT_ID..)?.try_into().ok().map(u64::from_be_bytes)
+}
+
+/// The log of the states that this store descends from: a checkpoint for each backup, each restore, and each start of a
+/// portal on the embedded store.
 pub(super) fn checkpoints() -> Key {
     identity_key("checkpoints")
 }
@@ -82,22 +97,24 @@ impl Portal {
     /// [position](postern_core::port::Scan::position).
     pub async fn backup(&self) -> Answer<(Option<u64>, impl Stream<Item = Answer<Vec<StoredValue>>> + use<>)> {
         let now = self.backend.clock.now();
-        let mut scan = self.backend.store.scan(Scope::Everything, now).await?;
+        let last_commit = self.backend.store.scan(Scope::Everything, now).await?.position();
+        self.add_checkpoint(last_commit).await;
+        let scan = self.backend.store.scan(Scope::Everything, now).await?;
         let position = scan.position();
-        if position.is_none() {
-            let mut value = vec![0; 16];
-            self.backend.entropy.fill(&mut value);
-            let checkpoint = LogEntry { log: checkpoints(), value, most: MAX_CHECKPOINTS, ends: None };
-            // A full store can still be backed up; the previous checkpoint then identifies the backup.
-            figures::follow_up("backup checkpoint", self.backend.store.append(checkpoint, now).await);
-            scan = self.backend.store.scan(Scope::Everything, now).await?;
-        }
         let pages = stream::try_unfold(scan, move |mut scan| async move {
             let Some(mut values) = scan.next().await? else { return Ok(None) };
             values.retain(|value| value.is_lasting(now));
             Ok(Some((values, scan)))
         });
         Ok((position, pages))
+    }
+
+    /// Distinguishes the store from all earlier copies of it. A failure is only logged, so that a full store can still
+    /// be opened and backed up.
+    pub async fn add_checkpoint(&self, last_commit: Option<u64>) {
+        let value = new_checkpoint(&*self.backend.entropy, last_commit);
+        let checkpoint = LogEntry { log: checkpoints(), value, most: MAX_CHECKPOINTS, ends: None };
+        figures::follow_up("backup checkpoint", self.backend.store.append(checkpoint, self.backend.clock.now()).await);
     }
 
     /// Returns what seals the hashes of this portal's backups.

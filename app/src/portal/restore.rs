@@ -1,8 +1,8 @@
 //! Restores a backup without undoing revocations.
 //!
 //! If the store that is replaced contains the backup's checkpoint, it is newer than the backup, and each of its readable
-//! values wins. The backup supplies the vaults and whatever that store has lost. A store without the checkpoint, such as
-//! a standby copy or a Redis that was emptied, contributes only its list of deleted accounts.
+//! values wins. The backup supplies whatever that store has lost. A store without the checkpoint, such as a standby
+//! copy or a Redis that was emptied, must not be replaced if it is in use.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -11,7 +11,10 @@ use std::time::Duration;
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 
 use super::addresses::address_of;
-use super::backup::{CODES_LAST, DELETIONS, MAX_CHECKPOINTS, backup_seal, checkpoints, deletions, restored};
+use super::backup::{
+    CODES_LAST, DELETIONS, MAX_CHECKPOINTS, backup_seal, checkpoints, deletions, new_checkpoint, position_before,
+    restored,
+};
 use super::keys::HOLDER;
 use super::notifications::language_of;
 use super::opening::{MOVED, RESTORING, STORE_VERSION};
@@ -64,6 +67,8 @@ pub struct RestoreReport {
     pub is_move: bool,
     /// The replaced store is newer than the snapshot, and its values were kept.
     pub used_newer_store: bool,
+    /// The replaced store has accounts, vaults or API keys, but does not continue the snapshot. Writing destroys them.
+    pub has_diverged: bool,
     pub accounts_from_newer_store: usize,
     /// The accounts whose changes after the snapshot are lost.
     pub accounts_from_backup: Vec<MailAddress>,
@@ -130,7 +135,29 @@ struct Merge {
     merged: Values,
     deleted_accounts: Vec<Vec<u8>>,
     checkpoints: Vec<Vec<u8>>,
+    /// The last commit of the snapshot, or of the newer store once that is used.
+    position: Option<u64>,
     report: RestoreReport,
+}
+
+impl Merge {
+    /// Returns whether a store with these checkpoints and this last commit contains all changes of the snapshot.
+    fn is_continued_by(&self, history: &[Vec<u8>], last_commit: Option<u64>) -> bool {
+        let Some(index) = history.iter().position(|entry| Some(entry) == self.checkpoints.first()) else {
+            return false;
+        };
+        // The journal extends a snapshot beyond its checkpoint, and the store may have branched off in between.
+        let reached = history[..index].last().map_or(last_commit, |next| position_before(next));
+        self.position.is_none_or(|position| reached.is_some_and(|reached| reached.wrapping_sub(position) < SAME_STORE))
+    }
+
+    fn drop_deleted_accounts(&mut self) {
+        let slots: BTreeSet<_> = self.deleted_accounts.iter().map(Vec::as_slice).collect();
+        for values in [&mut self.backup, &mut self.merged] {
+            let removed = values.extract_if(.., |(key, _), _| slots.contains(key.slot().as_bytes()));
+            self.report.deleted_records += removed.filter(|((_, kind), _)| *kind == ValueKind::Record).count();
+        }
+    }
 }
 
 /// Decides what a restored store contains.
@@ -173,16 +200,18 @@ impl Restorer {
             checkpoints: take_log(&mut backup, checkpoints()),
             backup,
             merged: Values::new(),
+            position: snapshot.position,
             report: RestoreReport { is_move: snapshot.is_move && age < MOVE_PERIOD, ..RestoreReport::default() },
         };
-        prepend_missing(&mut merge.checkpoints, snapshot.position.map(|position| position.to_be_bytes().to_vec()));
         if let Some(replaced) = replaced
-            && let Err(fault) = self.carry_over(&mut merge, replaced, snapshot.position).await
+            && let Err(fault) = self.carry_over(&mut merge, replaced).await
         {
             merge.report.is_move = false;
             merge.report.problems.insert(format!("the store that is replaced cannot be read completely: {fault}"));
         }
-        let Merge { backup, mut merged, deleted_accounts, checkpoints: history, mut report } = merge;
+        merge.drop_deleted_accounts();
+        let Merge { backup, mut merged, deleted_accounts, checkpoints: mut history, position, mut report } = merge;
+        history.insert(0, new_checkpoint(&*self.entropy, position));
         for ((key, kind), mut content) in backup {
             match self.prepare(&key, &mut content, !report.is_move) {
                 Ok(Some(address)) => report.accounts_from_backup.push(address),
@@ -206,31 +235,31 @@ impl Restorer {
         RestorePlan { values: merged, report, now: self.now }
     }
 
-    async fn carry_over(&self, merge: &mut Merge, store: &dyn Store, position: Option<u64>) -> Result<(), StoreFault> {
+    async fn carry_over(&self, merge: &mut Merge, store: &dyn Store) -> Result<(), StoreFault> {
         let mut deleted = store.recent(&deletions(), DELETIONS.1, self.now).await?;
         prepend_missing(&mut deleted, std::mem::take(&mut merge.deleted_accounts));
-        let slots: BTreeSet<_> = deleted.iter().map(Vec::as_slice).collect();
-        let removed = merge.backup.extract_if(.., |(key, _), _| slots.contains(key.slot().as_bytes()));
-        merge.report.deleted_records += removed.filter(|((_, kind), _)| *kind == ValueKind::Record).count();
         merge.deleted_accounts = deleted;
+        merge.drop_deleted_accounts();
 
         let version = store.load(&identity_key("version"), self.now).await?;
         let version = version.map(|found| String::from_utf8_lossy(&found.value).into_owned()).unwrap_or_default();
-        merge.report.is_move &= [MOVED, RESTORING].contains(&version.as_str());
+        let is_closed = [MOVED, RESTORING].contains(&version.as_str());
+        merge.report.is_move &= is_closed;
         let mut scan = store.scan(Scope::Everything, self.now).await?;
-        let mut history = store.recent(&checkpoints(), MAX_CHECKPOINTS, self.now).await?;
-        prepend_missing(&mut history, scan.position().map(|position| position.to_be_bytes().to_vec()));
-        let is_newer = match position {
-            Some(position) => history
-                .iter()
-                .filter_map(|entry| u64::from_be_bytes(entry.as_slice().try_into().ok()?).checked_sub(position))
-                .any(|commits| commits < SAME_STORE),
-            None => merge.checkpoints.first().is_some_and(|checkpoint| history.contains(checkpoint)),
-        };
-        if !is_newer || version.parse::<u32>().is_ok_and(|version| version > STORE_VERSION) {
+        // Restores append without trimming the log.
+        let history = store.recent(&checkpoints(), 2 * MAX_CHECKPOINTS, self.now).await?;
+        if !merge.is_continued_by(&history, scan.position()) {
+            // Nothing has changed in a closed store since its last checkpoint.
+            let is_superseded = is_closed && history.first().is_none_or(|last| merge.checkpoints.contains(last));
+            while !is_superseded && let Some(values) = scan.next().await? {
+                merge.report.has_diverged |= values.iter().any(|value| self.is_user_data(value));
+            }
             return Ok(());
         }
-        (merge.checkpoints, merge.report.used_newer_store) = (history, true);
+        if version.parse::<u32>().is_ok_and(|version| version > STORE_VERSION) {
+            return Ok(());
+        }
+        (merge.checkpoints, merge.position, merge.report.used_newer_store) = (history, scan.position(), true);
         if let Err(error) = master_keys::check_keys(store, &self.sealer, self.now).await {
             merge.report.problems.insert(error.to_string());
         }
@@ -241,6 +270,16 @@ impl Restorer {
         }
         self.drop_deleted(merge, store).await;
         Ok(())
+    }
+
+    /// Returns whether a value is a vault, an API key or an account, even one that is sealed with another master key.
+    fn is_user_data(&self, StoredValue { key, content }: &StoredValue) -> bool {
+        match content {
+            Content::Record(record, _) if key.name() == HOLDER => {
+                !records::open::<Holder>(&self.sealer, key, &record.value).is_ok_and(|holder| holder.account.is_none())
+            }
+            _ => matches!(key.name(), "vault" | "client"),
+        }
     }
 
     fn keep_newer(&self, merge: &mut Merge, value: StoredValue) {

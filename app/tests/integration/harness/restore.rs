@@ -23,6 +23,7 @@ pub async fn restore_over(store: &dyn Store, backup: &Snapshot, now: Timestamp) 
     let plan = restorer.plan(backup.clone(), exists.then_some(store)).await;
     match plan.report.problems.first() {
         Some(problem) => Err(StoreFault(problem.clone())),
+        None if plan.report.has_diverged => Err(StoreFault("the store has diverged".to_owned())),
         None => plan.write(store).await,
     }
 }

@@ -173,24 +173,59 @@ async fn used_invitation_and_expired_account_do_not_return() {
 }
 
 #[tokio::test]
-async fn store_older_than_the_backup_does_not_win() {
+async fn store_older_than_the_backup_is_refused() {
     let (app, first) = changed_after_backup().await;
     let (standby, _) = restore(&app, &first, Arc::default()).await;
-    let (restored, report) = restore(&app, &backup(&app).await, standby.store.clone()).await;
-    assert!(!report.used_newer_store);
-    assert_eq!(accounts(&restored).await, accounts(&app).await);
+    let refused = restore_over(&*standby.store, &backup(&app).await, app.now()).await;
+    assert_eq!(refused.expect_err("a refusal").0, "the store has diverged");
 }
 
 #[tokio::test]
-async fn account_created_in_an_emptied_store_does_not_take_over_the_address() {
-    let app = TestApp::open().await;
-    app.account(ADA).await.pairs_app().await;
-    let (backup, expected) = (backup(&app).await, accounts(&app).await);
+async fn emptied_store_is_refused_once_it_has_an_account() {
+    let (app, backup) = changed_after_backup().await;
     app.store.restore_snapshot(&MemoryStore::default().snapshot());
     app.portal.check_identity().await.expect_err("the store was emptied");
     app.account(ADA).await;
+    let refused = restore_over(&*app.store, &backup, app.now()).await;
+    assert_eq!(refused.expect_err("a refusal").0, "the store has diverged");
+}
+
+#[tokio::test]
+async fn interrupted_restore_into_an_empty_store_can_be_repeated() {
+    let (app, backup) = changed_after_backup().await;
+    for calls in 0.. {
+        let (failing, recovered) = (MemoryStore::default(), Arc::new(MemoryStore::default()));
+        failing.fail_after(calls);
+        if restore_over(&failing, &backup, app.now()).await.is_ok() {
+            break;
+        }
+        recovered.restore_snapshot(&failing.snapshot());
+        let (restored, _) = restore(&app, &backup, recovered).await;
+        assert_eq!(accounts(&restored).await.len(), 3, "interrupted after {calls} calls");
+    }
+}
+
+#[tokio::test]
+async fn store_that_branched_off_before_the_end_of_the_journal_is_refused() {
+    for (branched_at, continues) in [(9, false), (10, true)] {
+        let (app, backup) = changed_after_backup().await;
+        app.portal.add_checkpoint(Some(branched_at)).await;
+        app.portal.add_checkpoint(Some(99)).await;
+        let backup = Snapshot { position: Some(10), ..backup };
+        assert_eq!(restore_over(&*app.store, &backup, app.now()).await.is_ok(), continues);
+    }
+}
+
+#[tokio::test]
+async fn deleted_account_is_not_taken_from_the_newer_store() {
+    let app = TestApp::open().await;
+    let key = holder_key(&app.account(ADA).await);
+    let record = app.store.load(&key, app.now()).await.expect("a store").expect("a record");
+    app.portal.delete_for_operator(&address(ADA)).await.expect("done");
+    let backup = backup(&app).await;
+    app.store.write(Write::new(key, Expect::Anything, record.value, None), app.now()).await.expect("a store");
     let (restored, _) = restore(&app, &backup, app.store.clone()).await;
-    assert_eq!(accounts(&restored).await, expected);
+    assert_eq!(accounts(&restored).await, []);
 }
 
 #[tokio::test]

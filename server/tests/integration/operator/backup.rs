@@ -288,3 +288,20 @@ async fn master_key_is_changed_while_the_portal_runs() {
         assert!(postern.accounts(&["list"]).expect("a list").contains(ADA));
     }
 }
+
+#[tokio::test]
+async fn rolled_back_store_with_more_commits_does_not_count_as_newer() {
+    let postern = Postern::embedded().await.with_ada().await;
+    let [store, copy] = ["postern.redb", "copy"].map(|name| postern.process.folder().join(name));
+    std::fs::copy(&store, &copy).expect("a file");
+    postern.accounts(&["reset-factors", ADA, "--yes"]).expect("done");
+    let file = back_up(&postern);
+    std::fs::rename(&copy, &store).expect("a file");
+    for number in 0..12 {
+        postern.accounts(&["invite", &format!("user{number}@example.org")]).expect("done");
+    }
+    let (status, said) = restore(&postern, &file, &["--replace", "--partial"]);
+    assert!(status == 1 && said.contains("--discard-newer"), "{said}");
+    let (status, said) = restore(&postern, &file, &["--replace", "--discard-newer"]);
+    assert_eq!((status, &postern.json(&["list"])[0]["factors"]), (0, &json!([])), "{said}");
+}
