@@ -8,6 +8,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use postern_app::factors::FactorModules;
 use postern_app::portal::{self, RestorePlan, RestoreReport, Restorer, Snapshot};
+use postern_app::vault::Vaults;
 use postern_core::model::Timestamp;
 use postern_core::port::Store;
 use postern_core::seal::MasterBytes;
@@ -43,7 +44,7 @@ pub struct RestoreArgs {
     /// Leaves out unreadable records, and the journal after a gap or damage, instead of failing
     #[arg(long)]
     partial: bool,
-    /// Replaces an existing store, and keeps its newer accounts and API keys
+    /// Replaces an existing store, and keeps its newer accounts, vaults and API keys
     #[arg(long, conflicts_with = "check")]
     replace: bool,
 }
@@ -59,7 +60,8 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<(), ServeErro
     };
     let masters = config.known_master_keys()?.ok_or_else(|| config.no_master_keys())?;
     let methods = FactorModules::built_in(config.totp_skew.into()).methods();
-    let restorer = Restorer::new(&masters, platform.entropy, &methods, now).ok_or_else(|| config.no_master_keys())?;
+    let restorer = Restorer::new(&masters, platform.entropy, &methods, Vaults::page_keys, now)
+        .ok_or_else(|| config.no_master_keys())?;
     let command = Restore { config, args: &args, masters, restorer, now };
     let mut snapshot = command.read(path, args.at)?;
     let vaults_as_of = snapshot.as_of;
@@ -135,7 +137,7 @@ impl Restore<'_> {
             println!("the last journal entry is incomplete, as after a crash, and is left out");
         }
         let is_move = header.is_move && position == header.position && !self.args.discard_newer;
-        Ok(Snapshot { values: replay.apply_to(values), as_of, position, is_move })
+        Ok(Snapshot { values: replay.apply_to(values), as_of, position, is_move, rolls_back_vaults: false })
     }
 
     /// Returns the newest backup in a folder that was not made after `at`.
@@ -187,7 +189,7 @@ impl Restore<'_> {
         store::check_no_instances(&*target).await?;
         let exists = !target.is_vacant(&[], self.now).await?;
         if exists && !self.args.replace {
-            return Err(refused("the store is not empty: use --replace, which keeps its newer accounts and API keys"));
+            return Err(refused("the store is not empty: use --replace, which keeps its newer data"));
         }
         let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
         self.write(plan, &opened, as_of).await
@@ -261,7 +263,8 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
         return;
     }
     println!("Every account gets an email when the portal starts.");
-    println!("Vaults are as of {vaults_as_of}.");
+    println!("Vaults kept as they are in the newer store: {}", report.vaults_from_newer_store);
+    println!("Vaults taken from the backup, as of {vaults_as_of}: {}", report.vaults_from_backup);
     println!("Records that stay deleted: {}", report.deleted_records);
     if report.used_newer_store {
         println!("Accounts kept as they are in the newer store: {}", report.accounts_from_newer_store);

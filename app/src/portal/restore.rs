@@ -40,6 +40,13 @@ const MOVE_PERIOD: Duration = Duration::from_hours(24);
 /// How many values are written at once.
 const PAGE: usize = 1_000;
 
+/// The name of a vault's main record, and the slot of the values that all vaults share.
+const VAULT: &str = "vault";
+const ALL_VAULTS: &str = "vaults";
+
+/// Returns the keys of the pages that a vault's record refers to, or `None` if the record is unreadable.
+type VaultPages = fn(&Sealer, &Key, &[u8]) -> Option<Vec<Key>>;
+
 /// The contents of a backup, with its journal applied.
 #[derive(Clone, Debug)]
 pub struct Snapshot {
@@ -50,11 +57,14 @@ pub struct Snapshot {
     pub position: Option<u64>,
     /// Whether the store was closed for a move, so that nothing changed afterwards.
     pub is_move: bool,
+    /// Whether its vaults replace those of a newer store.
+    pub rolls_back_vaults: bool,
 }
 
 impl Snapshot {
     /// Replaces the vaults with those of an earlier snapshot. Vaults grant no access, so no revocation is undone.
     pub fn take_vaults_from(&mut self, earlier: Self) {
+        self.rolls_back_vaults = true;
         self.values.retain(|value| !is_vault_data(&value.key));
         self.values.extend(earlier.values.into_iter().filter(|value| is_vault_data(&value.key)));
     }
@@ -72,6 +82,8 @@ pub struct RestoreReport {
     pub accounts_from_newer_store: usize,
     /// The accounts whose changes after the snapshot are lost.
     pub accounts_from_backup: Vec<MailAddress>,
+    pub vaults_from_newer_store: usize,
+    pub vaults_from_backup: usize,
     /// The number of other records whose changes after the snapshot are lost, by kind. Excludes vaults.
     pub records_from_backup: BTreeMap<String, usize>,
     /// The number of records that are left out because they were deleted or expired after the snapshot.
@@ -106,10 +118,11 @@ fn record_kind(key: &Key) -> &str {
 }
 
 fn is_vault_data(key: &Key) -> bool {
-    key.slot() == "vaults" || matches!(record_kind(key), "vault" | "vault-opened")
+    key.slot() == ALL_VAULTS || matches!(record_kind(key), VAULT | "vault-opened")
 }
 
 /// Returns whether the newer store's value replaces the backup's. New kinds of record are carried over by default.
+/// Vaults are not carried over value by value, but each as a whole.
 fn is_carried_over(key: &Key) -> bool {
     key.slot() != PORTAL_SLOT && !is_vault_data(key)
 }
@@ -165,6 +178,7 @@ pub struct Restorer {
     sealer: Sealer,
     entropy: Arc<dyn Entropy>,
     factors: Factors,
+    vault_pages: VaultPages,
     now: Timestamp,
 }
 
@@ -177,10 +191,11 @@ impl Restorer {
         masters: &[MasterBytes],
         entropy: Arc<dyn Entropy>,
         methods: &[Arc<dyn FactorMethod>],
+        vault_pages: VaultPages,
         now: Timestamp,
     ) -> Option<Self> {
         let factors = Factors::new(methods.iter().map(|method| -> Arc<dyn Factor> { Arc::clone(method) as _ }));
-        Some(Self { sealer: Sealer::new(masters)?, entropy, factors, now })
+        Some(Self { sealer: Sealer::new(masters)?, entropy, factors, vault_pages, now })
     }
 
     /// Returns whether a portal with one of the master keys sealed this hash of a backup.
@@ -193,7 +208,7 @@ impl Restorer {
         let age = snapshot.as_of.until(self.now);
         let mut backup: Values = snapshot.values.into_iter().map(map_entry).collect();
         // These are written anew. Unused vaults are counted from the restore.
-        let obsolete = [identity_key("version"), master_keys::place(), Key::new("vaults", "unused-began")];
+        let obsolete = [identity_key("version"), master_keys::place(), Key::new(ALL_VAULTS, "unused-began")];
         backup.retain(|(key, _), _| !obsolete.contains(key));
         let mut merge = Merge {
             deleted_accounts: take_log(&mut backup, deletions()),
@@ -204,7 +219,7 @@ impl Restorer {
             report: RestoreReport { is_move: snapshot.is_move && age < MOVE_PERIOD, ..RestoreReport::default() },
         };
         if let Some(replaced) = replaced
-            && let Err(fault) = self.carry_over(&mut merge, replaced).await
+            && let Err(fault) = self.carry_over(&mut merge, replaced, !snapshot.rolls_back_vaults).await
         {
             merge.report.is_move = false;
             merge.report.problems.insert(format!("the store that is replaced cannot be read completely: {fault}"));
@@ -218,7 +233,7 @@ impl Restorer {
                 Ok(None) if kind == ValueKind::Record && is_carried_over(&key) => {
                     *report.records_from_backup.entry(record_kind(&key).to_owned()).or_default() += 1;
                 }
-                Ok(None) => {}
+                Ok(None) => report.vaults_from_backup += usize::from(key.name() == VAULT),
                 Err(fault) => {
                     report.problems.insert(format!("{fault}. Give all master keys that were in use (master_key)"));
                     continue;
@@ -235,7 +250,7 @@ impl Restorer {
         RestorePlan { values: merged, report, now: self.now }
     }
 
-    async fn carry_over(&self, merge: &mut Merge, store: &dyn Store) -> Result<(), StoreFault> {
+    async fn carry_over(&self, merge: &mut Merge, store: &dyn Store, with_vaults: bool) -> Result<(), StoreFault> {
         let mut deleted = store.recent(&deletions(), DELETIONS.1, self.now).await?;
         prepend_missing(&mut deleted, std::mem::take(&mut merge.deleted_accounts));
         merge.deleted_accounts = deleted;
@@ -263,13 +278,50 @@ impl Restorer {
         if let Err(error) = master_keys::check_keys(store, &self.sealer, self.now).await {
             merge.report.problems.insert(error.to_string());
         }
+        let mut vaults = BTreeMap::<String, Values>::new();
         while let Some(values) = scan.next().await? {
-            for value in values.into_iter().filter(|value| is_carried_over(&value.key)) {
-                self.keep_newer(merge, value);
+            for value in values {
+                if is_carried_over(&value.key) {
+                    self.keep_newer(merge, value);
+                } else if with_vaults && is_vault_data(&value.key) {
+                    vaults.entry(value.key.slot().to_owned()).or_default().extend([map_entry(value)]);
+                }
             }
         }
-        self.drop_deleted(merge, store).await;
+        self.keep_newer_vaults(merge, vaults);
+        self.drop_deleted(merge, store, with_vaults).await;
         Ok(())
+    }
+
+    /// Keeps each vault whose record and pages are all readable. `vaults` has the newer store's values by slot.
+    fn keep_newer_vaults(&self, merge: &mut Merge, vaults: BTreeMap<String, Values>) {
+        let mut kept = BTreeSet::new();
+        for (slot, mut values) in vaults {
+            let id = (Key::new(&slot, VAULT), ValueKind::Record);
+            if slot == ALL_VAULTS {
+                // Only the total weight. Without the time of the last count, the portal counts it again.
+                values.retain(|(_, kind), _| *kind == ValueKind::Sum);
+            } else if self.is_intact_vault(&id.0, &values) {
+                merge.report.vaults_from_newer_store += 1;
+            } else {
+                if values.contains_key(&id) && !merge.backup.contains_key(&id) {
+                    merge.report.problems.insert("a vault is damaged, and the backup has no copy of it".to_owned());
+                }
+                continue;
+            }
+            merge.merged.extend(values);
+            kept.insert(slot);
+        }
+        merge.backup.retain(|(key, _), _| !(is_vault_data(key) && kept.contains(key.slot())));
+    }
+
+    fn is_intact_vault(&self, vault: &Key, values: &Values) -> bool {
+        let readable = |key: &Key| match values.get(&(key.clone(), ValueKind::Record)) {
+            Some(Content::Record(record, _)) if self.sealer.open(key, &record.value).is_ok() => Some(record),
+            _ => None,
+        };
+        let pages = readable(vault).and_then(|record| (self.vault_pages)(&self.sealer, vault, &record.value));
+        pages.is_some_and(|pages| pages.iter().all(|page| readable(page).is_some()))
     }
 
     /// Returns whether a value is a vault, an API key or an account, even one that is sealed with another master key.
@@ -278,7 +330,7 @@ impl Restorer {
             Content::Record(record, _) if key.name() == HOLDER => {
                 !records::open::<Holder>(&self.sealer, key, &record.value).is_ok_and(|holder| holder.account.is_none())
             }
-            _ => matches!(key.name(), "vault" | "client"),
+            _ => matches!(key.name(), VAULT | "client"),
         }
     }
 
@@ -304,13 +356,16 @@ impl Restorer {
     ///
     /// Only accounts leave a trace when they are deleted. If one is missing without that trace, the store has lost data,
     /// and the absence of other values does not prove that they were deleted.
-    async fn drop_deleted(&self, merge: &mut Merge, store: &dyn Store) {
+    async fn drop_deleted(&self, merge: &mut Merge, store: &dyn Store, with_vaults: bool) {
+        let is_merged = |key: &Key| is_carried_over(key) || (with_vaults && record_kind(key) == VAULT);
         let mut absent = Vec::new();
-        for (id @ (key, _), content) in merge.backup.iter().filter(|((key, _), _)| is_carried_over(key)) {
+        for (id @ (key, _), content) in merge.backup.iter().filter(|((key, _), _)| is_merged(key)) {
             match content {
                 Content::Record(_, ends) => {
+                    // Pages are dropped only together with their vault.
+                    let owner = if is_vault_data(key) { Key::new(key.slot(), VAULT) } else { key.clone() };
                     // The scan skips damaged records, whereas loading one fails.
-                    if !matches!(store.load(key, self.now).await, Ok(None)) {
+                    if !matches!(store.load(&owner, self.now).await, Ok(None)) {
                         continue;
                     }
                     if key.name() == HOLDER && ends.is_none_or(|ends| ends > self.now) {

@@ -4,10 +4,18 @@
 use super::Vaults;
 use super::keys::{SHARED_SLOT, VAULT, VaultRecordKeys};
 use super::record::VaultRecord;
-use postern_core::engine::{InternalError, TRIES};
-use postern_core::port::{Content, LoadedRecord, StoredValue};
+use postern_core::engine::{InternalError, TRIES, records};
+use postern_core::port::{Content, Key, LoadedRecord, StoredValue};
+use postern_core::seal::Sealer;
 
 impl Vaults {
+    /// Returns the keys of the pages that a vault's record refers to, or `None` if the record is unreadable.
+    pub fn page_keys(sealer: &Sealer, key: &Key, record: &[u8]) -> Option<Vec<Key>> {
+        let vault: VaultRecord = records::open(sealer, key, record).ok()?;
+        let keys = VaultRecordKeys { slot: key.slot().to_owned() };
+        Some(vault.pages.iter().map(|number| keys.page(*number)).collect())
+    }
+
     /// Puts the pages of each vault behind its record. Other values stay as they are.
     pub async fn with_pages(&self, values: Vec<StoredValue>) -> Result<Vec<StoredValue>, InternalError> {
         let mut complete = Vec::with_capacity(values.len());

@@ -5,20 +5,28 @@ use std::sync::Arc;
 use futures::TryStreamExt as _;
 use postern_app::factors::FactorModules;
 use postern_app::portal::{Portal, RestoreReport, Restorer, Snapshot};
+use postern_app::vault::Vaults;
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Store, StoreFault};
 use postern_core::testing::SeededEntropy;
 
 pub async fn back_up(portal: &Portal, now: Timestamp) -> Snapshot {
     let (position, pages) = portal.backup().await.expect("a store");
-    Snapshot { values: pages.try_concat().await.expect("a backup"), as_of: now, position, is_move: false }
+    Snapshot {
+        values: pages.try_concat().await.expect("a backup"),
+        as_of: now,
+        position,
+        is_move: false,
+        rolls_back_vaults: false,
+    }
 }
 
 /// Restores a backup over a store, which may be empty, as `postern restore --replace` does on Redis. The master key is
 /// `[1; 32]`. `Portal::complete_restore` then repairs the indexes and queues the emails.
 pub async fn restore_over(store: &dyn Store, backup: &Snapshot, now: Timestamp) -> Result<RestoreReport, StoreFault> {
     let (masters, methods) = ([Secret::new([1; 32])], FactorModules::built_in(1).methods());
-    let restorer = Restorer::new(&masters, Arc::new(SeededEntropy::new(9)), &methods, now).expect("a master key");
+    let restorer = Restorer::new(&masters, Arc::new(SeededEntropy::new(9)), &methods, Vaults::page_keys, now)
+        .expect("a master key");
     let exists = !store.is_vacant(&[], now).await?;
     let plan = restorer.plan(backup.clone(), exists.then_some(store)).await;
     match plan.report.problems.first() {

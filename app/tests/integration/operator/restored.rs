@@ -7,6 +7,7 @@ use futures::TryStreamExt as _;
 use postern_app::gate::{Gate, GateSettings, ProgramAccess};
 use postern_app::portal::operator::AccountLine;
 use postern_app::portal::{RestoreReport, Settings, SignIn, Snapshot};
+use postern_app::vault::Vaults;
 use postern_core::engine::records;
 use postern_core::factor::hotp;
 use postern_core::model::{Holder, Language, Secret, Visit};
@@ -17,6 +18,7 @@ use postern_core::testing::{MemoryStore, SeededEntropy};
 
 use crate::harness::restore::{back_up, restore_over};
 use crate::operator::app::{ADA, Person, TestApp, address};
+use crate::vault::app as vault_app;
 
 const BOB: &str = "bob@example.org";
 const EVE: &str = "eve@example.org";
@@ -274,4 +276,28 @@ async fn vaults_come_from_the_earlier_snapshot_and_accounts_from_the_later_one()
         assert!(restored.store.keys(app.now()).contains(&vault));
         assert_eq!(accounts(&restored).await.len(), 1);
     }
+}
+
+#[tokio::test]
+async fn newer_vaults_are_kept_and_one_that_lost_a_page_is_replaced_as_a_whole() {
+    let app = TestApp::open().await;
+    let vaults = Vaults::new(app.portal.backend());
+    let vaults = vault_app::TestApp { vaults, store: app.store.clone(), clock: Arc::default() };
+    let long: Vec<_> = (0..100).map(|number| format!("{number:01000}")).collect();
+    vaults.adds("damaged", &long.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    vaults.adds("changed", &["a", "b"]).await;
+    vaults.adds("deleted", &["a"]).await;
+    let backup = backup(&app).await;
+    vaults.adds("damaged", &["a"]).await;
+    vaults.removes("changed", &["a"]).await;
+    vaults.removes("deleted", &["a"]).await;
+    vaults.adds("new", &["c"]).await;
+    let page = app.store.keys(app.now()).into_iter().find(|key| key.name().starts_with("vault/")).expect("a page");
+    app.store.delete(&page, Expect::Anything, app.now()).await.expect("a store");
+    let (_, report) = restore(&app, &backup, app.store.clone()).await;
+    assert_eq!((report.vaults_from_newer_store, report.vaults_from_backup), (2, 1));
+    assert_eq!(vaults.lists("damaged").await.expect("a vault"), long);
+    assert_eq!(vaults.lists("changed").await.expect("a vault"), ["b"]);
+    assert_eq!(vaults.lists("new").await.expect("a vault"), ["c"]);
+    assert!(vaults.lists("deleted").await.is_err());
 }

@@ -1,6 +1,6 @@
 //! Vaults of people who encrypt at home: what is kept, what counts, what is refused, and what a thief of the store has.
 
-mod app;
+pub mod app;
 mod dump;
 mod faults;
 mod growth;
