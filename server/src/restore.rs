@@ -70,7 +70,9 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<(), ServeErro
         snapshot.take_vaults_from(earlier);
     }
     if args.check {
-        return command.plan(snapshot, None).await.map(drop);
+        let report = command.plan(snapshot, None).await?.report;
+        println!("Accounts: {}. Vaults: {}.", report.accounts_from_backup.len(), report.vaults_from_backup);
+        return Ok(());
     }
     let as_of = snapshot.as_of;
     config.make_data_dir()?;

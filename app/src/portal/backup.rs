@@ -6,7 +6,7 @@ use std::time::Duration;
 use futures::stream::{self, Stream};
 
 use super::opening::{MOVED, STORE_VERSION};
-use super::readiness::identity_key;
+use super::readiness::{emptied, identity_key};
 use super::{Answer, InternalError, Portal};
 use postern_core::figures;
 use postern_core::model::{HolderId, Timestamp};
@@ -97,6 +97,11 @@ impl Portal {
     /// [position](postern_core::port::Scan::position).
     pub async fn backup(&self) -> Answer<(Option<u64>, impl Stream<Item = Answer<Vec<StoredValue>>> + use<>)> {
         let now = self.backend.clock.now();
+        // Backups of an emptied store would push the good ones out.
+        self.check_identity().await.map_err(|why| StoreFault(why.to_string()))?;
+        if self.store_emptied_at().is_some() || self.backend.store.load(&emptied(), now).await?.is_some() {
+            return Err(StoreFault("it was emptied, so it is not backed up: restore it first".to_owned()).into());
+        }
         let last_commit = self.backend.store.scan(Scope::Everything, now).await?.position();
         self.add_checkpoint(last_commit).await;
         let scan = self.backend.store.scan(Scope::Everything, now).await?;

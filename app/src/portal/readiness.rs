@@ -29,6 +29,14 @@ pub(super) fn identity_key(name: &str) -> Key {
     Key::new(PORTAL_SLOT, name)
 }
 
+/// For how long no process backs up a store that was emptied, unless it is restored.
+const BACKUP_PAUSE: Duration = Duration::from_hours(24);
+
+/// The record that tells other processes, such as `postern backup`, that the store was emptied.
+pub(super) fn emptied() -> Key {
+    identity_key("emptied")
+}
+
 /// Returns a text that identifies a store. It is not secret.
 pub(super) fn identity_text(lookup: &LookupKey) -> String {
     HEXLOWER.encode(&lookup.hash("store identity", &[])[..8])
@@ -109,6 +117,9 @@ impl Portal {
                     store.write(Write::new(place.clone(), Expect::Absent, kept.clone(), None), now).await?;
                     self.identity.lost_at.store(now.as_millis().max(1), Ordering::SeqCst);
                     tracing::error!(record = place.name(), "the store lost an identity record; it was written again");
+                    store
+                        .write(Write::new(emptied(), Expect::Anything, vec![1], Some(now + BACKUP_PAUSE)), now)
+                        .await?;
                 }
                 // The values differ if another instance has sealed the record again or has another version.
                 Some(stored) if stored.value == *kept => {}

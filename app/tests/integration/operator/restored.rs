@@ -301,3 +301,15 @@ async fn newer_vaults_are_kept_and_one_that_lost_a_page_is_replaced_as_a_whole()
     assert_eq!(vaults.lists("new").await.expect("a vault"), ["c"]);
     assert!(vaults.lists("deleted").await.is_err());
 }
+
+#[tokio::test]
+async fn emptied_store_is_not_backed_up_until_it_is_restored() {
+    let (app, backup) = changed_after_backup().await;
+    app.store.restore_snapshot(&MemoryStore::default().snapshot());
+    assert!(app.portal.backup().await.is_err());
+    app.advance(Duration::from_hours(1));
+    let command = app.over(app.store.clone(), &[1]).await.expect("it opens");
+    assert!(command.portal.backup().await.is_err());
+    let (restored, _) = restore(&app, &backup, app.store.clone()).await;
+    assert!(restored.portal.backup().await.is_ok());
+}

@@ -30,7 +30,7 @@ async fn moves(from: Postern, to: Postern) {
     let from = from.running();
     let file = back_up(&from);
     let (status, said) = restore(&to, &file, &["--check"]);
-    assert!(status == 0 && said.contains("complete"), "{said}");
+    assert!(status == 0 && said.contains("complete") && said.contains("Accounts: 1."), "{said}");
     let (status, said) = restore(&to, &file, &[]);
     assert!(status == 0 && said.contains("Restored."), "{said}");
     assert!(to.knows(&key, &secret).await);
