@@ -5,11 +5,13 @@ use std::time::Duration;
 
 use futures::stream::{self, Stream};
 
+use super::keys::HOLDER;
 use super::opening::{MOVED, STORE_VERSION};
 use super::readiness::{emptied, identity_key};
 use super::{Answer, InternalError, Portal};
+use postern_core::engine::records;
 use postern_core::figures;
-use postern_core::model::{HolderId, Timestamp};
+use postern_core::model::{Holder, HolderId, Timestamp};
 use postern_core::port::{Content, Entropy, Expect, Key, LogEntry, Scope, Store, StoreFault, StoredValue, Write};
 use postern_core::seal::Sealer;
 
@@ -64,6 +66,21 @@ pub(super) fn backup_seal() -> Key {
     identity_key("backup")
 }
 
+/// Returns whether a key is that of a holder or of an entry in an index of accounts.
+pub fn is_account_key(key: &Key) -> bool {
+    key.name() == HOLDER || key.name().starts_with("account-of-")
+}
+
+/// Returns whether a value is an account or an index entry. A backup contains them however soon they expire.
+fn is_account_data(sealer: &Sealer, StoredValue { key, content }: &StoredValue) -> bool {
+    match content {
+        Content::Record(record, _) if key.name() == HOLDER => {
+            records::open::<Holder>(sealer, key, &record.value).is_ok_and(|holder| holder.account.is_some())
+        }
+        _ => is_account_key(key),
+    }
+}
+
 /// Seals hashes of backups and journals, which proves that they are complete and of this portal.
 pub struct BackupSealer {
     sealer: Arc<Sealer>,
@@ -106,10 +123,11 @@ impl Portal {
         self.add_checkpoint(last_commit).await;
         let scan = self.backend.store.scan(Scope::Everything, now).await?;
         let position = scan.position();
-        let pages = stream::try_unfold(scan, move |mut scan| async move {
+        let sealer = Arc::clone(&self.backend.records.sealer);
+        let pages = stream::try_unfold((scan, sealer), move |(mut scan, sealer)| async move {
             let Some(mut values) = scan.next().await? else { return Ok(None) };
-            values.retain(|value| value.is_lasting(now));
-            Ok(Some((values, scan)))
+            values.retain(|value| value.is_lasting(now) || is_account_data(&sealer, value));
+            Ok(Some((values, (scan, sealer))))
         });
         Ok((position, pages))
     }

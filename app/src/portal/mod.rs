@@ -46,7 +46,7 @@ pub use account::{
     Choice, ClaimableFactor, Export, PasskeyDetails, PendingSignInState, SignIn, SignedIn, TicketDetails,
     UnauthorizedReport,
 };
-pub use backup::{BackupSealer, undo_move};
+pub use backup::{BackupSealer, is_account_key, undo_move};
 pub use certificate::{AuthorityAccount, OrderedCertificate};
 pub use check::{Checked, check, seal_canary};
 pub use demo::{Moves, PhoneCode};

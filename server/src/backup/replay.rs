@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::path::Path;
 
-use postern_app::portal::SAME_STORE;
+use postern_app::portal::{SAME_STORE, is_account_key};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Key, LoadedRecord, LogEntry, Revision, StoredValue};
 
@@ -146,8 +146,12 @@ impl Replay {
             Content::Log(..) => self.logs.contains_key(&value.key),
             Content::Attempts(..) | Content::Sum(_) => false,
         };
-        // The deletion of a value that was about to expire is not recorded.
-        !is_replaced && value.is_lasting(self.as_of)
+        !is_replaced && self.is_restored(value)
+    }
+
+    /// The deletion of a value that was about to expire is not recorded, but deleted accounts have a log of their own.
+    fn is_restored(&self, value: &StoredValue) -> bool {
+        value.is_lasting(self.as_of) || is_account_key(&value.key)
     }
 
     /// Returns the changed values as they were at the time. Those that a backup would not contain are left out.
@@ -161,7 +165,7 @@ impl Replay {
             key: key.clone(),
             content: Content::Log(log.newest_first.clone(), log.ends),
         });
-        records.chain(logs).filter(|value| value.is_lasting(self.as_of))
+        records.chain(logs).filter(|value| self.is_restored(value))
     }
 }
 
@@ -195,6 +199,15 @@ mod tests {
             Some(Content::Log(newest_first, _)) => newest_first.concat(),
             other => panic!("{other:?}"),
         }
+    }
+
+    #[test]
+    fn account_that_expires_soon_is_kept() {
+        let (records, logs, as_of) = (HashMap::new(), HashMap::new(), Timestamp::from_secs(0));
+        let replay = Replay { as_of, position: None, is_truncated: false, records, logs };
+        let record = LoadedRecord { value: Vec::new(), revision: Revision(0) };
+        let content = Content::Record(record, Some(Timestamp::from_secs(60)));
+        assert!(replay.keeps(&StoredValue { key: Key::new("ada", "holder"), content }));
     }
 
     #[test]

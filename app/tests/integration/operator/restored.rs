@@ -313,3 +313,15 @@ async fn emptied_store_is_not_backed_up_until_it_is_restored() {
     let (restored, _) = restore(&app, &backup, app.store.clone()).await;
     assert!(restored.portal.backup().await.is_ok());
 }
+
+#[tokio::test]
+async fn backup_contains_accounts_that_expire_within_a_day_but_no_visitors() {
+    let app = TestApp::with(Settings { unused_lasts: Some(Duration::from_hours(24)), ..Settings::default() }).await;
+    app.account(ADA).await;
+    app.person().await.pairs_app().await;
+    let backup = backup(&app).await;
+    let count = |name: &str| backup.values.iter().filter(|value| value.key.name() == name).count();
+    assert_eq!((count("holder"), count("account-of-address")), (1, 1));
+    let (restored, _) = restore(&app, &backup, Arc::default()).await;
+    assert_eq!(accounts(&restored).await, accounts(&app).await);
+}
