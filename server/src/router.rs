@@ -160,6 +160,7 @@ fn pages(factors: &FactorModules, demo: bool) -> Router<AppState> {
         .route(Page::DeleteAccount.path(), page(pages::delete_account_page))
         .route(Page::NewAppPassword.path(), page(pages::app_password_page))
         .route(Page::NotMe.path(), page(pages::not_me_page))
+        .route(Page::Recover.path(), page(pages::recovery_page))
         .route(Page::Clients.path(), page(pages::clients_page))
         .route(Page::DisableClient.path(), page(pages::disable_client_page))
         .route(Page::DisableBySecret.path(), page(pages::by_secret_page))

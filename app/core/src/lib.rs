@@ -10,6 +10,7 @@
 //! | [`figures`] | metrics: names, labels and counters |
 //! | [`rules`] | policies as functions of state and time: throttle, levels, step-up, limits |
 //! | [`factor`] | the kinds of factor: what each stores and how it judges an answer |
+//! | [`assurance`] | the account policy: which proof a change needs, and what it revokes |
 //! | [`port`] | traits for the outside: store, clock, randomness, mail delivery, blocking work |
 //! | [`seal`] | encryption of records, keyed hashes, Argon2id |
 //! | [`engine`] | verification: count the attempt, judge the answer, burn it |
@@ -20,6 +21,7 @@
 
 #![deny(missing_docs)]
 
+pub mod assurance;
 pub mod engine;
 pub mod factor;
 pub mod figures;

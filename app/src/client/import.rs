@@ -215,15 +215,7 @@ impl Clients {
     }
 
     fn confirmed_factor(&self, kind: FactorKind, state: FactorState, now: Timestamp) -> FactorRecord {
-        FactorRecord {
-            id: self.portal.backend.entropy.id(),
-            kind,
-            name: String::new(),
-            added_at: now,
-            confirmed_at: Some(now),
-            last_used_at: None,
-            state,
-        }
+        FactorRecord::confirmed(self.portal.backend.entropy.id(), kind, String::new(), state, now)
     }
 }
 

@@ -35,15 +35,7 @@ impl Clients {
         let state = State::new(setting, secret, label);
         let id: SubjectId = entropy.id();
         let holder = Holder {
-            factors: vec![FactorRecord {
-                id: entropy.id(),
-                kind: KIND,
-                name: String::new(),
-                added_at: now,
-                confirmed_at: None,
-                last_used_at: None,
-                state: state.write(),
-            }],
+            factors: vec![FactorRecord::unconfirmed(entropy.id(), KIND, String::new(), state.write(), now)],
             ..Holder::of_client(id)
         };
         self.add(&self.new_subject(caller, UserKind::Totp, &id), &holder, now).await?;

@@ -164,15 +164,7 @@ impl Clients {
                 if keys.len() >= limits::MAX_KEYS {
                     return Err(Refusal::TooManyKeys.into());
                 }
-                holder.factors.push(FactorRecord {
-                    id: factor,
-                    kind: KIND,
-                    name: String::new(),
-                    added_at: now,
-                    confirmed_at: Some(now),
-                    last_used_at: None,
-                    state: key.write(),
-                });
+                holder.factors.push(FactorRecord::confirmed(factor, KIND, String::new(), key.write(), now));
                 Ok(keys.is_empty())
             })
             .await?;

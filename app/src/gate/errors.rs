@@ -41,7 +41,7 @@ impl GateRefusal {
             Self::SignIn(_) => "not signed in",
             Self::Session(Shortfall::Account) => "not allowed",
             Self::Session(Shortfall::Level(_)) => "level too low",
-            Self::Session(Shortfall::Fresh) => "factor too old",
+            Self::Session(Shortfall::Fresh(_)) => "factor too old",
             Self::SecondFactorNeeded => "second factor needed",
         }
     }

@@ -1,5 +1,6 @@
 //! Programs: they cannot sign in, and send an app password instead.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::{Answer, Gate, GateRequest, Identity, ProgramRefusal, check_each, check_session};
@@ -75,13 +76,11 @@ impl Gate {
         hosts.retain(|offered| access.hosts.contains(&offered.host));
         let level_at =
             |host: &OfferedHost| if access.has_highest_level { host.highest_level } else { host.lowest_level };
-        let level = hosts.iter().map(level_at).max().filter(|_| hosts.len() <= MAX_HOSTS);
-        let is_offered = |host: &String| hosts.iter().any(|offered| offered.host == *host);
-        let Some(level) = level.filter(|_| access.hosts.iter().all(is_offered)) else {
+        let levels: BTreeMap<_, _> = hosts.iter().map(|offered| (offered.host.clone(), level_at(offered))).collect();
+        if !(1..=MAX_HOSTS).contains(&levels.len()) || !access.hosts.iter().all(|host| levels.contains_key(host)) {
             return Err(Refusal::BadSetting("host".to_owned()).into());
-        };
-        let hosts = hosts.into_iter().map(|offered| offered.host).collect();
-        let new = NewAppPassword { name: access.name, hosts, level, lasts: access.lasts };
+        }
+        let new = NewAppPassword { name: access.name, levels, lasts: access.lasts };
         self.portal.create_app_password(visit, &new).await
     }
 
@@ -93,12 +92,10 @@ impl Gate {
         let Some((requirements, _)) = checked.map_err(|error| error.map_refusal(ProgramRefusal::Gate))? else {
             return Ok(Identity::default());
         };
-        let host = request.target.host();
-        let covers = |own: &String| HostPattern::read(own).is_ok_and(|own| own.covers(host));
-        let is_for = |password: &AppPassword| password.hosts.iter().any(covers);
+        let level_of = |password: &AppPassword| level_for_host(password, request.target.host());
         let value = sent.parse::<AppPasswordValue>().ok();
         let state = match &value {
-            Some(value) => self.portal.admit_program(value, request.network, is_for).await?,
+            Some(value) => self.portal.admit_program(value, request.network, level_of).await?,
             None => None,
         };
         let Some(state) = state else {
@@ -119,4 +116,14 @@ impl Gate {
         tracing::info!(target: "postern::auth", result = "refused", network = %request.network, "app password");
         Err(ProgramRefusal::Wrong.into())
     }
+}
+
+/// Returns the level of an app password at a host: that of the most specific pattern that covers it.
+fn level_for_host(password: &AppPassword, host: &str) -> Option<u8> {
+    let patterns =
+        password.levels.iter().filter_map(|(pattern, level)| Some((HostPattern::read(pattern).ok()?, *level)));
+    patterns
+        .filter(|(pattern, _)| pattern.covers(host))
+        .max_by_key(|(pattern, _)| pattern.name().len())
+        .map(|(_, level)| level)
 }

@@ -5,7 +5,7 @@ use super::{Email, Envelope, LetterSender};
 use crate::words::emails::EmailText;
 use crate::words::notifications::{Event, event, moment, network, words};
 use postern_core::model::{EventKind, Language, Letter, MailAddress, SessionHandle, Timestamp};
-use postern_core::rules::limits::{ADDRESS_RESTORE_PERIOD, NOTIFICATION_LIFETIME};
+use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
 
 /// An event to be reported.
 #[derive(Clone, Copy, Debug)]
@@ -18,6 +18,8 @@ pub struct News<'a> {
     pub network: &'a str,
     /// The link "This wasn't me".
     pub link: Option<&'a str>,
+    /// Whom to contact if there is no link.
+    pub support: Option<&'a str>,
 }
 
 /// A notification email, with the data that is needed to merge it into a digest.
@@ -33,14 +35,17 @@ pub struct Notification {
 /// Writes the notification to the owner of an account.
 pub fn news(from: LetterSender<'_>, to: MailAddress, news: &News<'_>, asked_by: Option<SessionHandle>) -> Letter {
     let cover = Envelope { to, written_at: news.at, lasts: NOTIFICATION_LIFETIME, asked_by };
-    let email = match news.what {
-        EventKind::Disowned => frozen(from, news.name),
+    let mut email = match news.what {
+        EventKind::Disowned => report_confirmation(from, news.name),
         what => report(from, event(what), news.name, news.link, what == EventKind::AddressReplaced),
     };
+    if email.link.is_none() {
+        email.text.notes.push((words().contact_support)(news.support));
+    }
     Email { details: details(moment(news.at), event_source(news)), ..email }.put(cover)
 }
 
-/// Returns an email with the link "This wasn't me", if there is one. `restores`: whether the link also restores the
+/// Returns an email with the link "This wasn't me", if there is one. `restores`: whether the link can also restore the
 /// recipient's address.
 pub(super) fn report<'a>(
     from: LetterSender<'a>,
@@ -50,21 +55,21 @@ pub(super) fn report<'a>(
     restores: bool,
 ) -> Email<'a> {
     let words = words();
-    let lasts = if restores { ADDRESS_RESTORE_PERIOD } else { NOTIFICATION_LIFETIME };
-    let effect = link.map(|_| (words.not_me_effect)(restores, lasts.as_secs() / 86_400));
+    let effect = (words.not_me_effect)(REPORT_LINK_LIFETIME.as_secs() / 86_400);
+    let notes = [Some(effect), restores.then(|| words.can_restore.to_owned())];
     let text = EmailText {
         subject: event.title.to_owned(),
         heading: event.title.to_owned(),
         text: (event.text)(name),
         question: Some(words.was_it_you),
         button: words.not_me,
-        notes: effect.into_iter().collect(),
+        notes: notes.into_iter().flatten().filter(|_| link.is_some()).collect(),
     };
     Email::new(from, text, link.map(str::to_owned))
 }
 
 /// Returns the email after "This wasn't me" was used. Its button leads to the sign-in page.
-fn frozen<'a>(from: LetterSender<'a>, done: &str) -> Email<'a> {
+fn report_confirmation<'a>(from: LetterSender<'a>, done: &str) -> Email<'a> {
     let email = report(from, event(EventKind::Disowned), done, None, false);
     let text = EmailText { question: None, button: words().sign_in, ..email.text };
     Email::new(from, text, Some(format!("{}/sign-in", from.origin)))

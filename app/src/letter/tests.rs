@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::words::language::write_in;
-use crate::words::notifications::{self, Report};
+use crate::words::notifications;
 use postern_core::model::EventKind;
 
 const ORIGIN: &str = "https://door.example.org";
@@ -32,7 +32,7 @@ fn cover(lasts: Duration) -> Envelope {
     Envelope { to: ada(), written_at: at(), lasts, asked_by: None }
 }
 
-const EVENTS: [EventKind; 23] = [
+const EVENTS: [EventKind; 26] = [
     EventKind::Enrolled,
     EventKind::Renamed,
     EventKind::Removed,
@@ -51,7 +51,10 @@ const EVENTS: [EventKind; 23] = [
     EventKind::Exported,
     EventKind::Deleted,
     EventKind::Disowned,
-    EventKind::Unfrozen,
+    EventKind::KeyApproved,
+    EventKind::RecoveryLinkIssued,
+    EventKind::RecoveryLinkRedeemed,
+    EventKind::AddressReleased,
     EventKind::Reset,
     EventKind::Unblocked,
     EventKind::AppPasswordCreated,
@@ -61,14 +64,7 @@ const EVENTS: [EventKind; 23] = [
 /// Writes the notification of an event like the portal does.
 fn notification(what: EventKind) -> Sample {
     let removed = ["<i>Old phone</i>".to_owned()];
-    let report = Report {
-        sessions_ended: 2,
-        removed: &removed,
-        app_passwords: 1,
-        restored_address: true,
-        has_second_factor: false,
-    };
-    let reported = (notifications::words().reported)(&report);
+    let reported = crate::words::not_me::done(2, &removed, 1).join(" ");
     let name = match what {
         EventKind::AddressChanged | EventKind::AddressReplaced | EventKind::AddressRestored => "b\u{2026}@example.org",
         EventKind::RecoveryUsed => "1",
@@ -84,7 +80,7 @@ fn notification(what: EventKind) -> Sample {
         EventKind::Reset | EventKind::Unblocked => ("", notifications::OPERATOR),
         _ => ("Firefox on Linux", "192.0.2.7"),
     };
-    let told = News { what, name, at: at(), browser, network, link };
+    let told = News { what, name, at: at(), browser, network, link, support: None };
     Sample { name: format!("{what:?}"), letter: news(sender(), ada(), &told, None), link: leads_to, code: None }
 }
 
@@ -240,7 +236,7 @@ fn each_language_has_sentences_of_its_own() {
 #[test]
 fn notification_says_when_and_from_where_and_how_to_report_it() {
     let removed = notification(EventKind::Removed).letter;
-    for part in ["Old phone", "Firefox on Linux, 192.0.2.7", "15 January 2027, 08:00 UTC", "24 hours", "for 3 days"] {
+    for part in ["Old phone", "Firefox on Linux, 192.0.2.7", "15 January 2027, 08:00 UTC", "suspends", "for 7 days"] {
         assert!(removed.text.expose().contains(part), "{part}");
     }
     let replaced = notification(EventKind::AddressReplaced).letter;

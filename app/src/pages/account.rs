@@ -5,13 +5,13 @@ use std::cmp::Reverse;
 use leptos::prelude::*;
 
 use super::activity::happened;
-use super::app_password;
 use super::document::{cards, page, session_of};
 use super::gate::waiting_application;
 use super::views::account::{
     AccountView, Actions, AddLink, ApplicationLink, BadName, CodesView, EventView, FactorView, RequiredView, SCRIPTS,
     SessionRow, TrustedRow, account, required,
 };
+use super::{app_password, recovery};
 use crate::pages::parts::NoteView;
 use crate::portal::{Answer, VisitState};
 use crate::web::context::RequestContext;
@@ -37,14 +37,12 @@ const MAX_EVENTS_PER_KIND: usize = 5;
 const RENAME: &str = "/forms/account/rename";
 pub(super) const END_SESSION: &str = "/forms/account/end-session";
 const DISTRUST: &str = "/forms/account/distrust";
-pub(super) const LIFT_FREEZE: &str = "/forms/account/lift-freeze";
 
 pub fn forms() -> Vec<FormRoute> {
     vec![
         FormRoute::new(RENAME, HERE, rename).echo(&["factor", "name"]),
         FormRoute::new(END_SESSION, HERE, end_session).echo(&["session"]),
         FormRoute::new(DISTRUST, HERE, distrust),
-        FormRoute::new(LIFT_FREEZE, HERE, lift_freeze),
         FormRoute::new(EXPORT_ACCOUNT, HERE, export),
     ]
 }
@@ -61,7 +59,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
     if state.must_enrol {
         // The first card is the email code, which is already passed.
         let cards = cards(&context, &state, HERE, None).into_iter().skip(1).collect();
-        let view = RequiredView { cards, session: session_of(&state)? };
+        let view = RequiredView { cards, is_recovery: state.has_second_factor(), session: session_of(&state)? };
         return Ok(required(view).into_any());
     }
     // After a message, as then the sign-in or the new factor led here and not back to the application.
@@ -77,11 +75,11 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
         made: own.created_at,
         note: note.as_ref().and_then(|note| note_of(note, codes.map_or(0, |(left, _)| left), state.now)),
         application: application.map(|host| ApplicationLink { host, path: Page::Gate.path() }),
-        frozen_until: own.frozen_until(state.now),
+        suspended: state.suspended().map(|record| factor_view(record, &state, factors)).collect(),
         factors: state
             .enrolled()
             .filter(|record| factor::is_second(record))
-            .map(|record| factor_view(record, factors))
+            .map(|record| factor_view(record, &state, factors))
             .collect(),
         add: add_links(&state, factors),
         bad_name: note.as_ref().and_then(bad_name),
@@ -108,7 +106,9 @@ const ACTIONS: Actions = Actions {
     end_others: Page::EndSessions.path(),
     change_address: Page::ChangeAddress.path(),
     delete: Page::DeleteAccount.path(),
-    lift_freeze: LIFT_FREEZE,
+    keep_factor: recovery::KEEP_FACTOR,
+    approve_key: recovery::APPROVE_KEY,
+    release_address: recovery::RELEASE_ADDRESS,
 };
 
 /// Returns the note for the result of the last form.
@@ -130,13 +130,16 @@ fn bad_name(note: &FlashMessage) -> Option<BadName> {
     Some(BadName { factor, typed: note.typed("name")?.to_owned() })
 }
 
-fn factor_view(record: &FactorRecord, factors: &FactorCatalog) -> FactorView {
+fn factor_view(record: &FactorRecord, state: &VisitState, factors: &FactorCatalog) -> FactorView {
     FactorView {
         id: record.id.to_string(),
         label: factors.label(&record.kind),
         name: record.name.clone(),
         added: record.confirmed_at.unwrap_or(record.added_at),
         last_used: record.last_used_at,
+        fingerprint: factor::security_key::fingerprint(record),
+        needs_approval: record.provenance.needs_approval,
+        is_used_here: state.proved_at(record.id).is_some(),
         remove: format!("{}?factor={}", Page::RemoveFactor, record.id),
     }
 }
@@ -205,11 +208,6 @@ async fn distrust(context: RequestContext, fields: FormFields) -> Answer<(Outcom
         context.portal().distrust(&context.visit, session).await?;
     }
     Ok((Outcome::TrustEnded, HERE))
-}
-
-async fn lift_freeze(context: RequestContext, _: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().lift_freeze(&context.visit).await?;
-    Ok((Outcome::FreezeLifted, HERE))
 }
 
 /// Returns the account's data as a JSON file.

@@ -114,7 +114,7 @@ fn row(password: &AppPassword) -> AppPasswordRow {
     AppPasswordRow {
         id: password.id.to_string(),
         name: password.name.clone(),
-        hosts: password.hosts.clone(),
+        hosts: password.levels.keys().cloned().collect(),
         created: password.created_at,
         expires: password.expires_at,
         last_use: password.last_use.clone(),

@@ -20,9 +20,10 @@ use crate::web::reply::{leave_outcome, outcome_with_name, see_other};
 use crate::words;
 use crate::words::delete_account::DeleteWording;
 use crate::words::refusals::describe;
+use postern_core::assurance;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::is_second;
-use postern_core::model::{FactorId, Refusal};
+use postern_core::model::{FactorId, FactorRecord, Grade, Refusal};
 
 const BACK: &str = Page::Account.path();
 
@@ -42,7 +43,7 @@ pub fn forms() -> Vec<FormRoute> {
         FormRoute::new(ADDRESS_CHECK, Page::ChangeAddress, address_check),
         FormRoute::new(ADDRESS_RESEND, Page::ChangeAddress, address_resend),
         FormRoute::new(ADDRESS_ANOTHER, Page::ChangeAddress, address_another),
-        FormRoute::new(DELETE_ACCOUNT, Page::DeleteAccount, delete).echo(&["address"]),
+        FormRoute::new(DELETE_ACCOUNT, Page::DeleteAccount, delete).echo(&["address", "release"]),
     ]
 }
 
@@ -64,12 +65,16 @@ pub fn remove_factor_page() -> impl IntoView {
     page(Page::RemoveFactor, words::remove_factor::words().title, remove_factor::SCRIPTS, load_remove)
 }
 
+fn removable(state: &VisitState, id: FactorId) -> Option<&FactorRecord> {
+    state.enrolled().filter(|record| is_second(record)).chain(state.suspended()).find(|record| record.id == id)
+}
+
 async fn load_remove(context: RequestContext) -> Answer<AnyView> {
     let state = signed_in(&context).await?;
     let note = context.message(Page::RemoveFactor).await?;
     let named = query("factor").or_else(|| note.as_ref()?.typed("factor").map(str::to_owned));
     let id = named.and_then(|named| named.parse::<FactorId>().ok());
-    let Some(record) = state.enrolled().find(|record| Some(record.id) == id && is_second(record)) else {
+    let Some(record) = id.and_then(|id| removable(&state, id)) else {
         if id.is_some() {
             let gone = FlashContent::Refused(Refusal::NotEnrolled.into());
             leave_outcome(&context, Page::Account, &FlashMessage::new(gone, EchoedFields::new())).await;
@@ -77,12 +82,14 @@ async fn load_remove(context: RequestContext) -> Answer<AnyView> {
         see_other(Page::Account);
         return Ok(().into_any());
     };
-    let last = state.enrolled().filter(|record| is_second(record)).count() == 1;
+    let required = assurance::required_grade_without(state.holder(), record.id);
+    let last = required == Grade::Mail;
     let view = RemoveFactorView {
         id: record.id.to_string(),
         label: context.app.factors.label(&record.kind),
         name: record.name.clone(),
         last,
+        last_approved_key: assurance::grade(record) == Grade::Key && required == Grade::Code,
         // The session stays open if this is the last second factor, because then the email code alone is sufficient.
         opened_this: !last && state.is_opened_by(record.id),
         action: REMOVE,
@@ -94,15 +101,15 @@ async fn load_remove(context: RequestContext) -> Answer<AnyView> {
 async fn remove_factor(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let state = signed_in(&context).await?;
     let id: FactorId = fields.text("factor").parse().map_err(|_| Refusal::NotEnrolled)?;
-    let record = state.enrolled().find(|record| record.id == id && is_second(record));
-    let name = record.ok_or(Refusal::NotEnrolled)?.name.clone();
+    let name = removable(&state, id).ok_or(Refusal::NotEnrolled)?.name.clone();
     context.portal().remove_factor(&context.visit, id).await?;
     Ok(outcome_with_name(&context, Outcome::Removed, name, Page::Account).await)
 }
 
 /// Moves refusals that concern the whole account from the form's page to the account page.
 async fn show_on_account_page(context: &RequestContext, outcome: Answer<(Outcome, Page)>) -> Answer<(Outcome, Page)> {
-    let Err(UseCaseError::Refused(refusal @ (Refusal::Frozen { .. } | Refusal::SecondFactorNeeded))) = outcome else {
+    let Err(UseCaseError::Refused(refusal @ (Refusal::ApprovedKeyNeeded | Refusal::SecondFactorNeeded))) = outcome
+    else {
         return outcome;
     };
     let note = FlashMessage::new(FlashContent::Refused(refusal.into()), EchoedFields::new());
@@ -185,6 +192,7 @@ async fn load_delete(context: RequestContext) -> Answer<AnyView> {
         address: state.address()?.map(|address| address.to_string()).unwrap_or_default(),
         typed: note.as_ref().and_then(|note| note.typed("address")).unwrap_or_default().to_owned(),
         note: refusal.map(|refusal| describe(refusal, state.now, &DeleteWording)),
+        is_reserved: state.has_second_factor(),
         action: DELETE_ACCOUNT,
         export: EXPORT_ACCOUNT,
         back: BACK,
@@ -193,7 +201,10 @@ async fn load_delete(context: RequestContext) -> Answer<AnyView> {
 }
 
 async fn delete(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    if let Err(error) = context.portal().delete_account(&context.visit, fields.required("address")?).await {
+    let releases_address = fields.optional("release").is_some();
+    if let Err(error) =
+        context.portal().delete_account(&context.visit, fields.required("address")?, releases_address).await
+    {
         return show_on_account_page(&context, Err(error)).await;
     }
     let anew = context.replace_with_visitor_session().await?;

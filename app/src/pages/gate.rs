@@ -11,7 +11,8 @@ use crate::web::flash::EchoedFields;
 use crate::web::path::Page;
 use crate::web::reply::{INTENT, Intent, RefusedForm};
 use crate::words::gate::words;
-use postern_core::factor::Factor;
+use crate::words::recovery;
+use postern_core::assurance;
 use postern_core::model::{Grade, Refusal, Timestamp};
 use postern_core::rules::gate::{Shortfall, Target, Unmatched};
 
@@ -20,9 +21,6 @@ const RETURN: &str = "/gate";
 
 /// The key of the note that says when the browser got its last pass, and for which domain.
 const ISSUED: &str = "/gate/issued";
-
-/// The field of an interrupted form that says that only a security key helps.
-const NEEDS_KEY: &str = "key";
 
 /// The answer to a browser at `/gate`.
 pub enum GatePage {
@@ -93,8 +91,6 @@ async fn refused(
     refusal: GateRefusal,
 ) -> Answer<GatePage> {
     let app = &context.app;
-    let grade_of = |kind| app.factors.of(kind).map(Factor::grade);
-    let strongest = state.enrolled().filter_map(|record| grade_of(&record.kind)).max().unwrap_or(Grade::Mail);
     let needed = match refusal {
         GateRefusal::SignIn(_) => return Err(Refusal::NoSession.into()),
         GateRefusal::Unmatched(_) | GateRefusal::Session(Shortfall::Account) => {
@@ -102,17 +98,17 @@ async fn refused(
         }
         GateRefusal::Session(Shortfall::Level(3)) => Grade::Key,
         GateRefusal::Session(Shortfall::Level(_)) | GateRefusal::SecondFactorNeeded => Grade::Code,
-        GateRefusal::Session(Shortfall::Fresh) => Grade::Mail,
+        GateRefusal::Session(Shortfall::Fresh(grade)) => grade,
     };
     let portal = context.portal();
     portal.leave_note_for(&context.visit, RETURN, address, RETURN_ADDRESS_LIFETIME).await?;
-    if strongest < needed {
-        return Ok(notice(app, StatusCode::FORBIDDEN, &add_factor(app, needed, target.host())));
+    let with = assurance::kinds_with_grade(state.holder(), needed);
+    if with.is_empty() {
+        return Ok(notice(app, StatusCode::FORBIDDEN, &add_factor(app, state, needed, target.host())));
     }
-    let mut typed: EchoedFields = vec![("host".into(), target.host().to_owned())];
-    typed.extend((needed == Grade::Key).then(|| (NEEDS_KEY.into(), String::new())));
+    let typed: EchoedFields = vec![("host".into(), target.host().to_owned())];
     let form = RefusedForm { path: Page::Gate.to_string(), runs_once: false, is_whole: false, page: Page::Gate, typed };
-    portal.leave_note(&context.visit, INTENT, &Intent { form, is_confirmed: false }).await?;
+    portal.leave_note(&context.visit, INTENT, &Intent { form, with, is_confirmed: false }).await?;
     Ok(GatePage::Redirect(Page::StepUp))
 }
 
@@ -120,11 +116,6 @@ async fn refused(
 pub(super) async fn waiting_application(context: &RequestContext) -> Result<Option<String>, InternalError> {
     let address: Option<ReturnAddress> = context.portal().read_note(&context.visit, RETURN).await?;
     Ok(address.and_then(|address| address.target()).map(|target| target.host().to_owned()))
-}
-
-/// Returns whether an interrupted form is a visit to an application that needs a security key.
-pub(super) fn needs_key(form: &RefusedForm) -> bool {
-    form.page == Page::Gate && form.typed(NEEDS_KEY).is_some()
 }
 
 fn notice(app: &AppState, status: StatusCode, notice: &Notice) -> GatePage {
@@ -148,9 +139,12 @@ fn explain(app: &AppState, refusal: GateRefusal, host: &str) -> Notice {
     Notice { heading, text, link: words().account.to_owned(), href: of_portal(app, Page::Account), refreshes: false }
 }
 
-fn add_factor(app: &AppState, needed: Grade, host: &str) -> Notice {
+fn add_factor(app: &AppState, state: &VisitState, needed: Grade, host: &str) -> Notice {
     let words = words();
-    let (heading, text, link, page) = if needed == Grade::Key {
+    let (heading, text, link, page) = if needed.min(assurance::required_grade(state.holder())) == Grade::Key {
+        let message = &recovery::words().approved_key_needed;
+        ((words.needs_key)(host), format!("{} {}", message.title, message.text), words.account, Page::Account)
+    } else if needed == Grade::Key {
         ((words.needs_key)(host), (words.add_key_first)(host), words.add_key, Page::SecurityKeys)
     } else {
         ((words.needs_factor)(host), (words.add_factor)(host), words.account, Page::Account)

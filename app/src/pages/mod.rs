@@ -22,6 +22,7 @@ mod notice;
 mod overview;
 pub mod parts;
 pub mod quorum;
+mod recovery;
 pub mod reference;
 mod session;
 mod sign_in;
@@ -42,6 +43,7 @@ pub use keep::keep_page;
 pub use not_me::not_me_page;
 pub use notice::{StyledPage, other_host};
 pub use overview::walkthrough_page;
+pub use recovery::recovery_page;
 pub use sign_in::{SIGN_IN_KEY_OPTIONS, sign_in_page};
 pub use step_up::step_up_page;
 pub use vault::{offline_vault_page, vault_page};
@@ -60,6 +62,7 @@ pub fn forms(factors: &FactorCatalog, demo: bool) -> Vec<FormRoute> {
         email_code::forms(),
         keep::forms(),
         not_me::forms(),
+        recovery::forms(),
         session::forms(),
         sign_in::forms(factors),
         step_up::forms(factors),

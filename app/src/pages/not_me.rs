@@ -5,22 +5,24 @@ use leptos::prelude::*;
 
 use super::activity::account_event_of;
 use super::document::page;
-use super::views::not_me::{NotMeView, SCRIPTS, not_me};
-use crate::portal::{Answer, UnauthorizedReport, UseCaseError};
+use super::views::not_me::{NotMeView, SCRIPTS, Stage, not_me};
+use crate::portal::{Answer, ReportEffects, TicketDetails, UseCaseError};
 use crate::web::context::{RequestContext, query};
 use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
-use crate::web::path::Page;
+use crate::web::path::{Page, REPORT_CHANGE, RESTORE_ADDRESS};
+use crate::web::reply::redirect_with_outcome;
 use crate::words::not_me::words;
 use postern_core::figures;
 use postern_core::model::Refusal;
 
 const HERE: Page = Page::NotMe;
 
-const DISOWN: &str = "/forms/not-me";
-
 pub fn forms() -> Vec<FormRoute> {
-    vec![FormRoute::new(DISOWN, HERE, report_unauthorized)]
+    vec![
+        FormRoute::new(REPORT_CHANGE, HERE, report_unauthorized),
+        FormRoute::new(RESTORE_ADDRESS, HERE, restore_address),
+    ]
 }
 
 /// The key of the note that stores the result of a report until the page shows it.
@@ -31,50 +33,48 @@ pub fn not_me_page() -> impl IntoView {
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
-    let portal = context.portal();
-    let ticket = query("ticket");
-    // The result has no ticket in its address. It is shown again if the page is loaded again.
-    let report: Option<UnauthorizedReport> =
-        if ticket.is_none() { portal.read_note(&context.visit, REPORT).await? } else { None };
-    let note = context.message(HERE).await?;
-    let (sign_in, support) = (Page::SignIn.path(), context.app.support.as_deref().map(str::to_owned));
-    let view = if let Some(report) = report {
-        NotMeView::Done {
-            frozen_until: report.frozen_until,
-            sessions_ended: report.sessions_ended,
-            removed: report.removed,
-            app_passwords: report.app_passwords,
-            restored: report.restored.map(|address| address.to_string()),
-            has_second_factor: report.has_second_factor,
-            sign_in,
-            support,
-        }
-    } else if let Some(refusal) = note.as_ref().and_then(FlashMessage::refusal) {
-        refused(refusal, sign_in, support)
-    } else {
-        let ticket = ticket.unwrap_or_default();
-        match portal.read_ticket(&context.visit, &ticket).await {
-            Ok(read) => NotMeView::Ask {
-                what: account_event_of(read.what, words().a_factor),
-                at: read.at,
-                from: read.network,
-                restores_address: read.restores_address,
-                has_app_passwords: read.has_app_passwords,
-                action: DISOWN,
-                ticket,
-            },
-            Err(UseCaseError::Refused(refusal)) => refused(&refusal, sign_in, support),
+    let (portal, visit) = (context.portal(), &context.visit);
+    let (ticket, stage) = if let Some(ticket) = query("ticket") {
+        let stage = match portal.read_ticket(visit, &ticket).await {
+            Ok(TicketDetails { what, at, network, effects }) => {
+                Stage::Ask { what: account_event_of(what, words().a_factor), at, from: network, effects }
+            }
+            Err(UseCaseError::Refused(refusal)) => dead_link(&refusal),
             Err(error) => return Err(error),
-        }
+        };
+        (ticket, stage)
+    } else if let Some(refusal) = context.message(HERE).await?.as_ref().and_then(FlashMessage::refusal) {
+        (String::new(), dead_link(refusal))
+    } else {
+        // The result has no ticket in its URL. It is shown again if the page is reloaded.
+        let report: Option<(String, ReportEffects)> = portal.read_note(visit, REPORT).await?;
+        report.map_or((String::new(), Stage::Expired), |(ticket, effects)| (ticket, Stage::Done(effects)))
     };
-    Ok(not_me(view).into_any())
+    let restore = match stage {
+        Stage::Expired => None,
+        _ if ticket.is_empty() => None,
+        _ => match portal.address_restore_requirement(visit, &ticket).await {
+            Err(UseCaseError::Refused(_)) => None,
+            other => other?,
+        },
+    };
+    Ok(not_me(NotMeView { stage, ticket, restore, support: context.app.support.clone() }).into_any())
 }
 
-fn refused(refusal: &Refusal, sign_in: &'static str, support: Option<String>) -> NotMeView {
-    match refusal {
-        Refusal::TicketUsed => NotMeView::Used { sign_in, support },
-        _ => NotMeView::Gone { sign_in, support },
+const fn dead_link(refusal: &Refusal) -> Stage {
+    if matches!(refusal, Refusal::TicketUsed) { Stage::Used } else { Stage::Expired }
+}
+
+/// Restores the address, or continues on the sign-in page, which asks for an older factor.
+async fn restore_address(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
+    let ticket = fields.text("ticket");
+    context.portal().address_restore_requirement(&context.visit, ticket).await?.ok_or(Refusal::TicketOver)?;
+    let context = context.start_over().await?;
+    match context.portal().begin_address_restore(&context.visit, ticket).await? {
+        Some(session) => context.save_session(&session).await?,
+        None => _ = redirect_with_outcome(&context, Outcome::AddressRestored, Page::SignIn).await,
     }
+    Ok((Outcome::NoMessage, Page::SignIn))
 }
 
 async fn report_unauthorized(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
@@ -85,6 +85,9 @@ async fn report_unauthorized(context: RequestContext, fields: FormFields) -> Ans
     } else {
         context.replace_with_visitor_session().await?
     };
-    figures::follow_up("report", context.portal().leave_note(&context.visit, REPORT, &report).await);
+    figures::follow_up(
+        "report",
+        context.portal().leave_note(&context.visit, REPORT, &(fields.text("ticket"), report)).await,
+    );
     Ok((Outcome::NoMessage, HERE))
 }

@@ -16,6 +16,7 @@ use crate::web::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::{Page, SIGN_OUT};
 use crate::web::reply::{leave_outcome, see_other};
+use crate::words::recovery;
 use crate::words::sign_in::{SignInWording, words};
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AssertionAnswer;
@@ -90,6 +91,9 @@ async fn stage(context: &RequestContext, note: Option<&FlashMessage>) -> Answer<
     let (portal, visit) = (context.portal(), &context.visit);
     let (refusal, now) = (note.and_then(FlashMessage::refusal), portal.now());
     if let Some(waiting) = portal.pending_sign_in_state(visit).await? {
+        if waiting.needs_recovery {
+            return Ok(Stage::NeedsRecovery { support: context.app.support.clone() });
+        }
         let paths = Paths {
             answer: ANSWER,
             key_options: SIGN_IN_KEY_OPTIONS,
@@ -115,6 +119,7 @@ async fn stage(context: &RequestContext, note: Option<&FlashMessage>) -> Answer<
     let done = match note.and_then(FlashMessage::done) {
         Some(Outcome::SignedOut) => Some(words().signed_out.clone()),
         Some(Outcome::AccountDeleted) => Some(words().account_deleted.clone()),
+        Some(Outcome::AddressRestored) => Some(recovery::words().address_restored.clone()),
         _ => None,
     };
     let form = AddressForm { note: form.note.or_else(|| done.map(NoteView::done)), ..form };
@@ -209,8 +214,7 @@ async fn answer(context: RequestContext, fields: FormFields, kind: FactorKind) -
 }
 
 async fn sign_out(context: RequestContext, _: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().leave(&context.visit).await?;
-    let anew = context.replace_with_visitor_session().await?;
+    let anew = context.start_over().await?;
     let note = FlashMessage::new(FlashContent::Done(Outcome::SignedOut), EchoedFields::new());
     leave_outcome(&anew, HERE, &note).await;
     Ok((Outcome::NoMessage, HERE))

@@ -6,18 +6,19 @@ use super::challenge::{ChallengePage, Paths, WITH, answer_path, challenge, read_
 use super::document::page;
 use super::views::challenge::ChallengeView;
 use super::views::step_up::{SCRIPTS, Stage, StepUpView, step_up};
-use super::{account, app_password, confirmations, gate};
+use super::{account, app_password, confirmations, recovery};
 use crate::letter::CodeForm;
 use crate::portal::{Answer, UseCaseError, VisitState};
 use crate::web::context::{RequestContext, query};
 use crate::web::factor::FactorCatalog;
 use crate::web::flash::{FlashContent, FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
-use crate::web::path::{EXPORT_ACCOUNT, NEW_RECOVERY_CODES, Page};
+use crate::web::path::{EXPORT_ACCOUNT, KEEP_RECOVERY_CODES, NEW_RECOVERY_CODES, Page};
 use crate::web::reply::{INTENT, Intent, RefusedForm, resume_after_step_up};
 use crate::words::step_up::{PendingAction, words};
 use postern_core::factor::email_code::{self, Purpose};
-use postern_core::model::{FactorKind, Grade, Refusal};
+use postern_core::factor::security_key;
+use postern_core::model::{FactorKind, Refusal};
 
 const HERE: Page = Page::StepUp;
 
@@ -56,23 +57,24 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
     let action = intent.as_ref().map_or(PendingAction::Change, |intent| pending_action(&intent.form, &state));
     let back = intent.as_ref().map(|intent| intent.form.page).filter(|page| *page != Page::Gate);
     let back = back.unwrap_or(Page::Account).path();
-    let needs_key = intent.as_ref().is_some_and(|intent| gate::needs_key(&intent.form));
+    let kinds = intent.as_ref().map(|intent| intent.with.clone()).unwrap_or_default();
+    let has_unapproved_key = state.enrolled().any(|factor| factor.provenance.needs_approval);
+    let needs_approved_key = has_unapproved_key && kinds == [security_key::KIND];
     let stage = match intent {
-        Some(Intent { form, is_confirmed: true }) if portal.check_may_manage(visit, &state).is_ok() => {
+        Some(Intent { form, is_confirmed: true, .. }) if portal.check_may_manage(visit, &state).is_ok() => {
             Stage::Confirmed(form)
         }
-        _ => Stage::Ask(Box::new(ask(&context, &state, needs_key).await?)),
+        _ => Stage::Ask(Box::new(ask(&context, &state, &kinds).await?)),
     };
-    Ok(step_up(StepUpView { action, stage, back }).into_any())
+    Ok(step_up(StepUpView { action, stage, needs_approved_key, back }).into_any())
 }
 
-/// Asks for a factor; `needs_key`: only for one that cannot be phished.
-async fn ask(context: &RequestContext, state: &VisitState, needs_key: bool) -> Answer<ChallengeView> {
+/// Asks for a factor of one of `kinds`, or for any if that is empty.
+async fn ask(context: &RequestContext, state: &VisitState, kinds: &[FactorKind]) -> Answer<ChallengeView> {
     let (portal, visit) = (context.portal(), &context.visit);
     let note = context.message(HERE).await?;
     let mut choices = portal.step_up_choices(state).await?;
-    let is_key = |kind: &FactorKind| context.app.factors.of(kind).is_some_and(|factor| factor.grade() == Grade::Key);
-    choices.retain(|choice| !needs_key || is_key(&choice.kind));
+    choices.retain(|choice| kinds.is_empty() || kinds.contains(&choice.kind));
     let mail = match state.address()?.filter(|_| !state.has_second_factor()) {
         Some(address) => Some((address, portal.email_code(visit, Purpose::Prove).await?)),
         None => None,
@@ -103,7 +105,8 @@ async fn ask(context: &RequestContext, state: &VisitState, needs_key: bool) -> A
 /// Returns the action that an interrupted form was about to perform.
 fn pending_action(form: &RefusedForm, state: &VisitState) -> PendingAction {
     let typed = |field| form.typed(field).map(str::to_owned);
-    let factor = || state.enrolled().find(|record| Some(record.id.to_string()) == typed("factor"));
+    let factor =
+        || state.enrolled().chain(state.suspended()).find(|record| Some(record.id.to_string()) == typed("factor"));
     match (form.page, form.path.as_str()) {
         (_, confirmations::REMOVE) => PendingAction::RemoveFactor { name: factor().map(|record| record.name.clone()) },
         (_, confirmations::END_OTHERS) => PendingAction::EndOtherSessions,
@@ -113,10 +116,12 @@ fn pending_action(form: &RefusedForm, state: &VisitState) -> PendingAction {
         (Page::DisableClient, _) => PendingAction::DisableKey,
         (Page::NewAppPassword, _) => PendingAction::CreateAppPassword { name: typed("name") },
         (_, app_password::REMOVE) => PendingAction::RemoveAppPassword,
-        (_, NEW_RECOVERY_CODES) => PendingAction::RecoveryCodes,
+        (_, NEW_RECOVERY_CODES | KEEP_RECOVERY_CODES) => PendingAction::RecoveryCodes,
         (_, EXPORT_ACCOUNT) => PendingAction::Export,
         (_, account::END_SESSION) => PendingAction::EndSession,
-        (_, account::LIFT_FREEZE) => PendingAction::LiftFreeze,
+        (_, recovery::KEEP_FACTOR) => PendingAction::KeepFactor,
+        (_, recovery::APPROVE_KEY) => PendingAction::ApproveKey,
+        (_, recovery::RELEASE_ADDRESS) => PendingAction::ReleaseAddress,
         (_, path) if path.ends_with("/rename") => PendingAction::RenameFactor { name: typed("name") },
         _ => PendingAction::AddFactor,
     }

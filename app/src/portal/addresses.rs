@@ -18,13 +18,8 @@ pub fn has_address(holder: &Holder, address: &MailAddress) -> Result<bool, Unrea
 /// Returns the email factor for a confirmed address.
 pub fn address_factor(address: &MailAddress, id: FactorId, now: Timestamp) -> FactorRecord {
     FactorRecord {
-        id,
-        kind: KIND,
-        name: address.to_string(),
-        added_at: now,
-        confirmed_at: Some(now),
         last_used_at: Some(now),
-        state: State { address: address.clone() }.write(),
+        ..FactorRecord::confirmed(id, KIND, address.to_string(), State { address: address.clone() }.write(), now)
     }
 }
 
@@ -34,7 +29,7 @@ pub fn address_factor(address: &MailAddress, id: FactorId, now: Timestamp) -> Fa
 pub fn set_address(
     holder: &mut Holder,
     address: &MailAddress,
-    by: SessionHandle,
+    by: Option<SessionHandle>,
     fresh: FactorId,
     now: Timestamp,
 ) -> Result<FactorId, Unreadable> {

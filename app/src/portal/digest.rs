@@ -34,7 +34,7 @@ struct Digest {
     counts: Vec<(EventKind, u32)>,
     networks: Vec<String>,
     has_more_networks: bool,
-    /// The link "This wasn't me" of the newest notification.
+    /// The link "This wasn't me" that covers all of the notifications.
     link: Option<String>,
     /// The session that caused the newest notification.
     asked_by: Option<SessionHandle>,
@@ -71,7 +71,6 @@ impl Digest {
                 self.has_more_networks = true;
             }
         }
-        self.link.clone_from(&piece.link);
         self.asked_by = piece.letter.asked_by;
         self.language = piece.language;
     }
@@ -139,6 +138,10 @@ impl Portal {
                 Digest::new(piece.letter.to.clone(), now)
             };
             digest.add(piece, now);
+            digest.link = match (digest.link.take(), &piece.link) {
+                (Some(earlier), Some(later)) => Some(self.merge_report_links(&earlier, later)?),
+                (earlier, later) => earlier.or_else(|| later.clone()),
+            };
             if update.write(&digest, Some(ends), SideEffects::default()).await?.is_some() {
                 return Ok(());
             }

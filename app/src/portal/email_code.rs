@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::addresses::{has_address, set_address};
-use super::visit_state::level;
+use super::visit_state::Privileges;
 use super::{Answer, InternalError, Passed, Portal, UseCaseError, keys};
 use crate::letter::{self, CodeForm, Envelope};
 use postern_core::engine;
@@ -188,17 +188,17 @@ impl Portal {
     async fn prove_address(&self, visit: &Visit, address: MailAddress) -> Answer<Passed> {
         let (handle, fresh) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
         self.change_holder(visit, |holder, now| {
-            let before = level(holder, handle);
+            let before = Privileges::of(holder, handle, now);
             if holder.account.is_some() && !has_address(holder, &address)? {
                 return Err(Refusal::AddressOfAccount.into());
             }
-            let factor = set_address(holder, &address, handle, fresh, now)?;
+            let factor = set_address(holder, &address, Some(handle), fresh, now)?;
             holder.record_proof(handle, Proof::new(factor, GRADE, now));
-            let level = level(holder, handle);
+            let after = Privileges::of(holder, handle, now);
             let confirmed_now = factor == fresh;
             let what = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
             let effects = SideEffects::event(Some(self.event(visit, what, &KIND, now)?));
-            Ok((Passed { factor, confirmed_now, level, rose: level > before }, effects))
+            Ok((Passed { factor, confirmed_now, level: after.level, rose: after.exceed(before) }, effects))
         })
         .await
     }
@@ -226,7 +226,9 @@ impl Portal {
         }
         let own = match visit.browser.devices.as_slice() {
             [] => None,
-            devices if purpose == Purpose::SignIn => self.known_device(to, devices, now).await?,
+            devices if purpose == Purpose::SignIn || visit.is_signed_in() => {
+                self.known_device(to, devices, now).await?
+            }
             _ => None,
         };
         match own {

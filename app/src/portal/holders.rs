@@ -1,11 +1,13 @@
 //! Changes to a holder's record: each is one conditional write, repeated from the load if another request wrote first.
 
 use super::account::credentials;
-use super::authorization::AccountAction;
+use super::addresses::address_of;
 use super::notifications::Notifications;
 use super::visit_state::check_admitted;
 use super::{Answer, InternalError, Portal, keys};
-use postern_core::factor::{self, Factor, email_code};
+use postern_core::assurance::{self, AccountAction};
+use postern_core::factor::{Factor, email_code};
+use postern_core::figures;
 use postern_core::model::typed_text::display_name;
 use postern_core::model::{
     ActivityPart, Event, EventKind, FactorId, FactorKind, FactorRecord, FactorState, Holder, HolderId, Refusal,
@@ -161,25 +163,23 @@ impl Portal {
             if holder.factors.iter().filter(|factor| factor.kind == *kind).count() >= most {
                 return Err(Refusal::AlreadyEnrolled.into());
             }
-            let record = FactorRecord {
-                id,
-                kind: kind.clone(),
-                name: name.to_owned(),
-                added_at: now,
-                confirmed_at: None,
-                last_used_at: None,
-                state: state(holder)?,
-            };
+            if holder.all_factors().filter(|factor| factor.kind == *kind).count() >= most {
+                return Err(Refusal::Suspended.into());
+            }
+            let mut record = FactorRecord::unconfirmed(id, kind.clone(), name.to_owned(), state(holder)?, now);
+            record.provenance.begun_by = Some(visit.session.handle);
             holder.factors.push(record.clone());
             Ok((record, SideEffects::default()))
         })
         .await
     }
 
-    /// Deletes an enrolment that was not confirmed.
+    /// Deletes this session's unconfirmed enrolment.
     pub async fn abandon_enrolment(&self, visit: &Visit, kind: &FactorKind) -> Answer<()> {
         self.change_holder(visit, |holder, _| {
-            holder.factors.retain(|factor| factor.kind != *kind || factor.confirmed_at.is_some());
+            let is_own =
+                |factor: &FactorRecord| factor.confirmed_at.is_none() && factor.is_visible_to(visit.session.handle);
+            holder.factors.retain(|factor| factor.kind != *kind || !is_own(factor));
             Ok(((), SideEffects::default()))
         })
         .await
@@ -196,7 +196,7 @@ impl Portal {
     pub async fn rename_factor(&self, visit: &Visit, id: FactorId, name: &str) -> Answer<String> {
         let name = checked_name(name)?;
         self.change_holder_and_notify(visit, |holder, now| {
-            self.authorize(AccountAction::ChangeFactors, visit, holder, now)?;
+            self.authorize(AccountAction::Manage, visit, holder, now)?;
             let factor = holder.factors.iter_mut().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?;
             if !self.has_own_name(&factor.kind) {
                 return Err(Refusal::FixedName.into());
@@ -209,24 +209,30 @@ impl Portal {
         .await
     }
 
-    /// Removes a factor, confirmed or not, and every proof made by it. Ends all other sessions that passed it.
+    /// Removes a factor, whether unconfirmed, usable or suspended, and every proof made by it. Ends all other sessions that passed it.
     pub async fn remove_factor(&self, visit: &Visit, id: FactorId) -> Answer<()> {
-        let mut keys = Vec::new();
+        let (handle, mut keys, mut unprotected) = (visit.session.handle, Vec::new(), None);
         let kind = self
             .change_holder_and_notify(visit, |holder, now| {
                 keys = credentials(holder)?;
-                let FactorRecord { kind, name, confirmed_at, .. } =
-                    holder.factor(id).ok_or(Refusal::NotEnrolled)?.clone();
+                let FactorRecord { kind, name, confirmed_at, .. } = holder
+                    .any_factor(id)
+                    .filter(|factor| factor.is_visible_to(handle))
+                    .ok_or(Refusal::NotEnrolled)?
+                    .clone();
                 if kind == email_code::KIND && holder.account.is_some() {
                     // The address is needed to find the account.
                     return Err(Refusal::AddressOfAccount.into());
                 }
-                if confirmed_at.is_some() {
-                    self.authorize(AccountAction::ChangeFactors, visit, holder, now)?;
-                }
-                holder.remove(id, visit.session.handle);
-                if confirmed_at.is_some() {
-                    self.remove_unneeded_recovery_codes(holder, visit)?;
+                if confirmed_at.is_some() && holder.account.is_some() {
+                    self.authorize(AccountAction::RemoveFactor(id), visit, holder, now)?;
+                    assurance::remove_as_owner(holder, id, handle)?;
+                    if self.lacks_second_factor(holder) {
+                        return Err(Refusal::SecondFactorNeeded.into());
+                    }
+                    unprotected = address_of(holder)?.filter(|_| !assurance::requires_second_factor(holder));
+                } else {
+                    holder.remove(id, Some(handle));
                 }
                 let event = self.event(visit, EventKind::Removed, &kind, now)?;
                 // The count of wrong answers is reset with the last factor of a kind.
@@ -243,22 +249,10 @@ impl Portal {
         if visit.is_signed_in() {
             self.release_keys(&keys, visit.session.holder, self.backend.clock.now()).await;
         }
+        if let Some(address) = unprotected {
+            figures::follow_up("address reservation", self.unprotect_address(&address, visit.session.holder).await);
+        }
         super::log(visit, &kind, "removed");
-        Ok(())
-    }
-
-    /// Removes the recovery codes with the last second factor, because they only replace one. Refuses with
-    /// [`Refusal::SecondFactorNeeded`] if the portal requires a second factor.
-    fn remove_unneeded_recovery_codes(&self, holder: &mut Holder, visit: &Visit) -> Result<(), Refusal> {
-        if holder.account.is_none() || factor::has_second(holder) {
-            return Ok(());
-        }
-        if self.lacks_second_factor(holder) {
-            return Err(Refusal::SecondFactorNeeded);
-        }
-        if let Some(codes) = holder.only(&factor::recovery_codes::KIND).map(|codes| codes.id) {
-            holder.remove(codes, visit.session.handle);
-        }
         Ok(())
     }
 }

@@ -43,8 +43,8 @@ use postern_core::port::{BlockingPool, Clock, Entropy, Store};
 use postern_core::rules::sign_up::SignUp;
 
 pub use account::{
-    Choice, ClaimableFactor, Export, PasskeyDetails, PendingSignInState, SignIn, SignedIn, TicketDetails,
-    UnauthorizedReport,
+    Choice, ClaimableFactor, Export, PasskeyDetails, PendingSignInState, ReportEffects, RestoreRequirement, SignIn,
+    SignedIn, TicketDetails,
 };
 pub use backup::{BackupSealer, is_account_key, undo_move};
 pub use certificate::{AuthorityAccount, OrderedCertificate};
@@ -65,10 +65,10 @@ pub use verification::{FactorAnswer, FactorMethod, Passed, VerificationRequest};
 pub use visit_state::VisitState;
 
 pub(crate) use account::{Found as FoundAccount, NewAppPassword, UniqueKey};
-pub(crate) use authorization::{AccountAction, check_not_frozen};
 pub(crate) use notifications::Notifications;
+pub(crate) use postern_core::assurance::AccountAction;
 pub(crate) use record_cache::RecordCache;
-pub(crate) use visit_state::level;
+pub(crate) use visit_state::Privileges;
 
 /// The services that the portal gets from the process.
 #[derive(Clone)]
@@ -88,6 +88,8 @@ pub struct Settings {
     pub name: String,
     /// `scheme://host[:port]`, for links in emails.
     pub origin: String,
+    /// Whom people can contact for help, in the operator's words.
+    pub support: Option<String>,
     pub sign_up: SignUp,
     /// Whether an account without a second factor may do nothing but add one.
     pub require_second_factor: bool,
@@ -110,6 +112,7 @@ impl Default for Settings {
         Self {
             name: "Postern".to_owned(),
             origin: "http://localhost:3000".to_owned(),
+            support: None,
             sign_up: SignUp::Open,
             require_second_factor: false,
             browser_trust: Some(Duration::from_hours(30 * 24)),

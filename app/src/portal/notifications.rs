@@ -4,6 +4,8 @@ use super::addresses::address_of;
 use super::{InternalError, Portal};
 use crate::letter::{self, News, Notification};
 use crate::words::language;
+use crate::words::notifications::OPERATOR;
+use postern_core::assurance;
 use postern_core::factor::recovery_codes;
 use postern_core::model::{EventKind, FactorId, Holder, HolderId, Language, SessionHandle, Timestamp, Visit};
 
@@ -57,13 +59,17 @@ impl Portal {
         now: Timestamp,
     ) -> Result<Notifications, InternalError> {
         let Some(to) = holder.account.as_ref().and(address_of(holder)?) else { return Ok(Notifications::new()) };
-        // These events end the account or result from such a link, so their emails have none.
-        let link = match what {
-            EventKind::Deleted | EventKind::Disowned | EventKind::AddressRestored => None,
-            _ => Some(format!("{}/not-me?ticket={}", self.settings.origin, self.ticket(holder, origin, what, now)?)),
+        // A mailbox reader must not be able to undo a recovery, and an owner cannot undo what an operator took away.
+        let is_recovery = origin.asked_by.is_some_and(|session| assurance::is_recovering(holder, session, now));
+        let is_reportable = match what {
+            EventKind::Deleted | EventKind::Disowned | EventKind::AddressRestored => false,
+            EventKind::KeyApproved => true,
+            _ => !is_recovery && origin.network != OPERATOR,
         };
+        let link = if is_reportable { self.report_link(holder, origin, what, now)? } else { None };
+        let support = self.settings.support.as_deref();
         let ChangeOrigin { browser, network, asked_by, .. } = *origin;
-        let news = News { what, name, at: now, browser, network, link: link.as_deref() };
+        let news = News { what, name, at: now, browser, network, link: link.as_deref(), support };
         let language = language_of(holder);
         let letter = language::write_in(language, || letter::news(self.letter_sender(), to, &news, asked_by));
         Ok(vec![Notification { what, network: network.to_owned(), link, language, letter }])

@@ -4,16 +4,16 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 
-use super::authorization::AccountAction;
 use super::notifications::Notifications;
-use super::visit_state::{check_admitted, level};
+use super::visit_state::{Privileges, check_admitted};
 use super::{Answer, InternalError, Portal, UseCaseError, keys};
+use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{self, Committed, CountedAttempt, Records, VerificationContext, Verified};
 use postern_core::factor::{Factor, Factors, Notice, Submission, recovery_codes};
 use postern_core::figures;
 use postern_core::model::{
-    Code, DeviceId, EventKind, FactorId, FactorKind, FactorRecord, Holder, HolderId, NextTry, Proof, Refusal, Secret,
-    SessionEntry, Timestamp, Visit,
+    Code, DeviceId, EventKind, FactorId, FactorKind, FactorRecord, FormerAddress, Grade, Holder, HolderId, NextTry,
+    Proof, Refusal, Secret, SessionEntry, Timestamp, Visit,
 };
 use postern_core::port::{Expect, Key, SideEffects};
 use postern_core::rules::level::Level;
@@ -27,7 +27,7 @@ pub struct Passed {
     /// Whether this answer confirmed an enrolment.
     pub confirmed_now: bool,
     pub level: Level,
-    /// Whether the level rose. If so, the session needs a new id.
+    /// Whether the level or the grade of the fresh proofs rose. If so, the session needs a new id.
     pub rose: bool,
 }
 
@@ -65,19 +65,23 @@ pub struct NewAccountSession {
     pub by_passkey: bool,
     /// Whether an email code is enough in this browser from now on.
     pub trusts_browser: bool,
+    /// The former address that the sign-in restores.
+    pub restores: Option<FormerAddress>,
 }
 
 impl NewAccountSession {
     /// Returns a session that an email code opens, alone or with a second factor.
     pub const fn new(entry: SessionEntry, epoch: u64, device: DeviceId) -> Self {
-        Self { entry, epoch, device, by_passkey: false, trusts_browser: false }
+        Self { entry, epoch, device, by_passkey: false, trusts_browser: false, restores: None }
     }
 
     /// Returns whether the session may still be opened: the account has all factors that were passed, and pending
     /// sign-ins were not ended.
     pub fn is_good(&self, holder: &Holder) -> bool {
         let epoch = holder.account.as_ref().map(|account| account.sign_in_epoch);
-        epoch == Some(self.epoch) && self.entry.proofs.iter().all(|proof| holder.factor(proof.factor).is_some())
+        let restored = self.restores.as_ref().map(|former| former.record.id);
+        let is_held = |proof: &Proof| holder.factor(proof.factor).is_some() || Some(proof.factor) == restored;
+        epoch == Some(self.epoch) && self.entry.proofs.iter().all(is_held)
     }
 }
 
@@ -157,6 +161,9 @@ impl Portal {
         match engine::judge(&self.verification(request), kind, submission, counted, now).await {
             Ok((passed, notifications)) => {
                 self.notify(notifications, now).await;
+                if passed.confirmed_now {
+                    self.protect_addresses(request.visit).await;
+                }
                 Ok(passed)
             }
             Err(error) => {
@@ -244,7 +251,8 @@ pub(crate) struct PortalVerification<'a> {
 
 #[async_trait]
 impl VerificationContext for PortalVerification<'_> {
-    type Before = Level;
+    /// What the session could do, and the grade with which it could authorise a new factor.
+    type Before = (Privileges, Result<Grade, Refusal>);
     /// Includes the notifications for the owner.
     type Passed = (Passed, Notifications);
     type Refusal = Refusal;
@@ -289,18 +297,20 @@ impl VerificationContext for PortalVerification<'_> {
         Ok(true)
     }
 
-    fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Level, Refusal> {
+    fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Self::Before, Refusal> {
         self.request.check(holder, now)?;
-        Ok(level(holder, self.request.visit.session.handle))
+        let visit = self.request.visit;
+        let may_add = self.portal.authorize(AccountAction::AddFactor, visit, holder, now);
+        Ok((Privileges::of(holder, visit.session.handle, now), may_add))
     }
 
-    /// A sign-in cannot confirm an enrolment; only a session of the holder can.
+    /// A sign-in cannot confirm an enrolment; only the session that began it can.
     fn may_answer(&self, record: &FactorRecord) -> bool {
-        self.request.opens.is_none() || record.confirmed_at.is_some()
-    }
-
-    fn may_confirm(&self, holder: &Holder, now: Timestamp) -> Result<(), Refusal> {
-        self.portal.authorize(AccountAction::AddFactor, self.request.visit, holder, now)
+        match self.request.opens {
+            None => record.is_visible_to(self.request.visit.session.handle),
+            Some(NewAccountSession { restores: Some(former), .. }) => assurance::can_restore(record, former),
+            Some(_) => record.confirmed_at.is_some(),
+        }
     }
 
     async fn cloned(&self, holder: &Holder, kind: &FactorKind, name: &str, now: Timestamp) -> Answer<()> {
@@ -336,42 +346,58 @@ impl VerificationContext for PortalVerification<'_> {
     fn accept(
         &self,
         holder: &mut Holder,
-        before: Level,
+        (before, may_add): Self::Before,
         verified: &Verified,
         now: Timestamp,
     ) -> Answer<Committed<(Passed, Notifications)>> {
         let Self { portal, request: VerificationRequest { visit, opens }, .. } = self;
-        let Verified { id, name, kind, grade, confirmed_now } = verified;
+        let Verified { id, name, kind, confirmed_now, .. } = verified;
+        let handle = visit.session.handle;
         let what = match opens {
+            Some(opening) if opening.restores.is_some() => EventKind::AddressRestored,
             Some(_) => EventKind::SignedIn,
             None if *confirmed_now => EventKind::Enrolled,
             None => EventKind::Passed,
         };
-        let mut notifications = match opens {
-            Some(opening) => portal.admit_session(holder, visit, opening, now)?,
-            None => Notifications::new(),
+        let factor = holder.factor(*id).ok_or(Refusal::NotEnrolled)?;
+        let grade = if *confirmed_now {
+            let factor = factor.clone();
+            assurance::add_factor(holder, factor, may_add?, handle, now)
+        } else {
+            assurance::grade(factor)
         };
+        let mut notifications = Notifications::new();
+        if let Some(opening) = opens {
+            if let Some(former) = &opening.restores {
+                notifications = portal.restore_address(holder, former.record.id, visit, now)?;
+            }
+            notifications.extend(portal.admit_session(holder, visit, opening, now)?);
+        }
         if *kind == recovery_codes::KIND
             && let Some(account) = &mut holder.account
         {
             // Whoever needs a recovery code may have lost a device, or somebody else has the codes.
             account.trusted_browsers.clear();
         }
-        let proof = Proof { stands_alone: self.request.is_by_passkey(), ..Proof::new(*id, *grade, now) };
-        holder.record_proof(visit.session.handle, proof);
+        let proof = Proof { stands_alone: self.request.is_by_passkey(), ..Proof::new(*id, grade, now) };
+        holder.record_proof(handle, proof);
+        assurance::record_user_verification(holder, *id, handle)?;
         notifications.extend(portal.notification_of_verification(holder, visit, what, *id, name, now)?);
-        let level = level(holder, visit.session.handle);
-        let passed = Passed { factor: *id, confirmed_now: *confirmed_now, level, rose: level > before };
+        let after = Privileges::of(holder, handle, now);
+        let passed =
+            Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, rose: after.exceed(before) };
         Ok(Committed { passed: (passed, notifications), event: Some(portal.event(visit, what, kind, now)?) })
     }
 }
 
-/// Returns whether the holder has passed a factor of another kind since the last wrong answer to this one.
+/// Returns whether the holder has passed a factor of another kind since the last wrong answer to this one. An
+/// account's email code does not count, because whoever guesses has passed it already.
 fn passed_another_since(holder: &Holder, kind: &FactorKind, standing: ThrottleState) -> bool {
     let last_failure = standing.not_before - limits::FACTOR.wait_after(standing.failures);
     let other = |proof: &Proof| holder.factor(proof.factor).is_some_and(|factor| factor.kind != *kind);
     let mut proofs = holder.sessions.iter().flat_map(|session| &session.proofs);
-    proofs.any(|proof| proof.at > last_failure && other(proof))
+    proofs
+        .any(|proof| proof.at > last_failure && other(proof) && (holder.account.is_none() || proof.grade > Grade::Mail))
 }
 
 /// Returns the throttle policy of a visit. A visitor's counts expire with the session.

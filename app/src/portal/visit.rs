@@ -2,18 +2,23 @@
 
 use std::time::Duration;
 
-use super::visit_state::{VisitState, check_admitted, level};
+use super::visit_state::{VisitState, check_admitted};
 use super::{Answer, InternalError, Portal, keys};
+use postern_core::assurance::level;
 use postern_core::factor::email_code;
 use postern_core::figures;
 use postern_core::model::{
     ActivityPart, Holder, HolderId, Network, Refusal, Session, SessionHandle, SessionKind, Timestamp, Visit,
 };
-use postern_core::port::{Count, Expect, Key, LoadedRecord, LogEntry, Revision, Window};
+use postern_core::port::{Count, Expect, Key, LoadedRecord, LogEntry, Revision, Window, Write};
+use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 
 /// The maximum number of sessions that one network may begin.
 const BEGINNINGS: Window = Window { limit: 120, span: Duration::from_mins(1) };
+
+/// How long after an id rotation requests with the old id may still be in flight.
+const ROTATION_GRACE: Duration = Duration::from_secs(2);
 
 impl Portal {
     /// Returns a new visitor's session. Refuses with [`Refusal::TooManySessions`] if the network has begun too many.
@@ -27,6 +32,22 @@ impl Portal {
         let kind = SessionKind::Visitor;
         let ends_at = now + limits::VISITOR_SESSION_LIFETIME;
         Ok(Session { handle, holder, kind, begun_at: now, ends_at, pending: None })
+    }
+
+    /// Remembers for two seconds that a session id was replaced by a new one. The marker grants nothing.
+    pub async fn mark_rotated(&self, session_id: &str) -> Result<(), InternalError> {
+        let now = self.now();
+        let marker = Write::new(self.rotation_key(session_id), Expect::Anything, vec![1], Some(now + ROTATION_GRACE));
+        Ok(self.backend.store.write(marker, now).await.map(drop)?)
+    }
+
+    /// Returns whether a session id was replaced moments ago, so that its browser is about to receive the new one.
+    pub async fn was_just_rotated(&self, session_id: &str) -> Result<bool, InternalError> {
+        Ok(self.backend.store.load(&self.rotation_key(session_id), self.now()).await?.is_some())
+    }
+
+    fn rotation_key(&self, session_id: &str) -> Key {
+        Key::new(self.backend.lookup.name("rotated session", session_id), "rotated")
     }
 
     pub fn now(&self) -> Timestamp {
@@ -48,7 +69,7 @@ impl Portal {
     /// As [`load_visit_state`](Self::load_visit_state), for a holder that was loaded already.
     pub(super) fn visit_state(&self, visit: &Visit, holder: Holder, now: Timestamp) -> VisitState {
         let level = level(&holder, visit.session.handle);
-        let must_enrol = holder.account.is_some() && self.lacks_second_factor(&holder);
+        let must_enrol = holder.account.is_some() && (level == Level::NONE || self.lacks_second_factor(&holder));
         VisitState { session: visit.session.clone(), now, level, must_enrol, holder }
     }
 

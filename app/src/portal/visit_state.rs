@@ -1,7 +1,8 @@
 //! The state of a visit and its holder, and the rules about sessions that need nothing else.
 
+use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::factor::{self, recovery_codes};
+use postern_core::factor::recovery_codes;
 use postern_core::model::{
     Account, FactorId, FactorKind, FactorRecord, Grade, Holder, MailAddress, Refusal, Session, SessionEntry,
     SessionHandle, SessionOrigin, Timestamp, Visit,
@@ -18,15 +19,19 @@ pub struct VisitState {
     /// When the holder was loaded.
     pub now: Timestamp,
     pub level: Level,
-    /// Whether the account can do nothing but add a second factor, because the portal requires one.
+    /// Whether the account can do nothing but add a second factor, because the portal requires one or the session
+    /// was opened by a recovery link.
     pub must_enrol: bool,
     pub(super) holder: Holder,
 }
 
 impl VisitState {
-    /// Factors that are confirmed or being enrolled, oldest first, without enrolments that have expired.
+    /// Factors that are confirmed or that this session is enrolling, oldest first, without enrolments that have expired.
     pub fn factors(&self) -> impl Iterator<Item = &FactorRecord> {
-        self.holder.factors.iter().filter(|factor| !factor.has_lapsed(self.now))
+        self.holder
+            .factors
+            .iter()
+            .filter(|factor| !factor.has_lapsed(self.now) && factor.is_visible_to(self.session.handle))
     }
 
     /// Confirmed factors, oldest first.
@@ -53,8 +58,14 @@ impl VisitState {
         self.holder.account.as_ref()
     }
 
+    /// The factors that a report has suspended.
+    pub fn suspended(&self) -> impl Iterator<Item = &FactorRecord> {
+        self.holder.suspended()
+    }
+
+    /// Whether an email code alone is not enough, even if no second factor is usable.
     pub fn has_second_factor(&self) -> bool {
-        factor::has_second(&self.holder)
+        assurance::requires_second_factor(&self.holder)
     }
 
     /// How many recovery codes are left, and how many the set had; `None` without a set.
@@ -97,25 +108,33 @@ pub fn is_live(opened: &SessionOrigin, now: Timestamp) -> bool {
 /// Refuses with [`Refusal::NoSession`] if the session has ended or does not belong to the holder.
 pub fn check_admitted(visit: &Visit, holder: Option<&Holder>, now: Timestamp) -> Result<(), Refusal> {
     visit.session.check_live(now)?;
-    let is_idle = |holder: &Holder| {
-        let opened = holder.session_origin(visit.session.handle);
-        opened.is_some_and(|opened| !is_live(opened, now))
+    let has_ended = |holder: &Holder| {
+        let handle = visit.session.handle;
+        let is_proved =
+            || assurance::level(holder, handle) > Level::NONE || assurance::is_recovering(holder, handle, now);
+        holder.session_origin(handle).is_some_and(|opened| !is_live(opened, now) || !is_proved())
     };
     match holder {
         None if !visit.is_signed_in() => Ok(()),
-        Some(holder) if holder.admits(&visit.session) && !is_idle(holder) => Ok(()),
+        Some(holder) if holder.admits(&visit.session) && !has_ended(holder) => Ok(()),
         _ => Err(Refusal::NoSession),
     }
 }
 
-/// Returns the level of a session.
-pub fn level(holder: &Holder, session: SessionHandle) -> Level {
-    let proofs = holder.proofs(session);
-    match holder.account {
-        Some(_) => {
-            let is_remembered = holder.session_origin(session).is_some_and(|opened| opened.is_remembered);
-            Level::of_account(proofs, factor::has_second(holder), is_remembered)
-        }
-        None => Level::of_visitor(proofs),
+/// What a session can do. When that grows, the session needs a new id, so that a copied cookie gains nothing.
+#[derive(Clone, Copy)]
+pub struct Privileges {
+    pub level: Level,
+    fresh: Option<Grade>,
+}
+
+impl Privileges {
+    pub fn of(holder: &Holder, session: SessionHandle, now: Timestamp) -> Self {
+        let fresh = holder.account.as_ref().and_then(|_| assurance::fresh_grade(holder, session, now));
+        Self { level: assurance::level(holder, session), fresh }
+    }
+
+    pub fn exceed(self, before: Self) -> bool {
+        self.level > before.level || self.fresh > before.fresh
     }
 }

@@ -24,7 +24,9 @@ const ACTIONS: Actions = Actions {
     end_others: "/account/sessions",
     change_address: "/account/address",
     delete: "/account/delete",
-    lift_freeze: "/forms/account/lift-freeze",
+    keep_factor: "/forms/account/keep-factor",
+    approve_key: "/forms/account/approve-key",
+    release_address: "/forms/account/release-address",
 };
 
 /// Returns the time that is `secs` seconds before the time of the samples.
@@ -39,6 +41,9 @@ fn factor(id: &str, kind: FactorKind, name: &str, used: Option<i64>) -> FactorVi
         name: name.to_owned(),
         added: before(40_000_000),
         last_used: used.map(before),
+        fingerprint: (kind == security_key::KIND).then(|| "1A2B-3C4D-5E6F-7A8B-9C0D".to_owned()),
+        needs_approval: used.is_none(),
+        is_used_here: true,
         remove: format!("/account/factors/{id}/remove"),
     }
 }
@@ -78,7 +83,10 @@ fn events() -> Vec<EventView> {
         Event::SessionsEnded,
         Event::Exported,
         Event::NotMe,
-        Event::Unfrozen,
+        Event::KeyApproved,
+        Event::RecoveryLinkIssued,
+        Event::RecoveryLinkRedeemed,
+        Event::AddressReleased,
         Event::AddressRestored,
         Event::WrongAnswers { name: app() },
         Event::FactorLocked { name: app() },
@@ -112,7 +120,7 @@ fn usual() -> AccountView {
         made: before(41_000_000),
         note: None,
         application: None,
-        frozen_until: None,
+        suspended: Vec::new(),
         factors: vec![
             factor("k1", security_key::KIND, "The blue key", Some(2400)),
             factor("t1", totp::KIND, "Ada\u{2019}s phone", Some(900_000)),
@@ -185,7 +193,6 @@ fn first_factor() -> AccountView {
 }
 
 pub fn accounts(pages: &mut Vec<(String, String)>) {
-    let frozen = Timestamp::from_secs(1_790_080_000);
     let done = |done, name: &str| outcome(done, name).map(NoteView::done);
     let noted = |it| AccountView { note: done(it, ""), ..usual() };
     let refused = |refusal| AccountView { note: Some(describe(&refusal, at(), &General)), ..usual() };
@@ -202,9 +209,7 @@ pub fn accounts(pages: &mut Vec<(String, String)>) {
         ("few-codes", few(3)),
         ("one-code", AccountView { note: used(1), ..few(1) }),
         ("no-codes", AccountView { note: used(0), ..few(0) }),
-        ("frozen", AccountView { frozen_until: Some(frozen), ..usual() }),
-        ("frozen-mail-only", AccountView { frozen_until: Some(frozen), ..mail_only() }),
-        ("not-while-frozen", AccountView { frozen_until: Some(frozen), ..refused(Refusal::Frozen { until: frozen }) }),
+        ("suspended", AccountView { suspended: vec![factor("s", security_key::KIND, "Unknown key", None)], ..usual() }),
         ("renamed", noted(Outcome::Renamed)),
         ("bad-name", AccountView { bad_name: Some(bad), ..refused(Refusal::BadSetting("name".to_owned())) }),
         ("removed", AccountView { note: done(Outcome::Removed, "The old phone"), ..usual() }),
@@ -225,6 +230,6 @@ pub fn accounts(pages: &mut Vec<(String, String)>) {
         pages.push((format!("account-{name}"), document("Account", "/account", move || view::account(page))));
     }
     let cards = walk(FactorCardState::Passed(at()), FactorCardState::Next, FactorCardState::Closed).split_off(1);
-    let page = RequiredView { cards, session: account_session(1) };
+    let page = RequiredView { is_recovery: false, cards, session: account_session(1) };
     pages.push(("account-required".to_owned(), document("Account", "/account", move || view::required(page))));
 }

@@ -10,6 +10,7 @@ use crate::pages::views::end_sessions::{self, EndSessionsView};
 use crate::pages::views::keep::{self, KeepRefusal, KeepView, KeptState, KeptView};
 use crate::pages::views::not_me::{self, NotMeView};
 use crate::pages::views::remove_factor::{self, RemoveFactorView};
+use crate::portal::{ReportEffects, RestoreRequirement};
 use crate::words::activity::AccountEvent;
 use crate::words::change_address::NewAddressWording;
 use crate::words::delete_account::DeleteWording;
@@ -103,6 +104,7 @@ pub fn acts(pages: &mut Vec<(String, String)>) {
             label: label(&kind),
             name: "Ada\u{2019}s phone".to_owned(),
             last,
+            last_approved_key: false,
             opened_this,
             action: "/forms/account/remove-factor",
             back: "/account",
@@ -116,6 +118,7 @@ pub fn acts(pages: &mut Vec<(String, String)>) {
         ("different", "grace@example.org", Some(Refusal::NotConfirmed)),
     ] {
         let page = DeleteAccountView {
+            is_reserved: true,
             address: "ada@example.org".to_owned(),
             typed: typed.to_owned(),
             note: refusal.map(|refusal| describe(&refusal, at(), &DeleteWording)),
@@ -165,36 +168,27 @@ pub fn addresses(pages: &mut Vec<(String, String)>) {
 }
 
 pub fn not_mes(pages: &mut Vec<(String, String)>) {
-    let ask = |what, restores_address| NotMeView::Ask {
+    let effects = |needs_recovery| ReportEffects {
+        sessions_ended: 3,
+        suspended: vec!["The blue key".to_owned(), "Recovery codes".to_owned()],
+        app_passwords: 1,
+        needs_recovery,
+    };
+    let ask = |what| not_me::Stage::Ask {
         what,
-        restores_address,
-        has_app_passwords: restores_address,
         at: before(90_000),
-        from: "198.51.100.23, Chrome on Windows".to_owned(),
-        action: "/forms/not-me",
-        ticket: "8f2kq9".to_owned(),
+        from: "198.51.100.23".to_owned(),
+        effects: effects(true),
     };
-    let support = || Some(SUPPORT.to_owned());
-    let done = |sessions_ended, removed: Vec<String>, restored, support| NotMeView::Done {
-        frozen_until: Timestamp::from_secs(1_790_080_000),
-        sessions_ended,
-        has_second_factor: sessions_ended > 0,
-        app_passwords: removed.len(),
-        removed,
-        restored,
-        sign_in: "/sign-in",
-        support,
-    };
-    let removed = || vec!["The blue key".to_owned(), "Recovery codes".to_owned()];
-    let restored = Some("ada@example.org".to_owned());
-    for (name, page) in [
-        ("ask", ask(AccountEvent::FactorRemoved { name: "Ada\u{2019}s phone".to_owned() }, false)),
-        ("ask-address", ask(AccountEvent::AddressChanged, true)),
-        ("done", done(3, removed(), restored, support())),
-        ("done-alone", done(0, Vec::new(), None, None)),
-        ("used", NotMeView::Used { sign_in: "/sign-in", support: support() }),
-        ("gone", NotMeView::Gone { sign_in: "/sign-in", support: support() }),
+    for (name, stage, restore) in [
+        ("ask", ask(AccountEvent::FactorRemoved { name: "Ada\u{2019}s phone".to_owned() }), None),
+        ("ask-address", ask(AccountEvent::AddressChanged), Some(RestoreRequirement::Operator)),
+        ("done", not_me::Stage::Done(effects(false)), Some(RestoreRequirement::OlderFactor)),
+        ("done-alone", not_me::Stage::Done(effects(true)), None),
+        ("used", not_me::Stage::Used, Some(RestoreRequirement::Link)),
+        ("gone", not_me::Stage::Expired, None),
     ] {
+        let page = NotMeView { stage, ticket: "8f2kq9".to_owned(), restore, support: Some(SUPPORT.to_owned()) };
         pages.push((format!("not-me-{name}"), document("Was this you?", "/not-me", move || not_me::not_me(page))));
     }
 }

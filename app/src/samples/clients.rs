@@ -172,11 +172,7 @@ fn disables(pages: &mut Vec<(String, String)>) {
     for (name, note, stage) in [
         ("confirm", None, confirm()),
         ("confirmed", Some(NoteView::done(words().confirmed.clone())), confirm()),
-        (
-            "frozen",
-            Some(refused(Refusal::Frozen { until: Timestamp::from_secs(1_790_080_000) }, Typed::Key)),
-            confirm(),
-        ),
+        ("suspended", Some(refused(Refusal::Suspended, Typed::Key)), confirm()),
         ("prove", None, prove()),
         ("prove-late", Some(refused(ClientRefusal::AddressNotProved, Typed::Key)), prove()),
         ("sent", None, DisableStage::Sent { sent: sent(None), actions }),

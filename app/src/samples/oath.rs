@@ -27,13 +27,14 @@ fn key() -> OathKey {
 
 fn record(kind: FactorKind) -> FactorRecord {
     FactorRecord {
-        id: FactorId::from([1; 16]),
-        kind,
-        name: "Ada\u{2019}s phone".to_owned(),
-        added_at: at(),
-        confirmed_at: Some(at()),
         last_used_at: Some(at()),
-        state: Secret::new(Vec::new()),
+        ..FactorRecord::confirmed(
+            FactorId::from([1; 16]),
+            kind,
+            "Ada\u{2019}s phone".to_owned(),
+            Secret::new(Vec::new()),
+            at(),
+        )
     }
 }
 
@@ -92,7 +93,7 @@ fn choosing() -> Vec<(&'static str, Last)> {
         ("choose-bad", bad_setting("digits")),
         ("choose-expired", refused(Refusal::NotEnrolled, NextTry::Left(5))),
         ("choose-removed", done(Outcome::Removed)),
-        ("choose-frozen", refused(Refusal::Frozen { until: at() }, NextTry::Left(5))),
+        ("choose-suspended", refused(Refusal::Suspended, NextTry::Left(5))),
     ]
 }
 

@@ -303,7 +303,7 @@ pub fn step_ups(pages: &mut Vec<(String, String)>) {
         ("confirmed-remove", PendingAction::RemoveFactor { name: name() }, confirmed("/forms/account/remove")),
     ];
     for (name, action, stage) in states {
-        let page = StepUpView { action, stage, back: "/account" };
+        let page = StepUpView { needs_approved_key: false, action, stage, back: "/account" };
         let html = document("Confirm it\u{2019}s you", "/account", move || step_up::step_up(page));
         pages.push((format!("step-up-{name}"), html));
     }

@@ -236,6 +236,12 @@ impl RequestContext {
         self.device_cookie.lock().unwrap_or_else(PoisonError::into_inner).take()
     }
 
+    /// Ends this session, and returns the context of a new visitor's session under a new id.
+    pub async fn start_over(&self) -> Answer<Self> {
+        self.portal().leave(&self.visit).await?;
+        self.replace_with_visitor_session().await
+    }
+
     /// Replaces this session by that of a new visitor, and returns its context.
     pub async fn replace_with_visitor_session(&self) -> Answer<Self> {
         let session = self.portal().begin_visit(self.visit.network).await?;

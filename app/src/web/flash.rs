@@ -124,7 +124,7 @@ mod tests {
                 json!({ "Refused": { "TooManyRefusals": { "until": 20_000 } } }),
             ),
             (Refusal::Missing.into(), json!({ "Refused": "Missing" })),
-            (Refusal::Frozen { until }.into(), json!({ "Refused": { "Frozen": { "until": 20_000 } } })),
+            (Refusal::Throttled { until }.into(), json!({ "Refused": { "Throttled": { "until": 20_000 } } })),
         ] {
             let note = FlashMessage::new(FlashContent::Refused(refusal.clone().into()), EchoedFields::new());
             assert_eq!(serde_json::to_value(&note.said).expect("JSON"), stored);

@@ -32,6 +32,8 @@ pub enum Page {
     NewAppPassword,
     /// Reports an unauthorized change. Notifications link to this page.
     NotMe,
+    /// Redeems a recovery link.
+    Recover,
     /// Leads to an application behind the gate.
     Gate,
     EmailCode,
@@ -67,6 +69,7 @@ impl Page {
             Self::DeleteAccount => "/account/delete",
             Self::NewAppPassword => "/account/app-password",
             Self::NotMe => "/not-me",
+            Self::Recover => "/recover",
             Self::Gate => "/gate",
             Self::EmailCode => "/email-code",
             Self::Totp => "/totp",
@@ -99,7 +102,11 @@ pub const END_SESSION: &str = "/forms/session/end";
 /// Begins a new session for a browser whose session has ended. The process handles it, because a
 /// [`FormRoute`](super::form::FormRoute) needs a session.
 pub const BEGIN_SESSION: &str = "/forms/session/begin";
+pub const REPORT_CHANGE: &str = "/forms/not-me";
+pub const RESTORE_ADDRESS: &str = "/forms/not-me/restore";
+pub const RECOVER: &str = "/forms/recover";
 pub const EXPORT_ACCOUNT: &str = "/forms/account/export";
+pub const KEEP_RECOVERY_CODES: &str = "/forms/account/keep-codes";
 pub const NEW_RECOVERY_CODES: &str = "/forms/account/recovery-codes";
 
 impl fmt::Display for Page {

@@ -11,7 +11,7 @@ use super::flash::{EchoedFields, FlashContent, FlashMessage, FormRefusal, Outcom
 use super::path::Page;
 use crate::portal::InternalError;
 use postern_core::figures;
-use postern_core::model::Refusal;
+use postern_core::model::{FactorKind, Refusal};
 use postern_core::port::WorkError;
 
 /// The response header with the reference of an internal error. The log contains the same reference.
@@ -61,9 +61,9 @@ impl RefusedForm {
 pub async fn refused(context: &RequestContext, form: RefusedForm, refusal: FormRefusal) -> Result<Page, InternalError> {
     let page = form.page;
     match refusal {
-        FormRefusal::Shared(Refusal::StepUp { .. }) => {
+        FormRefusal::Shared(Refusal::StepUp { with }) => {
             let form = RefusedForm { typed: shown_again(form.typed), ..form };
-            context.portal().leave_note(&context.visit, INTENT, &Intent { form, is_confirmed: false }).await?;
+            context.portal().leave_note(&context.visit, INTENT, &Intent { form, with, is_confirmed: false }).await?;
             Ok(Page::StepUp)
         }
         // The session of an account has ended: the next request reports it.
@@ -89,6 +89,8 @@ pub const INTENT: &str = "/step-up";
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Intent {
     pub form: RefusedForm,
+    /// The kinds of factor that are strong enough.
+    pub with: Vec<FactorKind>,
     /// Whether the factor was passed.
     pub is_confirmed: bool,
 }
@@ -98,11 +100,11 @@ pub struct Intent {
 pub async fn resume_after_step_up(context: &RequestContext) -> Page {
     let taken = context.portal().take_note(&context.visit, INTENT).await;
     let intent: Option<Intent> = figures::follow_up("intent", taken).flatten();
-    let Some(Intent { form, .. }) = intent else {
+    let Some(Intent { form, with, .. }) = intent else {
         return redirect_with_outcome(context, Outcome::SteppedUp, Page::Account).await;
     };
     if form.is_whole {
-        let intent = Intent { form, is_confirmed: true };
+        let intent = Intent { form, with, is_confirmed: true };
         figures::follow_up("intent", context.portal().leave_note(&context.visit, INTENT, &intent).await);
         return Page::StepUp;
     }

@@ -6,8 +6,7 @@ mod en;
 use super::Message;
 use super::language::select;
 use super::outcome::Outcome;
-use super::{app_password, step_up};
-use postern_core::model::Timestamp;
+use super::{app_password, recovery, step_up};
 
 pub struct Words {
     pub title: &'static str,
@@ -88,12 +87,6 @@ pub struct Words {
     pub required_heading: &'static str,
     pub required_lede: &'static str,
 
-    pub frozen_until: fn(until: Timestamp) -> String,
-    pub frozen_text: &'static str,
-    pub lift_freeze_title: &'static str,
-    pub lift_freeze_text: &'static str,
-    pub lift_freeze: &'static str,
-
     pub fixed_name: Message,
     /// For recovery codes without a second factor, and for removing a second factor that the portal requires.
     pub second_factor_needed: Message,
@@ -110,7 +103,6 @@ pub struct Words {
     pub session_ended: Message,
     pub others_ended: Message,
     pub trust_ended: Message,
-    pub freeze_lifted: Message,
     pub factor_added: fn(name: &str) -> Message,
     pub factor_removed: fn(name: &str) -> Message,
     pub address_changed: fn(address: &str) -> Message,
@@ -118,10 +110,6 @@ pub struct Words {
 
 pub fn words() -> &'static Words {
     select(&en::WORDS, &de::WORDS)
-}
-
-pub fn frozen(until: Timestamp) -> Message {
-    Message::new((words().frozen_until)(until), words().frozen_text)
 }
 
 /// Returns the message after a successful form. `name` is the name of the factor, or the new address.
@@ -137,7 +125,8 @@ pub fn outcome(outcome: Outcome, name: &str) -> Option<Message> {
         Outcome::OthersEnded => words.others_ended.clone(),
         Outcome::TrustEnded => words.trust_ended.clone(),
         Outcome::AppPasswordRemoved => app_password::words().removed.clone(),
-        Outcome::FreezeLifted => words.freeze_lifted.clone(),
+        Outcome::KeyApproved => recovery::words().approved.clone(),
+        Outcome::AddressReleased => recovery::words().address_released.clone(),
         Outcome::FactorAdded => (words.factor_added)(name),
         Outcome::Removed => (words.factor_removed)(name),
         Outcome::AddressChanged => (words.address_changed)(name),

@@ -59,7 +59,10 @@ pub enum AccountEvent {
     Unblocked,
     Deleted,
     AddressRestored,
-    Unfrozen,
+    KeyApproved,
+    RecoveryLinkIssued,
+    RecoveryLinkRedeemed,
+    AddressReleased,
     /// So many wrong answers to one factor that the next attempt has to wait.
     WrongAnswers {
         name: String,

@@ -30,6 +30,7 @@ pub mod overview;
 pub mod phone;
 pub mod protection;
 pub mod quorum;
+pub mod recovery;
 pub mod reference;
 pub mod refusals;
 pub mod remove_factor;

@@ -18,19 +18,6 @@ pub struct Event {
     pub text: fn(name: &str) -> String,
 }
 
-/// The effects of the link "This wasn't me" on an account.
-#[derive(Clone, Copy, Debug)]
-pub struct Report<'a> {
-    pub sessions_ended: usize,
-    /// Names of factors.
-    pub removed: &'a [String],
-    /// The number of app passwords that were removed.
-    pub app_passwords: usize,
-    /// Whether the address that receives the email was restored to the account.
-    pub restored_address: bool,
-    pub has_second_factor: bool,
-}
-
 pub struct Words {
     pub enrolled: Event,
     pub renamed: Event,
@@ -51,16 +38,18 @@ pub struct Words {
     pub sessions_ended: Event,
     pub exported: Event,
     pub deleted: Event,
-    /// `name` is the list of what was done, from `reported`.
+    /// `name` is the list of what was done, and what to do next.
     pub disowned: Event,
-    pub unfrozen: Event,
+    pub key_approved: Event,
+    pub recovery_link_issued: Event,
+    pub recovery_link_redeemed: Event,
+    pub address_released: Event,
     pub reset: Event,
     pub unblocked: Event,
     pub app_password_created: Event,
     pub app_password_removed: Event,
     /// Events that are not reported by email.
     pub used: Event,
-    pub reported: fn(&Report<'_>) -> String,
 
     /// For several events in one email.
     pub digest: Event,
@@ -76,10 +65,10 @@ pub struct Words {
 
     pub was_it_you: &'static str,
     pub not_me: &'static str,
-    /// The effect of the link, and for how many days it works. `restores_address` says whether it restores the
-    /// recipient's address.
-    pub not_me_effect: fn(restores_address: bool, days: u64) -> String,
     pub sign_in: &'static str,
+    pub not_me_effect: fn(days: u64) -> String,
+    pub can_restore: &'static str,
+    pub contact_support: fn(support: Option<&str>) -> String,
 }
 
 pub fn words() -> &'static Words {
@@ -108,7 +97,10 @@ pub fn event(what: EventKind) -> &'static Event {
         EventKind::Exported => &words.exported,
         EventKind::Deleted => &words.deleted,
         EventKind::Disowned => &words.disowned,
-        EventKind::Unfrozen => &words.unfrozen,
+        EventKind::KeyApproved => &words.key_approved,
+        EventKind::RecoveryLinkIssued => &words.recovery_link_issued,
+        EventKind::RecoveryLinkRedeemed => &words.recovery_link_redeemed,
+        EventKind::AddressReleased => &words.address_released,
         EventKind::Reset => &words.reset,
         EventKind::Unblocked => &words.unblocked,
         EventKind::AppPasswordCreated => &words.app_password_created,

@@ -47,8 +47,9 @@ pub enum Outcome {
     ClientDisabled,
     /// The API key does not exist or belongs to another address.
     ClientGone,
-    /// The freeze after "This wasn't me" was lifted.
-    FreezeLifted,
+    KeyApproved,
+    AddressReleased,
+    AddressRestored,
     /// New recovery codes were saved and have replaced the previous ones.
     CodesRenewed,
     /// The next page shows no message.

@@ -7,7 +7,7 @@ mod en;
 
 use super::language::select;
 use super::note::{NoteText, NoteView};
-use super::{Counting, Message, Pause, account, app_password, email_code, keep, not_me, sign_in};
+use super::{Counting, Message, Pause, account, app_password, email_code, keep, not_me, recovery, sign_in};
 use postern_core::model::{AddressError, FactorId, Hint, KeyFlaw, Refusal, Timestamp};
 
 pub struct Words {
@@ -167,7 +167,11 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::TooManyRenewals { until } => NoteView::wait((account::words().too_many_renewals)(secs(until))),
         Refusal::StepUp { .. } => NoteView::wait(words.step_up.clone()),
         Refusal::SecondFactorNeeded => NoteView::refused(account::words().second_factor_needed.clone()),
-        Refusal::Frozen { until } => NoteView::wait(account::frozen(*until)),
+        Refusal::ApprovedKeyNeeded => NoteView::refused(recovery::words().approved_key_needed.clone()),
+        Refusal::LastUsableFactor => NoteView::refused(recovery::words().last_usable_factor.clone()),
+        Refusal::Suspended => NoteView::refused(recovery::words().suspended.clone()),
+        Refusal::AddressReserved => NoteView::refused(recovery::words().address_reserved.clone()),
+        Refusal::AddressNotReserved => NoteView::refused(recovery::words().address_not_reserved.clone()),
         Refusal::AddressOfAccount => NoteView::refused(wording.address_of_account()),
         Refusal::FixedName => NoteView::refused(account::words().fixed_name.clone()),
         Refusal::AddressTaken => NoteView::refused(wording.address_taken()),

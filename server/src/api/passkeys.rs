@@ -14,7 +14,7 @@ use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use super::refusals::{
-    ChallengeRequest, ErrorResponses, FactorAttempt, JsonBody, KeyAssertion, SessionRoute, SessionStart, StateChange,
+    ChallengeRequest, ErrorResponses, JsonBody, KeyAssertion, PasskeySignIn, SessionRoute, SessionStart, StateChange,
     VisitorAlone,
 };
 use super::security_keys::Verified;
@@ -66,7 +66,7 @@ async fn begin(State(app): State<AppState>, Extension(visit): Extension<Visit>) 
     responses(
         (status = OK, description = "The session is signed in.", body = Verified,
             headers(("Set-Cookie" = String, description = "The new cookie of the session."))),
-        ErrorResponses<(SessionRoute, StateChange, JsonBody, FactorAttempt, KeyAssertion, VisitorAlone)>,
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, PasskeySignIn, KeyAssertion, VisitorAlone)>,
     ),
 )]
 async fn finish(

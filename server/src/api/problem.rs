@@ -285,10 +285,11 @@ impl Problem {
             Refusal::TooManySends { until, limit } => {
                 Self::new(problem_kind::TOO_MANY_SENDS, which_sends(*limit)).after(wait(until))
             }
-            Refusal::Frozen { until } => {
-                let detail = "The factors of this account can't be changed for now, because someone used a \"This wasn't me\" link.";
-                Self::new(problem_kind::FROZEN, detail).after(wait(until))
+            Refusal::ApprovedKeyNeeded => {
+                Self::new(problem_kind::APPROVED_KEY_NEEDED, "Ask an operator to approve a key.")
             }
+            Refusal::Suspended => Self::new(problem_kind::SUSPENDED, "Review suspended factors on the account page."),
+            Refusal::LastUsableFactor => Self::new(problem_kind::SECOND_FACTOR_NEEDED, "Add another factor first."),
             Refusal::SecondFactorNeeded => {
                 let detail = "Every account of this portal needs a second factor. Add one first.";
                 Self::new(problem_kind::SECOND_FACTOR_NEEDED, detail)
@@ -302,8 +303,7 @@ impl Problem {
             }
             Refusal::AddressTaken => Self::new(problem_kind::ADDRESS_TAKEN, "Another account uses this email address."),
             Refusal::StepUp { with } => {
-                let detail =
-                    "The last factor was verified more than 10 minutes ago. Verify one of these factors first.";
+                let detail = "This change needs one of these factors, verified within the last 10 minutes.";
                 let factors = with.iter().map(ToString::to_string).collect();
                 Self { factors, ..Self::new(problem_kind::STEP_UP, detail) }
             }
@@ -312,6 +312,8 @@ impl Problem {
             | Refusal::TicketOver
             | Refusal::TicketUsed
             | Refusal::AddressReplaced { .. }
+            | Refusal::AddressReserved
+            | Refusal::AddressNotReserved
             | Refusal::NotPassedLately
             | Refusal::NotARecoveryCode
             | Refusal::NotConfirmed

@@ -86,11 +86,13 @@ kinds! {
     NOT_THE_OWNER: FORBIDDEN "not-the-owner" "Not the owner" "Verify the email address first, or sign in to its account.";
     ORIGIN: FORBIDDEN "origin" "Cross-origin request" "The request was sent by a page of another origin.";
     STEP_UP: FORBIDDEN "step-up" "Recent verification required"
-        "The last factor of this account session was verified more than 10 minutes ago. Verify one of `factors`, then repeat the request.";
+        "This account session has not verified a strong enough factor within the last 10 minutes. Verify one of `factors`, then repeat the request.";
     SECOND_FACTOR_NEEDED: FORBIDDEN "second-factor-needed" "Second factor required"
-        "Every account of this portal needs a second factor. This one has none, or would have none after the change.";
-    FROZEN: FORBIDDEN "frozen" "Account frozen"
-        "The factors of this account can't be changed for 24 hours, because someone used a \"This wasn't me\" link." waits;
+        "The account needs a usable second factor. It has none, or would have none after the change.";
+    APPROVED_KEY_NEEDED: FORBIDDEN "approved-key-needed" "Approved security key required"
+        "The change needs an approved security key, and the account has no usable one.";
+    SUSPENDED: FORBIDDEN "suspended" "Factor suspended"
+        "A \"This wasn't me\" report suspended this factor, or the one that it would replace.";
 
     BLOCKED: FORBIDDEN "blocked" "Factor locked"
         "The factor is locked after 50 failed attempts in a row. Verify another factor, use a recovery code, or ask an operator to unlock it.";

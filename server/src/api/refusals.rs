@@ -59,9 +59,11 @@ refusals! {
     /// Routes that have a member or header with a limited range.
     BoundedInput: BAD_SETTING;
     /// Routes that add a factor.
-    FactorCreation: STEP_UP, FROZEN;
+    FactorCreation: STEP_UP, SUSPENDED;
+    /// Routes that sign in with a passkey.
+    PasskeySignIn: SUSPENDED;
     /// Routes that rename or remove a factor.
-    FactorChange: STEP_UP, FROZEN, SECOND_FACTOR_NEEDED;
+    FactorChange: STEP_UP, APPROVED_KEY_NEEDED, SECOND_FACTOR_NEEDED;
     /// Routes that rename a factor.
     FactorRename: FIXED_NAME;
     /// Routes that refer to an existing factor.
@@ -207,9 +209,9 @@ mod tests {
         let types = |status: &str| told[status]["content"]["application/problem+json"]["schema"]["allOf"][1].clone();
         assert_eq!(
             types("403")["properties"]["type"]["enum"],
-            json!(["urn:postern:origin", "urn:postern:step-up", "urn:postern:frozen", "urn:postern:blocked"])
+            json!(["urn:postern:origin", "urn:postern:step-up", "urn:postern:suspended", "urn:postern:blocked"])
         );
-        for (status, waits) in [("401", false), ("403", true), ("404", false), ("429", true), ("503", true)] {
+        for (status, waits) in [("401", false), ("403", false), ("404", false), ("429", true), ("503", true)] {
             assert_eq!(told[status]["headers"]["Retry-After"].is_object(), waits, "{status}");
         }
     }

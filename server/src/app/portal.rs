@@ -87,6 +87,7 @@ fn settings(config: &Config) -> Settings {
     Settings {
         name: config.portal_name.clone(),
         origin: config.public_origin.as_str().to_owned(),
+        support: config.support_contact.clone(),
         sign_up: config.sign_up.clone(),
         require_second_factor: config.require_second_factor,
         browser_trust: config.browser_trust,

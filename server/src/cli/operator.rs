@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 
 use clap::{Args, Subcommand};
-use postern_core::model::{ApiKey, GroupName, MailAddress};
+use postern_core::model::{ApiKey, FactorId, GroupName, MailAddress};
 
 use super::EmailArgs;
 use crate::operator::{ClientPair, ImportArgs, OperatorCommand, Request};
@@ -32,10 +32,36 @@ enum AccountsCommand {
         #[arg(long, value_name = "IP")]
         from: Option<IpAddr>,
     },
-    /// Resets failed attempts and lifts a freeze
+    /// Resets failed attempts
     Unblock(Account),
-    /// Removes all second factors and app passwords, and ends all sessions
+    /// Removes all second factors and app passwords, and ends all sessions; the owner then needs a recovery link
     ResetFactors(Confirmed<Account>),
+    /// Prints a single-use link with which the owner can enrol new factors within 24 hours
+    RecoveryLink(Account),
+    /// Approves a security key for level 3, and makes it usable again if it is suspended
+    ApproveKey {
+        #[command(flatten)]
+        account: Account,
+        /// The fingerprint that the key's holder reads from their account page
+        fingerprint: String,
+    },
+    /// Removes one second factor and ends the sessions that used it
+    RemoveFactor {
+        #[command(flatten)]
+        account: Account,
+        /// The factor's id, from `accounts show`
+        #[arg(allow_hyphen_values = true)]
+        id: FactorId,
+    },
+    /// Changes the email address of an account and ends all its sessions
+    SetAddress {
+        #[command(flatten)]
+        account: Account,
+        /// The new email address
+        new_address: MailAddress,
+    },
+    /// Allows sign-up with an address that is reserved because an account used to have it
+    ReleaseAddress(Account),
     /// Ends all sessions of an account
     EndSessions(Account),
     /// Deletes an account permanently
@@ -135,6 +161,19 @@ impl From<AccountsArgs> for OperatorCommand {
             AccountsCommand::Unblock(Account { account: address }) => (Request::Unblock { address }, false),
             AccountsCommand::ResetFactors(Confirmed { subject, yes }) => {
                 (Request::ResetFactors { address: subject.account }, yes)
+            }
+            AccountsCommand::RecoveryLink(Account { account: address }) => (Request::RecoveryLink { address }, false),
+            AccountsCommand::ApproveKey { account, fingerprint } => {
+                (Request::ApproveKey { address: account.account, fingerprint }, false)
+            }
+            AccountsCommand::RemoveFactor { account, id } => {
+                (Request::RemoveFactor { address: account.account, id }, false)
+            }
+            AccountsCommand::SetAddress { account, new_address } => {
+                (Request::SetAddress { address: account.account, new_address }, false)
+            }
+            AccountsCommand::ReleaseAddress(Account { account: address }) => {
+                (Request::ReleaseAddress { address }, false)
             }
             AccountsCommand::EndSessions(Account { account: address }) => (Request::EndSessions { address }, false),
             AccountsCommand::Delete(Confirmed { subject, yes }) => (Request::Delete { address: subject.account }, yes),

@@ -70,7 +70,7 @@ pub fn refused(family: Family, target: &Target, refusal: ProgramRefusal, now: Ti
         GateRefusal::Session(Shortfall::Level(level)) => {
             format!("This request needs level {level}, which the app password does not have.")
         }
-        GateRefusal::Session(Shortfall::Fresh) => {
+        GateRefusal::Session(Shortfall::Fresh(_)) => {
             "This request needs a factor that was verified recently. No app password can replace that.".to_owned()
         }
         GateRefusal::SecondFactorNeeded => "The account needs a second factor first.".to_owned(),
@@ -123,7 +123,7 @@ mod tests {
         let target: Target = "https://wiki.example.org/".parse().expect("an address");
         for (refusal, part) in [
             (GateRefusal::Session(Shortfall::Level(3)), "needs level 3"),
-            (GateRefusal::Session(Shortfall::Fresh), "verified recently"),
+            (GateRefusal::Session(Shortfall::Fresh(postern_core::model::Grade::Code)), "verified recently"),
             (GateRefusal::SecondFactorNeeded, "needs a second factor"),
             (GateRefusal::Session(Shortfall::Account), "No rule allows"),
         ] {

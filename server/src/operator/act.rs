@@ -65,6 +65,15 @@ async fn attempt(portal: &Arc<Portal>, request: &Request, replies: &mpsc::Sender
         Request::Why { address, from } => Reply::Why(portal.why(address, *from).await?),
         Request::Unblock { address } => done(portal.unblock(address).await?),
         Request::ResetFactors { address } => done(portal.reset_factors(address).await?),
+        Request::RecoveryLink { address } => Reply::RecoveryLink(portal.issue_recovery_link(address).await?),
+        Request::ApproveKey { address, fingerprint } => {
+            done(portal.approve_key_for_operator(address, fingerprint).await?)
+        }
+        Request::RemoveFactor { address, id } => done(portal.remove_factor_for_operator(address, *id).await?),
+        Request::SetAddress { address, new_address } => {
+            done(portal.set_address_for_operator(address, new_address).await?)
+        }
+        Request::ReleaseAddress { address } => done(portal.release_address(address).await?),
         Request::EndSessions { address } => done(portal.end_all_sessions(address).await?),
         Request::Delete { address } => done(portal.delete_for_operator(address).await?),
         Request::Invite { address, language } => Reply::Invited(portal.invite(address, *language).await?),
@@ -151,7 +160,12 @@ fn why_not(refusal: &ClientRefusal) -> String {
             "users of another client are still on their way to this one: let its owner finish the rotation, or delete the other one first".to_owned()
         }
         ClientRefusal::NoClient | ClientRefusal::RotatedElsewhere | ClientRefusal::TooManyApiKeys => refusal.to_string(),
-        ClientRefusal::Shared(Refusal::BadSetting(_)) => "this account is in 32 groups already".to_owned(),
+        ClientRefusal::Shared(Refusal::BadSetting(field)) if field == "group" => "this account is in 32 groups already".to_owned(),
+        ClientRefusal::Shared(Refusal::BadSetting(field)) => format!("unknown {field}: see `postern accounts show`"),
+        ClientRefusal::Shared(Refusal::AddressReserved | Refusal::AddressReplaced { .. }) => {
+            "this address is reserved: free it with `postern accounts release-address`".to_owned()
+        }
+        ClientRefusal::Shared(Refusal::AddressNotReserved) => "this is not a reserved former address".to_owned(),
         ClientRefusal::Shared(Refusal::AddressTaken) => "this address has an account already".to_owned(),
         other => format!("refused: {}", other.code()),
     }

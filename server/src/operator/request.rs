@@ -5,8 +5,8 @@ use std::net::IpAddr;
 
 use postern_app::client::{ClientLine, Imported, PortableClient, PortableUser};
 use postern_app::portal::Resealed;
-use postern_app::portal::operator::{AccountLine, AccountView, Invited, Why};
-use postern_core::model::{ApiKey, GroupName, Language, MailAddress, Secret};
+use postern_app::portal::operator::{AccountLine, AccountView, Invited, IssuedRecoveryLink, Why};
+use postern_core::model::{ApiKey, FactorId, GroupName, Language, MailAddress, Secret};
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
@@ -30,6 +30,24 @@ pub enum Request {
         address: MailAddress,
     },
     ResetFactors {
+        address: MailAddress,
+    },
+    RecoveryLink {
+        address: MailAddress,
+    },
+    ApproveKey {
+        address: MailAddress,
+        fingerprint: String,
+    },
+    RemoveFactor {
+        address: MailAddress,
+        id: FactorId,
+    },
+    SetAddress {
+        address: MailAddress,
+        new_address: MailAddress,
+    },
+    ReleaseAddress {
         address: MailAddress,
     },
     EndSessions {
@@ -122,6 +140,11 @@ impl Request {
             Self::Why { .. } => "accounts why",
             Self::Unblock { .. } => "accounts unblock",
             Self::ResetFactors { .. } => "accounts reset-factors",
+            Self::RecoveryLink { .. } => "accounts recovery-link",
+            Self::ApproveKey { .. } => "accounts approve-key",
+            Self::RemoveFactor { .. } => "accounts remove-factor",
+            Self::SetAddress { .. } => "accounts set-address",
+            Self::ReleaseAddress { .. } => "accounts release-address",
             Self::EndSessions { .. } => "accounts end-sessions",
             Self::Delete { .. } => "accounts delete",
             Self::Invite { .. } => "accounts invite",
@@ -159,6 +182,7 @@ impl Request {
             | Self::List
             | Self::Show { .. }
             | Self::Why { .. }
+            | Self::ReleaseAddress { .. }
             | Self::SetGroup { .. }
             | Self::ListGroups
             | Self::Backup
@@ -170,6 +194,10 @@ impl Request {
             | Self::ExportClient { .. } => false,
             Self::Unblock { .. }
             | Self::ResetFactors { .. }
+            | Self::RecoveryLink { .. }
+            | Self::ApproveKey { .. }
+            | Self::RemoveFactor { .. }
+            | Self::SetAddress { .. }
             | Self::EndSessions { .. }
             | Self::Delete { .. }
             | Self::Invite { .. } => true,
@@ -187,6 +215,7 @@ pub enum Reply {
     Account(AccountView),
     Why(Why),
     Invited(Invited),
+    RecoveryLink(IssuedRecoveryLink),
     Clients(Vec<ClientLine>),
     Imported(Imported),
     /// The client of an export. Its users follow.
@@ -236,6 +265,7 @@ impl Reply {
             Self::Account(account) => json!(account),
             Self::Why(why) => json!(why),
             Self::Invited(invited) => json!(invited),
+            Self::RecoveryLink(link) => json!(link),
             Self::Clients(clients) => json!(clients),
             Self::Imported(done) => json!(done),
             Self::Client(client) => json!({ "client": client }),

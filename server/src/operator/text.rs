@@ -17,6 +17,11 @@ pub fn text(reply: &Reply) -> String {
         Reply::Account(account) => view(account),
         Reply::Why(why) => reasons(why),
         Reply::Invited(invited) => format!("{} is invited until {}.\n", address(&invited.address), invited.until),
+        Reply::RecoveryLink(link) => format!(
+            "{}\nThis link works once, until {}. Verify the owner's identity, and do not send it to their mailbox.\n",
+            link.url.expose(),
+            link.expires_at
+        ),
         Reply::Clients(list) => clients(list),
         Reply::Piece(_) | Reply::Imported(_) | Reply::Client(_) | Reply::Users(_) => String::new(),
         Reply::BackedUp { values } => format!("{values} values are in the backup.\n"),
@@ -117,7 +122,6 @@ fn view(account: &AccountView) -> String {
         format!("  created    {}", account.created_at),
         format!("  last used  {}", account.last_used_at),
     ];
-    lines.extend(account.frozen_until.as_ref().map(|until| format!("  frozen     until {until}")));
     lines.push("Factors".to_owned());
     lines.extend(or_none(account.factors.iter().map(factor).collect()));
     lines.push("Sessions".to_owned());
@@ -142,7 +146,14 @@ fn or_none(lines: Vec<String>) -> Vec<String> {
 fn factor(factor: &FactorView) -> String {
     let used = factor.last_used_at.as_ref().map_or("never used".to_owned(), |at| format!("last used {at}"));
     let left = factor.left.map_or(String::new(), |left| format!(", {left} left"));
-    format!("  {}: {}{left}, added {}, {used}", factor.kind, plain(&factor.name), factor.added_at)
+    let details = [
+        Some(format!("id {}", factor.id)),
+        factor.fingerprint.as_ref().map(|fingerprint| format!("fingerprint {fingerprint}")),
+        factor.needs_approval.then(|| "not approved".to_owned()),
+        factor.suspended.then(|| "suspended".to_owned()),
+    ];
+    let details = details.into_iter().flatten().collect::<Vec<_>>().join(", ");
+    format!("  {}: {}{left}, added {}, {used}\n    {details}", factor.kind, plain(&factor.name), factor.added_at)
 }
 
 /// Converts the name of an event to words: `SessionsEnded` to `sessions ended`.
@@ -183,10 +194,18 @@ fn reason_text(reason: &Reason) -> String {
         Reason::FactorBlocked { factor } => format!(
             "{factor}: locked after 50 wrong answers, until another factor or a recovery code is passed. Unblocking unlocks it."
         ),
-        Reason::Frozen { until } => format!(
-            "somebody with its mail said \u{201c}this was not me\u{201d}; its factors cannot be changed until {until}. \
-             Signing in works. Unblocking lifts this."
-        ),
+        Reason::RecoveryLinkNeeded => {
+            "the account has no usable second factor. Run `postern accounts recovery-link`.".to_owned()
+        }
+        Reason::FactorsSuspended => {
+            "factors are suspended after a report. The owner reviews them on the account page.".to_owned()
+        }
+        Reason::ApprovedKeyNeeded => {
+            "level 3 needs an approved key. Run `postern accounts approve-key` once the owner has added one.".to_owned()
+        }
+        Reason::AddressReserved => {
+            "the address is reserved for a former account. Run `postern accounts release-address`.".to_owned()
+        }
         Reason::SendsUsedUp { limit, until } => {
             let limit = match limit {
                 SendLimit::Address => "too many codes were sent to this address",
@@ -276,12 +295,15 @@ mod tests {
             added_at: "2027-01-15T08:00:00Z".to_owned(),
             last_used_at: None,
             left: None,
+            id: String::new(),
+            fingerprint: None,
+            needs_approval: false,
+            suspended: false,
         };
         let account = AccountView {
             address: shown("ada@example.org"),
             created_at: String::new(),
             last_used_at: String::new(),
-            frozen_until: None,
             factors: vec![factor],
             sessions: Vec::new(),
             app_passwords: 0,
@@ -302,7 +324,7 @@ mod tests {
             (Reason::Invited { until: until() }, "2027-01-15"),
             (Reason::FactorWaits { factor: factor(), until: until() }, "totp: too many wrong answers"),
             (Reason::FactorBlocked { factor: factor() }, "Unblocking unlocks it"),
-            (Reason::Frozen { until: until() }, "this was not me"),
+            (Reason::RecoveryLinkNeeded, "recovery-link"),
             (Reason::SendsUsedUp { limit: SendLimit::Network, until: until() }, "that network"),
             (Reason::LongerCodes, "8 digits"),
             (Reason::SecondFactorNeeded, "add one"),

@@ -298,7 +298,7 @@ impl Answer {
         assert!(problem["title"].as_str().is_some_and(|title| !title.is_empty()), "{problem}");
         assert!(problem["detail"].as_str().is_some_and(|detail| !detail.is_empty()), "{problem}");
         assert_eq!(problem["message"], problem["detail"]);
-        let passes = matches!(status, 429 | 503) || matches!(code, "frozen" | "throttled");
+        let passes = matches!(status, 429 | 503) || code == "throttled";
         assert_eq!(self.header("retry-after").is_some(), passes, "{self:?}");
         problem
     }

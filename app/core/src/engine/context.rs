@@ -5,7 +5,7 @@ use async_trait::async_trait;
 
 use super::{Answer, InternalError, Records};
 use crate::factor::{Factors, Notice};
-use crate::model::{FactorId, FactorKind, FactorRecord, Grade, Holder, Refusal, Timestamp};
+use crate::model::{FactorId, FactorKind, FactorRecord, Holder, Refusal, Timestamp};
 use crate::port::{Key, LogEntry};
 use crate::rules::throttle::Policy;
 
@@ -52,11 +52,6 @@ pub trait VerificationContext: Sync {
         record.has_lapsed(now)
     }
 
-    /// Checks that a right answer may confirm an enrolment at this time.
-    fn may_confirm(&self, _holder: &Holder, _now: Timestamp) -> Result<(), Refusal> {
-        Ok(())
-    }
-
     /// Called when an answer was right but the key's signature counter did not increase. Warns the owner.
     async fn cloned(
         &self,
@@ -99,8 +94,6 @@ pub struct Verified {
     pub name: String,
     /// The kind of factor.
     pub kind: FactorKind,
-    /// What passing it proves.
-    pub grade: Grade,
     /// Whether this answer confirmed the enrolment.
     pub confirmed_now: bool,
 }

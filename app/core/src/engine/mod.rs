@@ -81,6 +81,16 @@ pub async fn count<D: VerificationContext>(
     Err(InternalError::Contended.into())
 }
 
+/// Loads the holder without counting an attempt or applying a lockout. Only for answers that cannot be guessed and that
+/// anybody can send, because counting those would let strangers lock the factor.
+pub async fn load_uncounted(
+    context: &impl VerificationContext,
+    now: Timestamp,
+) -> Result<CountedAttempt, InternalError> {
+    let stored = context.records().store.load(context.place(), now).await?;
+    Ok(CountedAttempt { attempt: 0, next: next_try(&context.policy(now), 0, now), stored })
+}
+
 /// Judges an answer whose attempt was counted.
 ///
 /// Takes the attempt back if an internal error prevented it from being judged, or if a right answer could not be
@@ -141,7 +151,7 @@ pub async fn take_back_on_fault<T, R>(
     outcome: Answer<T, R>,
     now: Timestamp,
 ) -> Answer<T, R> {
-    if let Err(UseCaseError::InternalError(_)) = &outcome {
+    if attempt > 0 && matches!(outcome, Err(UseCaseError::InternalError(_))) {
         let mut taken_back = store.take_back(count, attempt, now).await;
         // After a failed write, the embedded store reopens its file only at the next one, so a retry can succeed.
         for _ in 0..TAKE_BACK_TRIES {
@@ -181,9 +191,16 @@ async fn judge_and_burn<D: VerificationContext>(
 ) -> Answer<Judged<D::Passed>, D::Refusal> {
     let (mut holder, revision) = context.records().open_stored::<Holder>(context.place(), stored)?;
     let before = context.admit(&holder, now).map_err(UseCaseError::Refused)?;
-    let may_confirm = context.may_confirm(&holder, now);
     let Some((record, verdict)) = judge_each(&mut holder, factor, context, submission, now)? else {
-        return Ok(Judged::NothingThere);
+        // The count of a factor that exists but may not answer here must not be reset, or guessing would be unlimited.
+        let is_hidden = |record: &FactorRecord| {
+            record.kind == factor.kind() && record.confirmed_at.is_some() && !context.may_answer(record)
+        };
+        return if holder.factors.iter().any(is_hidden) {
+            Err(Refusal::NotEnrolled.into())
+        } else {
+            Ok(Judged::NothingThere)
+        };
     };
     let (id, name) = (record.id, record.name.clone());
     let notice = factor.notice(&record.state, submission)?;
@@ -197,11 +214,8 @@ async fn judge_and_burn<D: VerificationContext>(
         }
     };
     let confirmed_now = record.confirmed_at.is_none();
-    if confirmed_now {
-        may_confirm?;
-    }
     burn(record, state, now);
-    let verified = Verified { id, name, kind: factor.kind(), grade: factor.grade(), confirmed_now };
+    let verified = Verified { id, name, kind: factor.kind(), confirmed_now };
     let Committed { passed, event } = context.accept(&mut holder, before, &verified, now)?;
     let effects = SideEffects { reset: Some(tries(context.place(), &factor.kind())), ..SideEffects::event(event) };
     if write_holder(context, &holder, Expect::Revision(revision), effects, now).await?.is_none() {

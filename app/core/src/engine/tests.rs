@@ -8,7 +8,6 @@ use std::time::Duration;
 
 use super::*;
 use crate::factor::security_key::KIND as KEY;
-use crate::model::Grade;
 use crate::rules::limits::ENROLMENT_LIFETIME;
 use fixture::*;
 
@@ -23,7 +22,7 @@ async fn correct_code_resets_the_count_logs_an_event_and_updates_the_holder() {
     let (context, later) = (Context::new(&[code(1), code(2), code(3)]).await, NOW + WAIT);
     refusal(submit(&context, 0, NOW).await);
     let passed = submit(&context, 2, later).await.expect("a success");
-    assert_eq!((passed.id, passed.kind, passed.grade, passed.confirmed_now), (id(2), CODE, Grade::Code, false));
+    assert_eq!((passed.id, passed.kind, passed.confirmed_now), (id(2), CODE, false));
     assert_eq!(context.failures(&CODE).await, 0);
     assert_eq!(context.store.recent(&context.log, 10, later).await.expect("a log"), [b"factor 2"]);
     let holder = context.holder(NOW + HOLDER_TTL).await.expect("a renewed holder");
@@ -87,10 +86,9 @@ async fn code_of_a_caller_who_is_not_admitted_is_rejected_and_not_consumed() {
 }
 
 #[tokio::test]
-async fn correct_code_is_rejected_if_the_context_excludes_its_factor_or_its_confirmation() {
-    let context = HookedContext::new(&[unconfirmed(code(1)), code(2), code(9)]).await;
+async fn correct_code_is_rejected_if_the_context_excludes_its_factor() {
+    let context = HookedContext::new(&[code(2), code(9)]).await;
     assert_eq!(refusal(submit(&context, 9, NOW).await), wrong(NextTry::Never));
-    assert_eq!(refusal(submit(&context, 1, NOW).await), Refusal::Frozen { until: NOW });
     submit(&context, 2, NOW).await.expect("a success");
 }
 

@@ -112,15 +112,13 @@ mod tests {
     fn email_factor_that_was_renamed_is_called_by_its_address() {
         let address: MailAddress = "ada@example.org".parse().expect("an address");
         let at = Timestamp::from_secs(1);
-        let record = FactorRecord {
-            id: FactorId::from([1; 16]),
-            kind: KIND,
-            name: "eve@example.org".to_owned(),
-            added_at: at,
-            confirmed_at: Some(at),
-            last_used_at: None,
-            state: State { address }.write(),
-        };
+        let record = FactorRecord::confirmed(
+            FactorId::from([1; 16]),
+            KIND,
+            "eve@example.org".to_owned(),
+            State { address }.write(),
+            at,
+        );
         let mut holder = Holder { factors: vec![record], ..Holder::default() };
         name_email_factor(&mut holder).expect("a readable state");
         assert_eq!(holder.factors[0].name, "ada@example.org");

@@ -1,10 +1,13 @@
-//! The part of a holder's record that only accounts have: remembered browsers, a freeze, replaced addresses.
+//! The part of a holder's record that only accounts have: remembered browsers, suspended factors, replaced addresses.
 
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{AppPassword, DeviceId, FactorId, FactorRecord, GroupName, Language, Session, Timestamp, TrustedBrowsers};
+use super::{
+    AppPassword, ChangeHistory, ChangeNumber, DeviceId, FactorId, FactorRecord, Grade, GroupName, Language, Timestamp,
+    TrustedBrowsers,
+};
 
 /// The maximum number of browsers that an account remembers. Beyond it, a new one replaces the one unseen for longest.
 const MOST_DEVICES: usize = 20;
@@ -27,14 +30,24 @@ pub struct Account {
     /// has been chosen since.
     #[serde(default)]
     pub language: Option<Language>,
-    /// Set by the link "this was not me": the account's factors cannot be changed before this time.
-    frozen_until: Option<Timestamp>,
+    /// The highest grade of factor that the account has had, unless its owner gave it up.
+    #[serde(default)]
+    pub(crate) required_grade: Grade,
+    /// Whether the account has ever had a second factor.
+    #[serde(default)]
+    pub has_had_second_factor: bool,
+    /// The factors that a report suspended. They are kept apart, so that no verification finds them.
+    #[serde(default)]
+    pub suspended: Vec<FactorRecord>,
+    /// The recovery link that an operator issued last, until it is redeemed.
+    #[serde(default)]
+    pub recovery_link: Option<RecoveryLink>,
     /// Incremented to end every pending sign-in: each is valid only in the epoch in which it began.
     #[serde(default)]
     pub sign_in_epoch: u64,
-    /// Incremented by every use of a link "this was not me", which invalidates the links of all earlier emails.
+    /// Orders changes and reports.
     #[serde(default)]
-    pub report_epoch: u64,
+    pub changes: ChangeHistory,
     /// The groups that an operator put the account in, sorted. The gate tells them to applications.
     #[serde(default)]
     pub groups: Vec<GroupName>,
@@ -58,10 +71,25 @@ pub struct FormerAddress {
     pub record: FactorRecord,
     /// When another address took its place.
     pub replaced_at: Timestamp,
+    /// The change that replaced it.
+    #[serde(default)]
+    pub replaced_by: ChangeNumber,
+    /// The grade of the proof that authorised the change.
+    #[serde(default)]
+    pub authorized_by: Grade,
+}
+
+/// Identifies a recovery link. The link itself is this value, sealed.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RecoveryLink {
+    /// Random bytes that distinguish it from other links.
+    pub nonce: [u8; 16],
+    /// When an operator issued it.
+    pub issued_at: Timestamp,
 }
 
 impl FormerAddress {
-    /// Returns the time from which the address can no longer be restored and is free for other accounts.
+    /// Returns the time from which the address can no longer be restored.
     pub fn restorable_until(&self) -> Timestamp {
         self.replaced_at + ADDRESS_RESTORE_PERIOD
     }
@@ -69,14 +97,17 @@ impl FormerAddress {
 
 impl Account {
     /// Returns an account that was created, and first signed in to, at `now`, with the given language.
-    pub const fn new(language: Language, now: Timestamp) -> Self {
+    pub fn new(language: Language, now: Timestamp) -> Self {
         Self {
             created_at: now,
             last_sign_in: now,
             language: Some(language),
-            frozen_until: None,
+            required_grade: Grade::Mail,
+            has_had_second_factor: false,
+            suspended: Vec::new(),
+            recovery_link: None,
             sign_in_epoch: 0,
-            report_epoch: 0,
+            changes: ChangeHistory::default(),
             groups: Vec::new(),
             former_addresses: Vec::new(),
             devices: Vec::new(),
@@ -113,27 +144,6 @@ impl Account {
         self.forget_devices_except(&[]);
     }
 
-    /// How long the account's factors cannot be changed after "this was not me".
-    pub const FREEZE: Duration = Duration::from_hours(24);
-
-    /// Freezes the account's factors and returns the end of the freeze.
-    pub fn freeze(&mut self, now: Timestamp) -> Timestamp {
-        let until = now + Self::FREEZE;
-        self.frozen_until = Some(until);
-        until
-    }
-
-    /// Ends the freeze.
-    pub const fn lift_freeze(&mut self) {
-        self.frozen_until = None;
-    }
-
-    /// Returns the end of the freeze, if the account is frozen. Ignores a freeze that ends later than one that began
-    /// now, because it was written by a clock that was ahead.
-    pub fn frozen_until(&self, now: Timestamp) -> Option<Timestamp> {
-        self.frozen_until.filter(|until| now < *until && *until <= now + Self::FREEZE + Session::SKEW)
-    }
-
     /// Ends every pending sign-in.
     pub const fn end_sign_ins(&mut self) {
         self.sign_in_epoch += 1;
@@ -141,12 +151,22 @@ impl Account {
 
     /// Remembers an address that was replaced at `now`. Returns the addresses that are forgotten: the expired ones, and
     /// the new one if the maximum is reached.
-    pub fn remember_address(&mut self, record: FactorRecord, now: Timestamp) -> Vec<FactorRecord> {
+    pub fn remember_address(
+        &mut self,
+        record: FactorRecord,
+        authorized_by: Grade,
+        now: Timestamp,
+    ) -> Vec<FactorRecord> {
         let lapsed = |former: &mut FormerAddress| now >= former.restorable_until();
         let mut dropped: Vec<FactorRecord> =
             self.former_addresses.extract_if(.., lapsed).map(|former| former.record).collect();
         if self.former_addresses.len() < MOST_FORMER_ADDRESSES {
-            self.former_addresses.push(FormerAddress { record, replaced_at: now });
+            self.former_addresses.push(FormerAddress {
+                record,
+                replaced_at: now,
+                replaced_by: self.changes.upcoming(),
+                authorized_by,
+            });
         } else {
             dropped.push(record);
         }
@@ -158,13 +178,17 @@ impl Account {
         self.former_addresses.iter().filter(move |former| now < former.restorable_until())
     }
 
-    /// Removes an address that is to be restored. Returns it with the addresses that replaced it later, which are
-    /// forgotten too. Returns `None` if the account has no such address or if it expired.
-    pub fn take_former_address(&mut self, id: FactorId, now: Timestamp) -> Option<(FactorRecord, Vec<FactorRecord>)> {
+    /// Returns the restorable address whose email factor has this id.
+    pub fn former_address(&self, id: FactorId, now: Timestamp) -> Option<&FormerAddress> {
+        self.former_addresses(now).find(|former| former.record.id == id)
+    }
+
+    /// Removes and returns an address that is to be restored, and forgets those that replaced it. Returns `None` if the
+    /// account has no such address or if it expired.
+    pub fn take_former_address(&mut self, id: FactorId, now: Timestamp) -> Option<FormerAddress> {
         let is_meant = |former: &FormerAddress| former.record.id == id && now < former.restorable_until();
         let at = self.former_addresses.iter().position(is_meant)?;
-        let mut taken = self.former_addresses.drain(at..).map(|former| former.record);
-        Some((taken.next()?, taken.collect()))
+        self.former_addresses.drain(at..).next()
     }
 }
 
@@ -178,15 +202,13 @@ mod tests {
     }
 
     fn address(number: u8) -> FactorRecord {
-        FactorRecord {
-            id: FactorId::from([number; 16]),
-            kind: FactorKind::new("email"),
-            name: String::new(),
-            added_at: Timestamp::from_secs(0),
-            confirmed_at: None,
-            last_used_at: None,
-            state: Secret::new(Vec::new()),
-        }
+        FactorRecord::unconfirmed(
+            FactorId::from([number; 16]),
+            FactorKind::new("email"),
+            String::new(),
+            Secret::new(Vec::new()),
+            Timestamp::from_secs(0),
+        )
     }
 
     #[test]
@@ -211,34 +233,24 @@ mod tests {
         let mut account = Account::new(Language::English, Timestamp::from_secs(0));
         let now = Timestamp::from_secs(1_000);
         for number in 0..8 {
-            assert!(account.remember_address(address(number), now).is_empty());
+            assert!(account.remember_address(address(number), Grade::Mail, now).is_empty());
         }
-        let dropped = account.remember_address(address(8), now);
+        let dropped = account.remember_address(address(8), Grade::Mail, now);
         assert_eq!(dropped.iter().map(|record| record.id).collect::<Vec<_>>(), [address(8).id]);
         assert!(account.take_former_address(address(8).id, now).is_none());
-        let (restored, later) = account.take_former_address(address(2).id, now).expect("it is remembered");
-        assert_eq!((restored.id, later.len(), account.former_addresses(now).count()), (address(2).id, 5, 2));
-    }
-
-    #[test]
-    fn freeze_written_by_a_clock_that_was_ahead_does_not_count() {
-        let (mut account, now) =
-            (Account::new(Language::English, Timestamp::from_secs(0)), Timestamp::from_secs(1_000));
-        let until = account.freeze(now);
-        assert_eq!((account.frozen_until(now), account.frozen_until(until)), (Some(until), None));
-        account.freeze(now + Duration::from_hours(24 * 365));
-        assert_eq!(account.frozen_until(now), None);
+        let restored = account.take_former_address(address(2).id, now).expect("it is remembered");
+        assert_eq!((restored.record.id, account.former_addresses(now).count()), (address(2).id, 2));
     }
 
     #[test]
     fn former_address_can_be_restored_for_seven_days() {
         let mut account = Account::new(Language::English, Timestamp::from_secs(0));
         let now = Timestamp::from_secs(1_000);
-        account.remember_address(address(1), now);
+        account.remember_address(address(1), Grade::Mail, now);
         let over = now + ADDRESS_RESTORE_PERIOD;
         assert_eq!(account.former_addresses(over - Duration::from_millis(1)).count(), 1);
         assert_eq!(account.former_addresses(over).count(), 0);
         assert!(account.take_former_address(address(1).id, over).is_none());
-        assert_eq!(account.remember_address(address(2), over).len(), 1, "the first one has lapsed");
+        assert_eq!(account.remember_address(address(2), Grade::Mail, over).len(), 1, "the first one has lapsed");
     }
 }

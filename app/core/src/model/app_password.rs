@@ -1,6 +1,7 @@
 //! App passwords: with one, a program that cannot sign in opens applications behind the gate for the owner of an
 //! account.
 
+use std::collections::BTreeMap;
 use std::str::FromStr;
 
 use data_encoding::BASE64URL_NOPAD;
@@ -20,10 +21,9 @@ pub struct AppPassword {
     digest: Secret<Vec<u8>>,
     /// The name that its owner chose.
     pub name: String,
-    /// The hosts that it opens: `wiki.example.org`, or `*.example.org` for all below a domain.
-    pub hosts: Vec<String>,
-    /// The level of a program that sends it, 1 to 3.
-    pub level: u8,
+    /// The level, 1 to 3, for each host that it opens: `wiki.example.org`, or `*.example.org` for all below a domain.
+    #[serde(default)]
+    pub levels: BTreeMap<String, u8>,
     /// When it was created.
     pub created_at: Timestamp,
     /// When it expires; `None`: never.
@@ -43,10 +43,10 @@ pub struct LastUse {
 
 impl AppPassword {
     /// Returns a new app password without hosts, which never expires.
-    pub fn new(value: &AppPasswordValue, name: String, level: u8, now: Timestamp) -> Self {
+    pub fn new(value: &AppPasswordValue, name: String, now: Timestamp) -> Self {
         let digest = Secret::new(value.digest().to_vec());
-        let (hosts, expires_at, last_use) = (Vec::new(), None, None);
-        Self { id: value.id, digest, name, hosts, level, created_at: now, expires_at, last_use }
+        let (levels, expires_at, last_use) = (BTreeMap::new(), None, None);
+        Self { id: value.id, digest, name, levels, created_at: now, expires_at, last_use }
     }
 
     /// Returns whether a program sent this app password.
@@ -126,7 +126,7 @@ mod tests {
     #[test]
     fn only_the_right_secret_is_accepted_and_none_is_stored() {
         let now = Timestamp::from_secs(1_000);
-        let password = AppPassword::new(&value(3), "Calendar".to_owned(), 1, now);
+        let password = AppPassword::new(&value(3), "Calendar".to_owned(), now);
         assert!(password.is(&value(3)) && !password.is(&value(4)));
         let other = AppPasswordValue { id: AppPasswordId::from([9; 16]), ..value(3) };
         assert!(!password.is(&other));
@@ -139,7 +139,7 @@ mod tests {
     #[test]
     fn password_ends_with_its_time_and_one_from_the_future_has_not_begun() {
         let now = Timestamp::from_secs(1_000);
-        let forever = AppPassword::new(&value(3), "Calendar".to_owned(), 1, now);
+        let forever = AppPassword::new(&value(3), "Calendar".to_owned(), now);
         assert!(
             forever.is_live(now + Duration::from_hours(24 * 3_650)) && !forever.is_live(now - Duration::from_mins(2))
         );

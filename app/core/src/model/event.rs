@@ -64,11 +64,17 @@ pub enum EventKind {
     Deleted,
     /// A link "this was not me" was used.
     Disowned,
-    /// The owner lifted the freeze that followed "this was not me".
-    Unfrozen,
+    /// A security key was approved for level 3.
+    KeyApproved,
+    /// An operator issued a recovery link.
+    RecoveryLinkIssued,
+    /// A sign-in redeemed a recovery link.
+    RecoveryLinkRedeemed,
+    /// A former address was released for other accounts.
+    AddressReleased,
     /// An operator removed all second factors.
     Reset,
-    /// An operator reset the attempt counters and lifted a freeze.
+    /// An operator reset the attempt counters.
     Unblocked,
     /// An app password was created.
     AppPasswordCreated,
@@ -125,6 +131,11 @@ impl fmt::Display for EventKind {
 }
 
 impl EventKind {
+    /// Returns whether the event makes factors usable or stronger, so that reporting it suspends them.
+    pub const fn adds_factor(self) -> bool {
+        matches!(self, Self::AccountMade | Self::Enrolled | Self::CodesRenewed | Self::KeyApproved)
+    }
+
     /// Returns the part of the log that holds such events.
     pub const fn part(self) -> ActivityPart {
         match self {
@@ -140,7 +151,10 @@ impl EventKind {
             | Self::RecoveryUsed
             | Self::Deleted
             | Self::Disowned
-            | Self::Unfrozen
+            | Self::KeyApproved
+            | Self::RecoveryLinkIssued
+            | Self::RecoveryLinkRedeemed
+            | Self::AddressReleased
             | Self::Reset
             | Self::Unblocked => ActivityPart::Account,
             Self::Enrolled | Self::Removed | Self::AppPasswordCreated | Self::AppPasswordRemoved => {

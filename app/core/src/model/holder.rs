@@ -6,7 +6,9 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Account, FactorId, Secret, Session, SessionHandle, SessionKind, SubjectId, Timestamp, secret};
+use super::{
+    Account, ChangeNumber, FactorId, Secret, Session, SessionHandle, SessionKind, SubjectId, Timestamp, secret,
+};
 
 /// The stable name of a kind of factor, for instance `totp`. Each module of [`factor`](crate::factor) defines its own.
 /// The name is stored and is part of the API.
@@ -33,14 +35,46 @@ impl fmt::Display for FactorKind {
 }
 
 /// What passing a factor proves, from weak to strong. [`Level`](crate::rules::level::Level) is derived from it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Grade {
     /// Access to a mailbox.
+    #[default]
     Mail,
-    /// Possession of a shared secret or of a recovery code. Can be phished.
+    /// Possession of a shared secret or a recovery code, which can be phished, or of a key that such a code authorised.
     Code,
-    /// Possession of a key that signs for this site only. Cannot be phished.
+    /// Possession of an approved key, which signs for this site only. Cannot be phished.
     Key,
+}
+
+impl Grade {
+    /// Returns the level that this grade gives, 1 to 3.
+    pub const fn level(self) -> u8 {
+        self as u8 + 1
+    }
+
+    /// Returns the grade that a level needs.
+    pub const fn for_level(level: u8) -> Self {
+        match level {
+            0 | 1 => Self::Mail,
+            2 => Self::Code,
+            _ => Self::Key,
+        }
+    }
+}
+
+/// How a factor was added, which decides how far it is trusted; see [`assurance`](crate::assurance).
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Provenance {
+    /// The session that began the enrolment. Only it can see and confirm the unconfirmed factor.
+    pub begun_by: Option<SessionHandle>,
+    /// The change that added, kept or approved the factor.
+    pub added_by: ChangeNumber,
+    /// The grade of the proof that authorised adding it.
+    pub authorized_by: Grade,
+    /// Whether it is a security key that gives only level 2 until it is approved.
+    pub needs_approval: bool,
+    /// Whether it is a security key that has verified its user in a session that had passed the email code.
+    pub verified_user_with_email: bool,
 }
 
 /// The data of a factor, in a format that only its kind reads.
@@ -64,6 +98,27 @@ pub struct FactorRecord {
     /// The kind's own data, secrets included.
     #[serde(with = "secret::bytes")]
     pub state: FactorState,
+    /// How the factor was added.
+    #[serde(default)]
+    pub provenance: Provenance,
+}
+
+impl FactorRecord {
+    /// Returns a factor whose enrolment begins at `now`.
+    pub fn unconfirmed(id: FactorId, kind: FactorKind, name: String, state: FactorState, now: Timestamp) -> Self {
+        let provenance = Provenance::default();
+        Self { id, kind, name, added_at: now, confirmed_at: None, last_used_at: None, state, provenance }
+    }
+
+    /// Returns a factor that is usable from `now` on.
+    pub fn confirmed(id: FactorId, kind: FactorKind, name: String, state: FactorState, now: Timestamp) -> Self {
+        Self { confirmed_at: Some(now), ..Self::unconfirmed(id, kind, name, state, now) }
+    }
+
+    /// Returns whether the factor is confirmed, or this session is enrolling it.
+    pub fn is_visible_to(&self, session: SessionHandle) -> bool {
+        self.confirmed_at.is_some() || self.provenance.begun_by == Some(session)
+    }
 }
 
 /// A factor that a session passed, and when. Levels and step-ups are derived from these.
@@ -114,12 +169,15 @@ pub struct SessionOrigin {
     /// Whether the sign-in took place in a trusted browser, which takes the place of a second factor.
     #[serde(default)]
     pub is_remembered: bool,
+    /// Whether the sign-in redeemed a recovery link.
+    #[serde(default)]
+    pub is_recovery: bool,
 }
 
 /// Everything that belongs to one holder: a visitor, an account or a subject of a client.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Holder {
-    /// The factors, in the order in which they were added.
+    /// The factors that are not suspended, in the order in which they were added.
     pub factors: Vec<FactorRecord>,
     /// The holder's sessions. A subject of a client has none.
     pub sessions: Vec<SessionEntry>,
@@ -177,9 +235,19 @@ impl Holder {
         self.factors.iter().find(|factor| factor.id == id)
     }
 
-    /// Returns the ids of the confirmed factors.
-    pub fn confirmed_factors(&self) -> Vec<FactorId> {
-        self.factors.iter().filter(|factor| factor.confirmed_at.is_some()).map(|factor| factor.id).collect()
+    /// Returns the suspended factors.
+    pub fn suspended(&self) -> impl Iterator<Item = &FactorRecord> {
+        self.account.iter().flat_map(|account| &account.suspended)
+    }
+
+    /// Returns all factors, including suspended ones.
+    pub fn all_factors(&self) -> impl Iterator<Item = &FactorRecord> {
+        self.factors.iter().chain(self.suspended())
+    }
+
+    /// As [`factor`](Self::factor), including suspended ones.
+    pub fn any_factor(&self, id: FactorId) -> Option<&FactorRecord> {
+        self.all_factors().find(|factor| factor.id == id)
     }
 
     /// Returns the factor of a kind of which a holder has at most one.
@@ -232,10 +300,10 @@ impl Holder {
 
     /// Removes a factor and all proofs made with it. Ends every session that passed the factor, except the session `by`
     /// that removes it.
-    pub fn remove(&mut self, id: FactorId, by: SessionHandle) {
+    pub fn remove(&mut self, id: FactorId, by: Option<SessionHandle>) {
         self.factors.retain(|factor| factor.id != id);
         let proved = |session: &SessionEntry| session.proofs.iter().any(|proof| proof.factor == id);
-        self.sessions.retain(|session| session.handle == by || !proved(session));
+        self.sessions.retain(|session| Some(session.handle) == by || !proved(session));
         for session in &mut self.sessions {
             session.proofs.retain(|proof| proof.factor != id);
         }
@@ -271,14 +339,14 @@ mod tests {
         let holder = Holder { account: Some(Account::new(crate::model::Language::English, now)), ..Holder::default() };
         let mut record = serde_json::to_value(&holder).expect("JSON");
         let account = record["account"].as_object_mut().expect("an account");
-        account.retain(|name, _| !["sign_in_epoch", "report_epoch", "former_addresses"].contains(&name.as_str()));
+        account.retain(|name, _| !["sign_in_epoch", "changes", "former_addresses"].contains(&name.as_str()));
         record.as_object_mut().expect("a record").remove("subject");
         record["field_of_a_newer_version"] = 1.into();
 
         let stored = rmp_serde::to_vec_named(&record).expect("MessagePack");
         let read: Holder = rmp_serde::from_slice(&stored).expect("a readable record");
         let account = read.account.expect("an account");
-        assert_eq!((account.created_at, account.sign_in_epoch, account.report_epoch), (now, 0, 0));
+        assert_eq!((account.created_at, account.sign_in_epoch), (now, 0));
         assert!(read.subject.is_none() && account.former_addresses(now).count() == 0);
     }
 }

@@ -4,6 +4,7 @@
 mod account;
 mod address;
 mod app_password;
+mod changes;
 mod client;
 mod client_options;
 mod code;
@@ -23,9 +24,10 @@ mod trusted_browser;
 pub mod typed_text;
 mod visit;
 
-pub use account::{ADDRESS_RESTORE_PERIOD, Account, FormerAddress};
+pub use account::{ADDRESS_RESTORE_PERIOD, Account, FormerAddress, RecoveryLink};
 pub use address::{AddressError, MailAddress};
 pub use app_password::{AppPassword, AppPasswordValue, LastUse};
+pub use changes::{ChangeHistory, ChangeNumber, ReportScope};
 pub use client::{
     Activation, ApiKey, ApiSecret, Client, ClientState, IncomingRotation, OutgoingRotation, RotationTarget, SubjectId,
     Usage,
@@ -35,7 +37,8 @@ pub use code::{Code, CodeError};
 pub use event::{ActivityPart, Event, EventKind, summarize};
 pub use group::{GroupName, InvalidGroup};
 pub use holder::{
-    FactorKind, FactorRecord, FactorState, Grade, Holder, Proof, SessionEntry, SessionOrigin, Subject, TransferState,
+    FactorKind, FactorRecord, FactorState, Grade, Holder, Proof, Provenance, SessionEntry, SessionOrigin, Subject,
+    TransferState,
 };
 pub use id::{AppPasswordId, ClientId, DeviceId, DrillId, FactorId, HolderId, IdError, QuorumId, SessionHandle};
 pub use key_flaw::KeyFlaw;

@@ -92,11 +92,16 @@ pub enum Refusal {
     },
     /// The portal requires a second factor, and the account has none or would have none after the change.
     SecondFactorNeeded,
-    /// The account's factors cannot be changed, because a link "this was not me" was used.
-    Frozen {
-        /// When they can be changed again.
-        until: Timestamp,
-    },
+    /// The change needs a proof by an approved security key, and the account has no usable one.
+    ApprovedKeyNeeded,
+    /// The owner could not sign in after removing this factor.
+    LastUsableFactor,
+    /// The factor, or one that a new factor would replace, is suspended.
+    Suspended,
+    /// The address is reserved, because it belonged to an account with a second factor.
+    AddressReserved,
+    /// The address is not a former address that is reserved.
+    AddressNotReserved,
     /// The address of an account can be changed only on the account page.
     AddressOfAccount,
     /// The factor cannot be renamed: the name of an email factor is its address.
@@ -107,9 +112,9 @@ pub enum Refusal {
     SignUpClosed,
     /// There is no pending sign-in.
     NoSignIn,
-    /// The link "this was not me" has expired or is not valid.
+    /// A report or recovery link has expired or is not valid.
     TicketOver,
-    /// The link "this was not me" was created before such a link was last used.
+    /// The link "this was not me" is about a change that was reported already.
     TicketUsed,
     /// An account had this address until recently, and its owner can restore it.
     AddressReplaced {
@@ -154,8 +159,9 @@ impl Refusal {
             Self::TooManyChallenges { .. } => "too-many-challenges",
             Self::TooManyRenewals { .. } => "too-many-requests",
             Self::StepUp { .. } => "step-up",
-            Self::SecondFactorNeeded => "second-factor-needed",
-            Self::Frozen { .. } => "frozen",
+            Self::SecondFactorNeeded | Self::LastUsableFactor => "second-factor-needed",
+            Self::ApprovedKeyNeeded => "approved-key-needed",
+            Self::Suspended => "suspended",
             Self::AddressOfAccount => "address-of-account",
             Self::FixedName => "fixed-name",
             Self::AddressTaken => "address-taken",
@@ -164,6 +170,8 @@ impl Refusal {
             | Self::TicketOver
             | Self::TicketUsed
             | Self::AddressReplaced { .. }
+            | Self::AddressReserved
+            | Self::AddressNotReserved
             | Self::NotPassedLately
             | Self::NotARecoveryCode
             | Self::NotConfirmed
@@ -187,6 +195,7 @@ impl Refusal {
                 | Self::AddressOfAccount
                 | Self::AddressTaken
                 | Self::AddressReplaced { .. }
+                | Self::AddressReserved
                 | Self::SignUpClosed
         )
     }

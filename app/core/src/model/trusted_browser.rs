@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{DeviceId, FactorId, Session, SessionHandle, Timestamp};
+use super::{DeviceId, Session, SessionHandle, Timestamp};
 
 /// The maximum number of trusted browsers of an account. Beyond it, a new one replaces the oldest.
 const MOST: usize = 20;
@@ -16,8 +16,6 @@ pub struct TrustedBrowser {
     pub session: SessionHandle,
     /// The id in the browser's device cookie. Every sign-in replaces it.
     pub device: DeviceId,
-    /// The confirmed factors of the account at that time, the email address included. The trust ends when they change.
-    pub factors: Vec<FactorId>,
     /// The browser and its system, as in `Firefox on Linux`.
     pub browser: String,
     /// When the browser was trusted.
@@ -39,18 +37,12 @@ impl TrustedBrowsers {
         Self(Vec::new())
     }
 
-    /// Returns the browsers that are trusted at `now`, if the account has these confirmed factors and trust lasts for
-    /// `lasts` at most.
-    pub fn live(
-        &self,
-        factors: Vec<FactorId>,
-        lasts: Duration,
-        now: Timestamp,
-    ) -> impl Iterator<Item = &TrustedBrowser> {
+    /// Returns the browsers that are trusted at `now`, if trust lasts for `lasts` at most.
+    pub fn live(&self, lasts: Duration, now: Timestamp) -> impl Iterator<Item = &TrustedBrowser> {
         self.0.iter().filter(move |browser| {
             // One that begins in the future was written by a clock that was ahead, and would last too long.
             let has_begun = browser.since <= now + Session::SKEW;
-            has_begun && now < browser.ends && now < browser.since + lasts && browser.factors == factors
+            has_begun && now < browser.ends && now < browser.since + lasts
         })
     }
 
@@ -91,7 +83,6 @@ mod tests {
         TrustedBrowser {
             session: SessionHandle::from([number; 16]),
             device: DeviceId::from([number; 16]),
-            factors: vec![FactorId::from([1; 16])],
             browser: String::new(),
             since,
             last_used: since,
@@ -100,28 +91,25 @@ mod tests {
     }
 
     #[test]
-    fn trust_ends_with_its_time_a_shorter_limit_or_another_factor() {
-        let (mut all, factors) = (TrustedBrowsers::default(), [FactorId::from([1; 16])]);
+    fn trust_expires_after_its_lifetime_or_a_shorter_limit() {
+        let mut all = TrustedBrowsers::default();
         all.add(browser(1, 1_000));
-        let count =
-            |factors: &[FactorId], lasts, secs| all.live(factors.to_vec(), lasts, Timestamp::from_secs(secs)).count();
-        assert_eq!(count(&factors, LASTS, 1_000 + 86_399), 1);
-        assert_eq!(count(&factors, 2 * LASTS, 1_000 + 86_400), 0);
-        assert_eq!(count(&factors, LASTS / 2, 1_000 + 43_200), 0);
-        assert_eq!(count(&[], LASTS, 1_000), 0);
-        assert_eq!(count(&[factors[0], FactorId::from([2; 16])], LASTS, 1_000), 0);
-        assert_eq!(count(&factors, LASTS, 900), 0, "it begins in the future");
+        let count = |lasts, secs| all.live(lasts, Timestamp::from_secs(secs)).count();
+        assert_eq!(count(LASTS, 1_000 + 86_399), 1);
+        assert_eq!(count(2 * LASTS, 1_000 + 86_400), 0);
+        assert_eq!(count(LASTS / 2, 1_000 + 43_200), 0);
+        assert_eq!(count(LASTS, 900), 0, "it begins in the future");
     }
 
     #[test]
     fn browser_keeps_its_entry_under_a_new_id_and_the_oldest_make_room() {
-        let (mut all, factors) = (TrustedBrowsers::default(), [FactorId::from([1; 16])]);
+        let mut all = TrustedBrowsers::default();
         (1..=21).for_each(|number| all.add(browser(number, 1_000)));
         let (fresh, now) = (DeviceId::from([99; 16]), Timestamp::from_secs(2_000));
         all.renew(&[DeviceId::from([2; 16])], fresh, now);
-        let devices: Vec<DeviceId> = all.live(factors.to_vec(), LASTS, now).map(|browser| browser.device).collect();
+        let devices: Vec<DeviceId> = all.live(LASTS, now).map(|browser| browser.device).collect();
         assert_eq!((devices.len(), devices[0]), (20, fresh));
         all.remove(SessionHandle::from([2; 16]));
-        assert_eq!(all.live(factors.to_vec(), LASTS, now).count(), 19);
+        assert_eq!(all.live(LASTS, now).count(), 19);
     }
 }

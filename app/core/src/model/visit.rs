@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{DeviceId, HolderId, Language, MailAddress, Refusal, SessionHandle, Timestamp};
+use super::{DeviceId, FactorId, HolderId, Language, MailAddress, Refusal, SessionHandle, Timestamp};
 
 /// A browser's session. It is stored sealed, under a hash of the id in the cookie. The id itself is not part of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -40,6 +40,9 @@ pub struct PendingSignIn {
     pub epoch: u64,
     /// When the sign-in ends.
     pub ends_at: Timestamp,
+    /// Set if `address` is a former address, proved by a report link, which the sign-in restores: its email factor.
+    #[serde(default)]
+    pub restores: Option<FactorId>,
 }
 
 /// The type of holder that a session belongs to.

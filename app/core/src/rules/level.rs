@@ -24,10 +24,13 @@ impl Level {
 
     /// Returns the level of an account's session: 1 for email alone, if the account has no second factor; 2 for email
     /// and a code, or for email in a trusted browser (`is_remembered`); 3 for email and a security key, or for a passkey
-    /// alone. While the second factor is outstanding, the level is 0 and grants nothing.
+    /// alone. An unapproved key counts as a code.
+    /// While the second factor is outstanding, the level is 0 and grants nothing.
     pub fn of_account(proofs: &[Proof], has_second_factor: bool, is_remembered: bool) -> Self {
         match Self::of_visitor(proofs) {
-            _ if proofs.iter().any(|proof| proof.stands_alone) => Self(3),
+            _ if proofs.iter().any(|proof| proof.stands_alone) => {
+                Self(proofs.iter().map(|proof| proof.grade.level()).max().unwrap_or_default())
+            }
             Self(1) if has_second_factor && is_remembered => Self(2),
             Self(1) if has_second_factor => Self::NONE,
             level => level,

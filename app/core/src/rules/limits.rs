@@ -4,7 +4,7 @@
 use std::time::Duration;
 
 use super::throttle::Policy;
-use crate::model::{Account, Session};
+use crate::model::Session;
 
 /// Lifetime of a visitor's session and of all factors enrolled in it.
 pub const VISITOR_SESSION_LIFETIME: Duration = Duration::from_hours(1);
@@ -28,17 +28,14 @@ pub const PENDING_SIGN_IN_LIFETIME: Duration = Duration::from_mins(10);
 /// Maximum number of sessions of an account. Beyond it, a new session ends the one unused for longest.
 pub const MAX_SESSIONS: usize = 50;
 
-/// How long an account's factors cannot be changed after "this was not me".
-pub const FREEZE: Duration = Account::FREEZE;
-
-/// How long a notification is worth sending, and how long its link "this was not me" is valid.
+/// How long a notification is worth sending.
 pub const NOTIFICATION_LIFETIME: Duration = Duration::from_hours(3 * 24);
 
-/// How long a replaced address can be restored by the link in the email that was sent to it.
-pub const ADDRESS_RESTORE_PERIOD: Duration = crate::model::ADDRESS_RESTORE_PERIOD;
+/// Lifetime of a "This wasn't me" link, which can also restore a replaced address.
+pub const REPORT_LINK_LIFETIME: Duration = crate::model::ADDRESS_RESTORE_PERIOD;
 
-/// "This was not me" removes the factors and recovery codes that were added within this time before it is used.
-pub const REVERT_PERIOD: Duration = Duration::from_hours(1);
+/// Lifetime of a recovery link.
+pub const RECOVERY_LINK_LIFETIME: Duration = Duration::from_hours(24);
 
 /// How long the owner of new recovery codes has to confirm that they are saved.
 pub const UNSAVED_CODES_LIFETIME: Duration = Duration::from_hours(1);

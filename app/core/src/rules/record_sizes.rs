@@ -27,6 +27,7 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("letter", 32 * KIB, "one letter in the queue, text and HTML"),
     ("digest", 64 * KIB, "notifications that are sent as one letter, and the job that sends it"),
     ("this-was-not-me", KIB, "the contents of a link in a letter"),
+    ("recovery-link", KIB, "the contents of a recovery link"),
     ("gate-pass", KIB, "the contents of the cookie by which the gate recognises a session"),
     ("gate-return", 2 * KIB, "where a browser goes back to, sealed into an address"),
     ("gate-code", 4 * KIB, "a cookie and an address, for a browser that comes to another domain with a code"),

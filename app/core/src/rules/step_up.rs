@@ -7,16 +7,9 @@ use crate::model::{Grade, Proof, Timestamp};
 /// How long a passed factor counts as fresh.
 pub const FRESH: Duration = Duration::from_mins(10);
 
-/// Returns whether a session may change its account: one of its proofs is fresh. If the account has a second factor, a
-/// proof by email does not count.
-pub fn is_fresh(proofs: &[Proof], has_second_factor: bool, now: Timestamp) -> bool {
-    is_passed_within(FRESH, proofs, has_second_factor, now)
-}
-
-/// As [`is_fresh`], for another time than [`FRESH`].
-pub fn is_passed_within(span: Duration, proofs: &[Proof], has_second_factor: bool, now: Timestamp) -> bool {
-    let does = |proof: &Proof| proof.grade > Grade::Mail || !has_second_factor;
-    proofs.iter().any(|proof| does(proof) && now <= proof.at + span)
+/// Returns the highest grade among the proofs that are at most `span` old.
+pub fn grade_within(span: Duration, proofs: &[Proof], now: Timestamp) -> Option<Grade> {
+    proofs.iter().filter(|proof| now <= proof.at + span).map(|proof| proof.grade).max()
 }
 
 #[cfg(test)]
@@ -29,17 +22,10 @@ mod tests {
     }
 
     #[test]
-    fn factor_is_fresh_for_ten_minutes() {
-        let proofs = [proof(Grade::Code, 1_000)];
-        assert!(is_fresh(&proofs, true, Timestamp::from_secs(1_600)));
-        assert!(!is_fresh(&proofs, true, Timestamp::from_millis(1_600_001)));
-        assert!(!is_fresh(&[], false, Timestamp::from_secs(0)));
-    }
-
-    #[test]
-    fn email_code_counts_only_without_a_second_factor() {
-        let proofs = [proof(Grade::Mail, 1_000)];
-        assert!(is_fresh(&proofs, false, Timestamp::from_secs(1_000)));
-        assert!(!is_fresh(&proofs, true, Timestamp::from_secs(1_000)));
+    fn each_proof_counts_for_exactly_ten_minutes() {
+        let proofs = [proof(Grade::Key, 1_000), proof(Grade::Code, 1_100)];
+        let grades =
+            [1_600_000, 1_600_001, 1_700_001].map(|now| grade_within(FRESH, &proofs, Timestamp::from_millis(now)));
+        assert_eq!(grades, [Some(Grade::Key), Some(Grade::Code), None]);
     }
 }

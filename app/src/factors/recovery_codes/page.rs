@@ -8,17 +8,16 @@ use crate::portal::{Answer, UseCaseError};
 use crate::web::context::RequestContext;
 use crate::web::flash::Outcome;
 use crate::web::form::{FormFields, FormResponse, FormRoute};
-use crate::web::path::{NEW_RECOVERY_CODES, Page};
+use crate::web::path::{KEEP_RECOVERY_CODES, NEW_RECOVERY_CODES, Page};
 use crate::web::reply::outcome_with_name;
 use leptos::prelude::IntoAny;
 use postern_core::figures;
 use postern_core::model::{FactorId, Refusal, Secret};
 
 const HERE: Page = Page::Account;
-const KEEP: &str = "/forms/account/keep-codes";
 
 pub fn forms() -> Vec<FormRoute> {
-    vec![FormRoute::new(NEW_RECOVERY_CODES, HERE, make), FormRoute::new(KEEP, HERE, keep)]
+    vec![FormRoute::new(NEW_RECOVERY_CODES, HERE, make), FormRoute::new(KEEP_RECOVERY_CODES, HERE, keep).echo(&["set"])]
 }
 
 async fn make(context: RequestContext, _: FormFields) -> Answer<FormResponse> {
@@ -37,7 +36,7 @@ async fn show_new_codes(context: &RequestContext, added: Option<String>) -> Answ
         address: address.map(|address| address.to_string()).unwrap_or_default(),
         made: renewed.made_at,
         added,
-        keep: renewed.waits.map(|set| (KEEP, set.to_string())),
+        keep: renewed.waits.map(|set| (KEEP_RECOVERY_CODES, set.to_string())),
         account: HERE.path(),
     };
     let inside = move || view::recovery_codes(view).into_any();

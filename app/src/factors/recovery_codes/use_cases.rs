@@ -3,16 +3,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::portal::{
-    AccountAction, Answer, Notifications, Passed, Portal, VerificationRequest, check_not_frozen, keys, log, logged,
-};
-use postern_core::engine;
+use crate::portal::{AccountAction, Answer, Notifications, Passed, Portal, VerificationRequest, keys, log, logged};
 use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, draw};
 use postern_core::factor::{self, Submission};
 use postern_core::model::{EventKind, FactorId, FactorRecord, Refusal, Secret, Timestamp, Visit};
 use postern_core::port::{Count, SideEffects, Window, WorkOrder, WorkPriority};
 use postern_core::rules::limits;
 use postern_core::seal::stretch;
+use postern_core::{assurance, engine};
 
 /// The maximum number of new sets for one account. A set takes ten times the work of verifying a code.
 const RENEWALS: Window = Window { limit: 10, span: Duration::from_hours(1) };
@@ -34,7 +32,7 @@ impl Portal {
         let state = self.load_visit_state(visit).await?;
         state.account().ok_or(Refusal::NoSession)?;
         // Checked here too, before the expensive work.
-        self.authorize(AccountAction::ChangeFactors, visit, state.holder(), state.now)?;
+        self.authorize(AccountAction::Manage, visit, state.holder(), state.now)?;
         if !state.has_second_factor() {
             return Err(Refusal::SecondFactorNeeded.into());
         }
@@ -49,7 +47,10 @@ impl Portal {
             self.backend.heavy.answer(work_of(visit, WorkPriority::Creation), work).await??;
         let fresh: FactorId = self.backend.entropy.id();
         let waits = self.change_holder_and_notify(visit, |holder, now| {
-            self.authorize(AccountAction::ChangeFactors, visit, holder, now)?;
+            let grade = self.authorize(AccountAction::Manage, visit, holder, now)?;
+            if holder.suspended().any(|factor| factor.kind == KIND) {
+                return Err(Refusal::Suspended.into());
+            }
             if !factor::has_second(holder) {
                 return Err(Refusal::SecondFactorNeeded.into());
             }
@@ -60,7 +61,7 @@ impl Portal {
                 record.state = present.write();
                 return Ok((Some(fresh), SideEffects::default(), Notifications::new()));
             }
-            holder.factors.push(record(fresh, &state, now));
+            assurance::add_factor(holder, record(fresh, &state, now), grade, visit.session.handle, now);
             let event = Some(self.event(visit, EventKind::CodesRenewed, &KIND, now)?);
             Ok((None, SideEffects::event(event), self.notification(holder, visit, EventKind::CodesRenewed, "", now)?))
         });
@@ -73,15 +74,16 @@ impl Portal {
     /// session but the one that showed the set, or if the set has expired.
     pub async fn keep_recovery_codes(&self, visit: &Visit, set: FactorId) -> Answer<()> {
         self.change_holder_and_notify(visit, |holder, now| {
-            check_not_frozen(holder, now)?;
-            let record = holder.only_mut(&KIND).ok_or(Refusal::NotConfirmed)?;
-            let next = State::read(&record.state)?.next.filter(|next| {
+            let present = holder.only(&KIND).ok_or(Refusal::NotConfirmed)?;
+            let next = State::read(&present.state)?.next.filter(|next| {
                 let is_meant = next.id == set && next.shown_to == visit.session.handle;
                 is_meant && now < next.set.made_at + limits::UNSAVED_CODES_LIFETIME
             });
             let next = next.ok_or(Refusal::NotConfirmed)?;
             // The record keeps its id, so that a session that was opened with an old code stays valid.
-            (record.state, record.last_used_at, record.confirmed_at) = (next.set.write(), None, Some(now));
+            let renewed = record(present.id, &next.set, now);
+            let grade = self.authorize(AccountAction::Manage, visit, holder, now)?;
+            assurance::add_factor(holder, renewed, grade, visit.session.handle, now);
             let event = Some(self.event(visit, EventKind::CodesRenewed, &KIND, now)?);
             Ok(((), SideEffects::event(event), self.notification(holder, visit, EventKind::CodesRenewed, "", now)?))
         })
@@ -136,13 +138,5 @@ fn work_of(visit: &Visit, priority: WorkPriority) -> WorkOrder {
 }
 
 fn record(id: FactorId, state: &State, now: Timestamp) -> FactorRecord {
-    FactorRecord {
-        id,
-        kind: KIND,
-        name: "Recovery codes".to_owned(),
-        added_at: now,
-        confirmed_at: Some(now),
-        last_used_at: None,
-        state: state.write(),
-    }
+    FactorRecord::confirmed(id, KIND, "Recovery codes".to_owned(), state.write(), now)
 }

@@ -1,8 +1,12 @@
 //! Signing in with a passkey alone. The key verifies its user, which counts as a second factor, so no email code is sent.
 
-use crate::portal::{Answer, FoundAccount, Portal, SignedIn, UniqueKey, VerificationRequest, logged};
+use super::use_cases::{Key, keys_of};
+use crate::portal::{Answer, FoundAccount, Portal, SignedIn, UniqueKey, UseCaseError, VerificationRequest, logged};
+use postern_core::assurance;
+use postern_core::engine::{self, ceremony::CeremonyKind};
+use postern_core::factor::Submission;
 use postern_core::factor::security_key::{
-    AssertionAnswer, AuthenticationCeremony, KIND, RequestChallengeResponse, keys_of,
+    AssertionAnswer, AuthenticationCeremony, KIND, RequestChallengeResponse, verify_assertion,
 };
 use postern_core::model::{FactorId, KeyFlaw, Refusal, Timestamp, Visit};
 
@@ -16,23 +20,41 @@ impl Portal {
 
     /// Verifies the answer of a passkey and signs in to its account. Also returns the id of the key.
     pub async fn sign_in_with_passkey(&self, visit: &Visit, answer: &AssertionAnswer) -> Answer<(FactorId, SignedIn)> {
-        let now = self.backend.clock.now();
-        let found = match self.account_of_passkey(answer, now).await {
-            Ok(found) => found,
-            Err(error) => return logged(visit, &KIND, "passed", Err(error)),
-        };
-        let (inside, opening) = self.prepare_passkey_session(visit, &found, now).await?;
-        let passed = self.verify_key(VerificationRequest::opening(&inside, &opening), answer).await?;
-        Ok((passed.factor, self.complete_sign_in(visit, &inside, opening.device, now).await))
+        match self.verify_passkey(visit, answer).await {
+            Ok((inside, factor, signed_in)) => logged(&inside, &KIND, "passed", Ok((factor, signed_in))),
+            Err(error) => logged(visit, &KIND, "passed", Err(error)),
+        }
     }
 
-    /// Returns the account that has the credential and that the answer names by its user handle (7.2, step 6).
-    async fn account_of_passkey(&self, answer: &AssertionAnswer, now: Timestamp) -> Answer<FoundAccount> {
+    /// Anybody can send an answer, so nothing is counted or written for the account before the signature is verified.
+    async fn verify_passkey(&self, visit: &Visit, answer: &AssertionAnswer) -> Answer<(Visit, FactorId, SignedIn)> {
+        let (refuse, now) = (Refusal::BadAssertion, self.now());
+        let hash = answer.challenge_hash().map_err(refuse)?;
+        let (found, key) = self.find_passkey(answer, now).await?;
+        let ceremony = self.take_ceremony(visit, CeremonyKind::Authentication, &hash, now).await?;
+        let assertion = verify_assertion(&ceremony.ok_or(refuse(KeyFlaw::NoCeremony))?, &key.state, answer)
+            .map_err(|error| UseCaseError::of_key_answer(error, refuse))?;
+        if found.holder.factor(key.record.id).is_none() {
+            return Err(Refusal::Suspended.into());
+        }
+        if !assertion.verified || !assurance::can_sign_in_alone(&key.record)? {
+            return Err(refuse(KeyFlaw::Unverified).into());
+        }
+        let (inside, opening) = self.prepare_passkey_session(visit, &found, now).await?;
+        let request = VerificationRequest::opening(&inside, &opening);
+        let loaded = engine::load_uncounted(&self.verification(request), now).await?;
+        let passed = self.judge(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
+        let signed_in = self.complete_sign_in(visit, &inside, opening.device, now).await;
+        Ok((inside, passed.factor, signed_in))
+    }
+
+    /// Returns the credential of an answer and its account, which the user handle must name (7.2, step 6).
+    async fn find_passkey(&self, answer: &AssertionAnswer, now: Timestamp) -> Answer<(FoundAccount, Key)> {
         let refuse = Refusal::BadAssertion;
-        answer.challenge_hash().map_err(refuse)?;
         let (id, user) = (answer.credential_id(), answer.user_handle().ok_or(refuse(KeyFlaw::NoUser))?);
         let found = self.account_with(UniqueKey::Credential(id), now).await?.ok_or(refuse(KeyFlaw::UnknownKey))?;
-        let is_named = keys_of(&found.holder)?.iter().any(|key| key.credential_id == id && key.user_handle == user);
-        if is_named { Ok(found) } else { Err(refuse(KeyFlaw::OtherUser).into()) }
+        let mut keys = keys_of(found.holder.all_factors())?.into_iter();
+        let key = keys.find(|key| key.state.credential_id == id && key.state.user_handle == user);
+        Ok((found, key.ok_or(refuse(KeyFlaw::OtherUser))?))
     }
 }

@@ -4,9 +4,10 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::portal::{
-    AccountAction, Answer, InternalError, Passed, Portal, UniqueKey, UseCaseError, VerificationRequest, VisitState,
-    checked_name, level, logged,
+    AccountAction, Answer, InternalError, Passed, Portal, Privileges, UniqueKey, UseCaseError, VerificationRequest,
+    VisitState, checked_name, logged,
 };
+use postern_core::assurance;
 use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
 use postern_core::factor::Submission;
 use postern_core::factor::security_key::{
@@ -14,7 +15,7 @@ use postern_core::factor::security_key::{
     RegistrationCeremony, RelyingParty, RequestChallengeResponse, State, UserEntity,
 };
 use postern_core::model::{
-    EventKind, FactorId, FactorRecord, Grade, Holder, KeyFlaw, Proof, Refusal, SessionHandle, Timestamp, Visit,
+    EventKind, FactorId, FactorRecord, Holder, KeyFlaw, Proof, Refusal, SessionHandle, Timestamp, Visit,
 };
 use postern_core::port::SideEffects;
 use postern_core::rules::limits;
@@ -48,7 +49,8 @@ impl Portal {
         let name = name.map(checked_name).transpose()?;
         let state = self.load_visit_state(visit).await?;
         self.authorize(AccountAction::AddFactor, visit, state.holder(), state.now)?;
-        let keys = keys_of(state.factors())?;
+        // Registering again would overwrite a suspended passkey on its authenticator, so those are excluded too.
+        let keys = keys_of(state.holder().all_factors())?;
         if keys.len() >= limits::max_keys(visit.is_signed_in()) {
             return Err(Refusal::TooManyKeys.into());
         }
@@ -93,28 +95,24 @@ impl Portal {
             self.reserve(UniqueKey::Credential(&state.credential_id), visit.session.holder, now).await?;
         }
         let (id, name) = (self.backend.entropy.id::<FactorId>(), name.or(asked_name));
-        self.change_holder_and_notify(visit, |holder, now| {
-            self.authorize(AccountAction::AddFactor, visit, holder, now)?;
+        let added = self.change_holder_and_notify(visit, |holder, now| {
+            let authorized_by = self.authorize(AccountAction::AddFactor, visit, holder, now)?;
             let name = check_new_key(holder, &state, name.as_deref())?;
-            let (handle, before) = (visit.session.handle, level(holder, visit.session.handle));
-            holder.factors.push(FactorRecord {
-                id,
-                kind: KIND,
-                name: name.clone(),
-                added_at: now,
-                confirmed_at: Some(now),
-                last_used_at: None,
-                state: state.write(),
-            });
+            let handle = visit.session.handle;
+            let before = Privileges::of(holder, handle, now);
+            let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), now);
+            let grade = assurance::add_factor(holder, key, authorized_by, handle, now);
             if holder.account.is_some() {
-                holder.record_proof(handle, Proof::new(id, Grade::Key, now));
+                holder.record_proof(handle, Proof::new(id, grade, now));
             }
-            let rose = level(holder, handle) > before;
+            let rose = Privileges::of(holder, handle, now).exceed(before);
             let event = Some(self.event(visit, EventKind::Enrolled, &KIND, now)?);
             let told = self.notification(holder, visit, EventKind::Enrolled, &name, now)?;
             Ok((KeyAdded { id, name, rose }, SideEffects::event(event), told))
-        })
-        .await
+        });
+        let added = added.await?;
+        self.protect_addresses(visit).await;
+        Ok(added)
     }
 
     /// Begins an authentication with any key of the session's holder (WebAuthn Level 3 §7.2, step 1).
@@ -179,9 +177,6 @@ impl Portal {
         let key = named.ok_or(refuse(KeyFlaw::UnknownKey))?;
         let assertion = security_key::verify_assertion(&ceremony, key, answer)
             .map_err(|error| UseCaseError::of_key_answer(error, refuse))?;
-        if request.is_by_passkey() && !assertion.verified {
-            return Err(refuse(KeyFlaw::Unverified).into());
-        }
         self.judge(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
     }
 
@@ -223,7 +218,7 @@ impl Portal {
     }
 
     /// Takes a ceremony out of the store. Only one caller ever receives it.
-    async fn take_ceremony<T: DeserializeOwned>(
+    pub(super) async fn take_ceremony<T: DeserializeOwned>(
         &self,
         visit: &Visit,
         what: CeremonyKind,
@@ -241,7 +236,7 @@ fn check_holds_key(state: &VisitState, id: FactorId) -> Result<(), Refusal> {
 }
 
 /// Returns the security keys among `factors`.
-fn keys_of<'f>(factors: impl IntoIterator<Item = &'f FactorRecord>) -> Result<Vec<Key>, InternalError> {
+pub(super) fn keys_of<'f>(factors: impl IntoIterator<Item = &'f FactorRecord>) -> Result<Vec<Key>, InternalError> {
     let keys = factors.into_iter().filter(|factor| factor.kind == KIND);
     keys.map(|record| Ok(Key { state: State::read(&record.state)?, record: record.clone() })).collect()
 }
@@ -250,7 +245,7 @@ fn keys_of<'f>(factors: impl IntoIterator<Item = &'f FactorRecord>) -> Result<Ve
 /// credential id ensures that no other account has the key. Visitors' keys are not compared with each other, as they
 /// expire within an hour.
 fn check_new_key(holder: &Holder, new: &State, name: Option<&str>) -> Answer<String> {
-    let keys = keys_of(&holder.factors)?;
+    let keys = keys_of(holder.all_factors())?;
     if keys.iter().any(|key| key.state.credential_id == new.credential_id) {
         return Err(Refusal::AlreadyEnrolled.into());
     }

@@ -100,7 +100,8 @@ fn signed_in(session: AccountSession) -> impl IntoView {
     let AccountSession { address, level, account, sign_out } = session;
     view! {
         <p class="who">{words().signed_in_as}<a href=account>{address}</a></p>
-        <p class="level">{describe(level)}</p>
+        // During a recovery, the session has no level yet.
+        {(level > 0).then(|| view! { <p class="level">{describe(level)}</p> })}
         <OneButton action=sign_out label=words().sign_out kind=Kind::Outlined />
     }
 }

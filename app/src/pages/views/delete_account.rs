@@ -4,6 +4,7 @@ use leptos::prelude::*;
 
 use crate::pages::parts::{Card, Heading, Kind, Note, NoteView, OneButton, Plain, PostForm, Submit, TextField};
 use crate::words::delete_account::words;
+use crate::words::recovery;
 
 /// The page loads no scripts.
 pub const SCRIPTS: &[&str] = &[];
@@ -15,15 +16,28 @@ pub struct DeleteAccountView {
     pub typed: String,
     /// The note that explains why nothing was deleted.
     pub note: Option<NoteView>,
-    /// The target of the form. Field: `address`.
+    /// Whether the address stays reserved unless the owner releases it.
+    pub is_reserved: bool,
+    /// The target of the form. Fields: `address`, `release`.
     pub action: &'static str,
     pub export: &'static str,
     pub back: &'static str,
 }
 
 pub fn delete_account(page: DeleteAccountView) -> impl IntoView {
-    let DeleteAccountView { address, typed, note, action, export, back } = page;
+    let DeleteAccountView { address, typed, note, is_reserved, action, export, back } = page;
     let goes = words().what_goes.map(|what| view! { <li>{what}</li> }).collect_view();
+    let release = is_reserved.then(|| {
+        view! {
+            <label class="tick">
+                <input type="checkbox" name="release" value="yes" />
+                <span class="tick-words">
+                    <span>{recovery::words().release_own}</span>
+                    <span class="quiet small">{recovery::words().release_text}</span>
+                </span>
+            </label>
+        }
+    });
     let refused = note.is_some();
     view! {
         <Plain class="act">
@@ -34,6 +48,7 @@ pub fn delete_account(page: DeleteAccountView) -> impl IntoView {
                 <ul class="points">{goes}</ul>
                 <OneButton action=export label=words().export_first kind=Kind::Outlined />
                 <PostForm once=true action=action class="aside">
+                    {release}
                     <TextField
                         label=(words().type_address)(&address)
                         name="address"

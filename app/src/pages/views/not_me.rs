@@ -3,91 +3,85 @@
 use leptos::prelude::*;
 
 use crate::pages::parts::{ButtonLink, Card, Door, Fact, FactorCardState, Facts, Heading, Kind, OneButton, Plain};
+use crate::portal::{ReportEffects, RestoreRequirement};
+use crate::web::path::{Page, REPORT_CHANGE, RESTORE_ADDRESS};
 use crate::words::activity::AccountEvent;
 use crate::words::not_me::{self, DeadLink, words};
-use crate::words::{message, when};
+use crate::words::{message, recovery, when};
 use postern_core::model::Timestamp;
 
 /// The scripts of `public/` that the page loads.
 pub const SCRIPTS: &[&str] = &["local-time.js"];
 
 #[derive(Clone, Debug)]
-pub enum NotMeView {
-    /// Asks for confirmation, because mail scanners follow links.
+pub struct NotMeView {
+    pub stage: Stage,
+    pub ticket: String,
+    /// Set if the link went to an address that was replaced.
+    pub restore: Option<RestoreRequirement>,
+    pub support: Option<String>,
+}
+
+#[derive(Clone, Debug)]
+pub enum Stage {
+    /// Asks for confirmation, because mail scanners follow links. `from` is the network of the event.
     Ask {
         what: AccountEvent,
         at: Timestamp,
-        /// The network it came from, with the browser where that is known.
         from: String,
-        /// Whether the email went to an address that was replaced and can be restored.
-        restores_address: bool,
-        has_app_passwords: bool,
-        /// The target of the form. Field: `ticket`.
-        action: &'static str,
-        ticket: String,
+        effects: ReportEffects,
     },
-    Done {
-        frozen_until: Timestamp,
-        sessions_ended: usize,
-        /// The names of factors and recovery codes that were added in the hour before the event.
-        removed: Vec<String>,
-        /// The number of app passwords that were removed.
-        app_passwords: usize,
-        /// The address that was restored.
-        restored: Option<String>,
-        /// Whether the account has a second factor, with which the owner can lift the freeze.
-        has_second_factor: bool,
-        sign_in: &'static str,
-        support: Option<String>,
-    },
-    /// The link was already used, or that of another email.
-    Used { sign_in: &'static str, support: Option<String> },
+    Done(ReportEffects),
+    /// The change was reported already.
+    Used,
     /// The link has expired or is invalid.
-    Gone { sign_in: &'static str, support: Option<String> },
+    Expired,
 }
 
 pub fn not_me(page: NotMeView) -> impl IntoView {
-    let content = match page {
-        NotMeView::Ask { what, at, from, restores_address, has_app_passwords, action, ticket } => {
-            let also = [
-                restores_address.then_some(words().restores_address),
-                has_app_passwords.then_some(words().removes_app_passwords),
-            ];
-            ask(&what, at, from, also, action, ticket)
-        }
-        NotMeView::Done {
-            frozen_until,
-            sessions_ended,
-            removed,
-            app_passwords,
-            restored,
-            has_second_factor,
-            sign_in,
-            support,
-        } => {
-            let done = not_me::done(sessions_ended, &removed, app_passwords, restored.as_deref(), frozen_until);
-            let steps = not_me::steps(restored.as_deref(), has_second_factor, support.as_deref());
-            self::done(done, steps, sign_in)
-        }
-        NotMeView::Used { sign_in, support } => over(&words().used, sign_in, support.as_deref()),
-        NotMeView::Gone { sign_in, support } => over(&words().expired, sign_in, support.as_deref()),
+    let NotMeView { stage, ticket, restore, support } = page;
+    let restore = restore.map(|requirement| restore_card(requirement, ticket.clone()));
+    let content = match stage {
+        Stage::Ask { what, at, from, effects } => ask(&what, at, from, &effects, ticket, restore),
+        Stage::Done(effects) => done(&effects, restore, support.as_deref()),
+        Stage::Used => over(&words().used, restore, support.as_deref()),
+        Stage::Expired => over(&words().expired, None, support.as_deref()),
     };
     view! { <Plain class="not-me">{content}</Plain> }
+}
+
+fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
+    let words = recovery::words();
+    let content = if requirement == RestoreRequirement::Operator {
+        view! { <p>{words.restore_needs_operator}</p> }.into_any()
+    } else {
+        view! {
+            <p>{words.restore_text}</p>
+            {(requirement == RestoreRequirement::OlderFactor).then(|| view! { <p>{words.restore_needs_factor}</p> })}
+            <OneButton once=true action=RESTORE_ADDRESS label=words.restore hidden=vec![("ticket", ticket)] />
+        }
+        .into_any()
+    };
+    view! { <Card><h2>{words.restore_title}</h2>{content}</Card> }.into_any()
 }
 
 fn ask(
     what: &AccountEvent,
     at: Timestamp,
     from: String,
-    also: [Option<&'static str>; 2],
-    action: &'static str,
+    effects: &ReportEffects,
     ticket: String,
+    restore: Option<AnyView>,
 ) -> AnyView {
     let what = what.describe();
-    let consequences = also.into_iter().flatten().chain(words().consequences);
+    let consequences = std::iter::once(words().ends_sessions.to_owned())
+        .chain((effects.app_passwords > 0).then(|| words().removes_app_passwords.to_owned()))
+        .chain(effects.suspended.iter().map(|name| (words().will_suspend)(name)))
+        .chain(effects.needs_recovery.then(|| words().will_need_recovery.to_owned()));
     let consequences = consequences.map(|consequence| view! { <li>{consequence}</li> }).collect_view();
     view! {
         <Heading title=words().heading lede=words().lede />
+        {restore}
         <Card>
             <Facts>
                 <Fact name=words().what><strong>{what}</strong></Fact>
@@ -101,36 +95,46 @@ fn ask(
                 <ul class="points">
                     {consequences}
                 </ul>
-                <OneButton once=true action=action label=words().not_me kind=Kind::Danger hidden=vec![("ticket", ticket)] />
+                <OneButton once=true action=REPORT_CHANGE label=words().not_me kind=Kind::Danger hidden=vec![("ticket", ticket)] />
             </div>
         </Card>
     }
     .into_any()
 }
 
-fn done(done: Vec<String>, steps: Vec<String>, sign_in: &'static str) -> AnyView {
+fn done(effects: &ReportEffects, restore: Option<AnyView>, support: Option<&str>) -> AnyView {
+    let done = not_me::done(effects.sessions_ended, &effects.suspended, effects.app_passwords);
+    let steps = not_me::steps(effects.needs_recovery, support);
+    let can_sign_in = !effects.needs_recovery && restore.is_none();
     let done = done.into_iter().map(|done| view! { <li>{done}</li> }).collect_view();
     let steps = steps.into_iter().map(|step| view! { <li>{step}</li> }).collect_view();
     view! {
         <Heading title=words().done_heading lede=words().done_lede />
+        {restore}
         <Card>
             <h2>{words().done_title}</h2>
             <ul class="points">{done}</ul>
             <h2>{words().next_title}</h2>
             <ol class="steps">{steps}</ol>
-            <p><ButtonLink label=words().sign_in href=sign_in /></p>
+            {can_sign_in.then(|| view! { <p><ButtonLink label=words().sign_in href=Page::SignIn.path() /></p> })}
         </Card>
     }
     .into_any()
 }
 
-fn over(link: &DeadLink, sign_in: &'static str, support: Option<&str>) -> AnyView {
+fn over(link: &DeadLink, restore: Option<AnyView>, support: Option<&str>) -> AnyView {
     let support = support.map(|contact| view! { <p class="quiet">{message::support(contact)}</p> });
+    let next = restore.unwrap_or_else(|| {
+        view! {
+            <p>{link.next}</p>
+            <p><ButtonLink label=words().sign_in href=Page::SignIn.path() /></p>
+        }
+        .into_any()
+    });
     view! {
         <Door state=FactorCardState::Closed />
         <Heading title=link.heading lede=link.reason />
-        <p>{link.next}</p>
-        <p><ButtonLink label=words().sign_in href=sign_in /></p>
+        {next}
         {support}
     }
     .into_any()

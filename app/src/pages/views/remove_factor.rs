@@ -4,6 +4,7 @@ use leptos::prelude::*;
 
 use crate::pages::parts::{ButtonLink, Card, Heading, Kind, Note, NoteView, OneButton, Plain};
 use crate::words::labels::FactorLabel;
+use crate::words::recovery;
 use crate::words::remove_factor::words;
 
 /// The page loads no scripts.
@@ -17,6 +18,8 @@ pub struct RemoveFactorView {
     pub name: String,
     /// Whether this is the last second factor.
     pub last: bool,
+    /// Whether this is the last approved security key, and other second factors remain.
+    pub last_approved_key: bool,
     /// Whether this session was opened with the factor, so that the user has to sign in again.
     pub opened_this: bool,
     pub action: &'static str,
@@ -24,8 +27,10 @@ pub struct RemoveFactorView {
 }
 
 pub fn remove_factor(page: RemoveFactorView) -> impl IntoView {
-    let RemoveFactorView { id, label, name, last, opened_this, action, back } = page;
-    let warning = last.then(|| view! { <Note note=NoteView::wait(words().is_last.clone()) /> });
+    let RemoveFactorView { id, label, name, last, last_approved_key, opened_this, action, back } = page;
+    let warning =
+        last.then_some(&words().is_last).or(last_approved_key.then_some(&recovery::words().last_approved_key));
+    let warning = warning.map(|message| view! { <Note note=NoteView::wait(message.clone()) /> });
     view! {
         <Plain class="act">
             <Heading title=(words().heading)(&name) />

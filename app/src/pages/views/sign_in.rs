@@ -9,7 +9,7 @@ use crate::pages::parts::{
 };
 use crate::web::factor::ChallengeForm;
 use crate::words::sign_in::words;
-use crate::words::{email_code, keep};
+use crate::words::{email_code, keep, recovery};
 use postern_core::model::Timestamp;
 
 /// The scripts of `public/` that the page loads.
@@ -42,6 +42,10 @@ pub enum Stage {
         mail_at: Timestamp,
         challenge: Box<ChallengeView>,
     },
+    /// The email code was correct, but the account has no usable second factor.
+    NeedsRecovery {
+        support: Option<String>,
+    },
     /// The email code was correct, but the address has no account and sign-up is closed.
     NoAccount {
         address: String,
@@ -70,6 +74,14 @@ pub fn sign_in(page: SignInView) -> impl IntoView {
                 <span class="quiet">{words().not_you}</span>
                 <OneButton action=actions.another label=words().start_over kind=Kind::Quiet />
             </div>
+        }
+        .into_any(),
+        Stage::NeedsRecovery { support } => view! {
+            <Heading title=recovery::words().link_needed />
+            <Card>
+                <p>{(recovery::words().ask_for_link)(support.as_deref())}</p>
+                <OneButton action=actions.another label=words().other_address kind=Kind::Outlined />
+            </Card>
         }
         .into_any(),
         Stage::NoAccount { address, support } => view! {

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use super::challenge::{self, ChallengeView};
 use crate::pages::parts::{Card, Heading, Kind, Plain, PostForm, Submit};
 use crate::web::reply::RefusedForm;
+use crate::words::recovery;
 use crate::words::step_up::{PendingAction, words};
 
 /// The scripts of `public/` that the page loads.
@@ -13,6 +14,8 @@ pub const SCRIPTS: &[&str] = challenge::SCRIPTS;
 pub struct StepUpView {
     pub action: PendingAction,
     pub stage: Stage,
+    /// Whether to say that the account's unapproved keys may not be enough.
+    pub needs_approved_key: bool,
     /// The page to return to without changing anything.
     pub back: &'static str,
 }
@@ -24,10 +27,11 @@ pub enum Stage {
 }
 
 pub fn step_up(page: StepUpView) -> impl IntoView {
-    let StepUpView { action, stage, back } = page;
+    let StepUpView { action, stage, needs_approved_key, back } = page;
     let content = match stage {
         Stage::Ask(challenge) => view! {
             <Heading title=words().heading lede=(words().lede)(&action) />
+            {needs_approved_key.then(|| view! { <p>{recovery::words().use_approved_key}</p> })}
             {challenge::challenge(*challenge)}
         }
         .into_any(),

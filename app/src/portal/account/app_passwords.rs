@@ -1,11 +1,12 @@
 //! App passwords: create one, remove one, and recognise a program by the one that it sends. The gate decides what a
 //! program may open.
 
+use std::collections::BTreeMap;
 use std::time::Duration;
 
-use crate::portal::authorization::AccountAction;
 use crate::portal::notifications::Notifications;
 use crate::portal::{Answer, InternalError, Portal, VisitState, checked_name, keys, log};
+use postern_core::assurance::AccountAction;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
     AppPassword, AppPasswordId, AppPasswordValue, EventKind, LastUse, Network, Refusal, Secret, Session, SessionHandle,
@@ -19,10 +20,8 @@ use postern_core::rules::limits;
 #[derive(Clone, Debug)]
 pub struct NewAppPassword<'a> {
     pub name: &'a str,
-    /// The hosts that it opens, as [`AppPassword::hosts`].
-    pub hosts: Vec<String>,
-    /// The level of the programs that send it, at most that of the session.
-    pub level: u8,
+    /// The level for each host, as [`AppPassword::levels`].
+    pub levels: BTreeMap<String, u8>,
     /// For how long it can be used; `None`: forever.
     pub lasts: Option<Duration>,
 }
@@ -35,7 +34,8 @@ impl Portal {
         let entropy = &*self.backend.entropy;
         let value = AppPasswordValue::new(visit.session.holder, entropy.id(), entropy.id());
         self.change_holder_and_notify(visit, |holder, now| {
-            self.authorize(AccountAction::ChangeFactors, visit, holder, now)?;
+            let level = new.levels.values().copied().max().unwrap_or_default();
+            self.authorize(AccountAction::CreateAppPassword(level), visit, holder, now)?;
             let account = holder.account.as_mut().ok_or(Refusal::NoSession)?;
             let passwords = &mut account.app_passwords;
             if passwords.len() >= limits::MAX_APP_PASSWORDS {
@@ -44,8 +44,8 @@ impl Portal {
             if passwords.len() >= limits::MAX_APP_PASSWORDS {
                 return Err(Refusal::TooManyAppPasswords.into());
             }
-            let mut password = AppPassword::new(&value, name.clone(), new.level, now);
-            password.hosts.clone_from(&new.hosts);
+            let mut password = AppPassword::new(&value, name.clone(), now);
+            password.levels.clone_from(&new.levels);
             password.expires_at = new.lasts.map(|lasts| now + lasts);
             passwords.push(password);
             let what = EventKind::AppPasswordCreated;
@@ -74,19 +74,19 @@ impl Portal {
     }
 
     /// Returns the state of the account whose app password a program sends; `None` if the password is wrong, has
-    /// expired or was removed, or if `is_for` refuses it. Records at most once a minute that it is used.
+    /// expired or was removed, or if `level_of` gives it no level. Records at most once a minute that it is used.
     pub(crate) async fn admit_program(
         &self,
         value: &AppPasswordValue,
         network: Network,
-        is_for: impl Fn(&AppPassword) -> bool + Send + Sync,
+        level_of: impl Fn(&AppPassword) -> Option<u8> + Send + Sync,
     ) -> Result<Option<VisitState>, InternalError> {
         let now = self.backend.clock.now();
         let Some((mut holder, revision)) = self.holder_of(value.holder, now).await? else { return Ok(None) };
         let mut passwords = holder.account.iter_mut().flat_map(|account| &mut account.app_passwords);
-        let found = passwords.find(|password| password.is(value) && password.is_live(now) && is_for(password));
+        let found = passwords.find(|password| password.is(value) && password.is_live(now));
         let Some(password) = found else { return Ok(None) };
-        let level = Level::of_program(password.level);
+        let Some(level) = level_of(password).map(Level::of_program) else { return Ok(None) };
         let last = password.last_use.as_ref().map(|last| last.at);
         if !last.is_some_and(|last| last <= now + limits::CLOCK_SKEW && now < last + limits::LAST_SEEN_PRECISION) {
             password.last_use = Some(LastUse { at: now, network: network.to_string() });

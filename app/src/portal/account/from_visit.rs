@@ -4,6 +4,7 @@ use super::index::{UniqueKey, credentials};
 use super::sign_in::{SignedIn, inside, origin};
 use crate::portal::addresses::address_of;
 use crate::portal::{Answer, Portal, VisitState};
+use postern_core::assurance;
 use postern_core::factor::email_code;
 use postern_core::model::{
     Account, DeviceId, EventKind, FactorId, FactorRecord, Holder, MailAddress, Refusal, SessionEntry, Timestamp, Visit,
@@ -74,6 +75,7 @@ impl Portal {
             Ok(((), SideEffects::event(event), notifications))
         })
         .await?;
+        self.protect_addresses(&inside).await;
         self.accept_invitation(&address, now).await;
         let signed_in = self.complete_sign_in(visit, &inside, device, now).await;
         Ok(SignedIn { is_new: true, ..signed_in })
@@ -111,11 +113,12 @@ fn become_account(holder: &mut Holder, inside: &Visit, device: DeviceId, ticked:
     let kept = |factor: &FactorRecord| factor.kind == email_code::KIND || ticked.contains(&factor.id);
     let left: Vec<FactorId> = holder.factors.iter().filter(|factor| !kept(factor)).map(|factor| factor.id).collect();
     for id in left {
-        holder.remove(id, handle);
+        holder.remove(id, Some(handle));
     }
     let proofs = holder.proofs(handle).to_vec();
     holder.open(SessionEntry { handle, proofs, opened: Some(origin(inside)) });
     let mut account = Account::new(inside.browser.language, now);
     account.renew_device(&inside.browser.devices, device);
     holder.account = Some(account);
+    assurance::record_addition(holder, ticked, now);
 }

@@ -3,6 +3,9 @@
 //!
 //! So that each write needs only one slot of the store, an entry is reserved first, then the account's record is
 //! written, then the entry of the earlier address or key is released.
+//!
+//! The addresses of an account with a second factor are *protected*: their entries outlive the account and its changes
+//! of address. Otherwise a mailbox reader could sign up under the address and inherit its access to applications.
 
 use std::time::Duration;
 
@@ -15,9 +18,9 @@ use crate::portal::addresses::{address_of, has_address};
 use crate::portal::keys::HOLDER;
 use crate::portal::{Answer, InternalError, Portal};
 use postern_core::factor::{Unreadable, email_code, security_key};
-use postern_core::figures;
-use postern_core::model::{DeviceId, FactorRecord, Holder, HolderId, MailAddress, Refusal, Timestamp};
+use postern_core::model::{DeviceId, FactorRecord, Holder, HolderId, MailAddress, Refusal, Timestamp, Visit};
 use postern_core::port::{Expect, Key, Scope, SideEffects, StoredValue};
+use postern_core::{assurance, figures};
 
 /// How long an entry is reserved for a record that is about to be written.
 const RESERVED: Duration = Duration::from_mins(10);
@@ -37,6 +40,9 @@ struct Entry {
     /// Whether the entry was written without an expiry, because unused accounts are kept forever.
     #[serde(default)]
     is_permanent: bool,
+    /// Whether the address stays reserved until the owner or an operator releases it.
+    #[serde(default)]
+    is_protected: bool,
 }
 
 /// What at most one account can have.
@@ -75,9 +81,9 @@ impl UniqueKey<'_> {
     }
 }
 
-/// Returns the credential ids of a holder's security keys.
+/// Returns the credential ids of a holder's security keys, including suspended ones.
 pub(in crate::portal) fn credentials(holder: &Holder) -> Result<Vec<Vec<u8>>, Unreadable> {
-    Ok(security_key::keys_of(holder)?.into_iter().map(|key| key.credential_id).collect())
+    Ok(security_key::all_keys_of(holder)?.into_iter().map(|key| key.credential_id).collect())
 }
 
 /// An account that was found by its address.
@@ -127,11 +133,13 @@ impl Portal {
         let place = self.entry_of(owned);
         let mut update = self.backend.records.update(&place, now);
         loop {
-            if let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.holder != id) {
-                self.check_free(&entry, owned, now).await?;
+            match update.load::<Entry>().await? {
+                Some(entry) if entry.holder != id => self.check_free(&entry, owned, now).await?,
+                Some(entry) if entry.is_protected => return Ok(()),
+                _ => {}
             }
             let ends = self.entry_ends(now);
-            let entry = Entry { holder: id, reserved_at: now, is_permanent: ends.is_none() };
+            let entry = Entry { holder: id, reserved_at: now, is_permanent: ends.is_none(), is_protected: false };
             if update.write(&entry, ends, SideEffects::default()).await?.is_some() {
                 return Ok(());
             }
@@ -147,13 +155,16 @@ impl Portal {
         if let Some(until) = owned.restorable_until(&holder, now)? {
             return Err(Refusal::AddressReplaced { until }.into());
         }
+        if entry.is_protected {
+            return Err(Refusal::AddressReserved.into());
+        }
         if now < entry.reserved_at + RESERVED {
             return Err(owned.taken().into());
         }
         Ok(())
     }
 
-    /// Deletes an entry, if it still belongs to this account.
+    /// Deletes an entry, if it still belongs to this account and is not protected.
     pub(in crate::portal) async fn release(
         &self,
         owned: UniqueKey<'_>,
@@ -163,6 +174,7 @@ impl Portal {
         let place = self.entry_of(owned);
         if let Some((entry, revision)) = self.backend.records.load::<Entry>(&place, now).await?
             && entry.holder == id
+            && !entry.is_protected
         {
             self.backend.store.delete(&place, Expect::Revision(revision), now).await?;
         }
@@ -171,18 +183,23 @@ impl Portal {
 
     /// Extends the entries of an account's address and keys to the lifetime that the account has if it is used now.
     /// Called before the change that uses it: an account whose entry ended earlier could not be found again, and a change
-    /// that is done must not be answered with a fault.
+    /// that is done must not be answered with a fault. Also protects the addresses of an account with a second factor.
     pub(in crate::portal) async fn renew_entries(
         &self,
         id: HolderId,
         holder: &Holder,
         now: Timestamp,
     ) -> Result<(), InternalError> {
+        let protect = assurance::requires_second_factor(holder);
         if let Some(address) = address_of(holder)? {
-            self.renew(UniqueKey::Address(&address), id, now).await?;
+            self.renew(UniqueKey::Address(&address), id, protect, now).await?;
+        }
+        for former in holder.account.iter().flat_map(|account| account.former_addresses(now)) {
+            let address = email_code::State::read(&former.record.state)?.address;
+            self.renew(UniqueKey::Address(&address), id, protect, now).await?;
         }
         for credential in credentials(holder)? {
-            self.renew(UniqueKey::Credential(&credential), id, now).await?;
+            self.renew(UniqueKey::Credential(&credential), id, false, now).await?;
         }
         Ok(())
     }
@@ -212,6 +229,9 @@ impl Portal {
                 added += 1;
             }
         }
+        if added > 0 {
+            self.renew_entries(id, &holder, now).await?;
+        }
         Ok(added)
     }
 
@@ -219,19 +239,83 @@ impl Portal {
         self.account_ends(now).map(|ends| ends + ENTRY_EXTRA_LIFETIME)
     }
 
-    /// Renews an entry. One that was released stays released.
-    async fn renew(&self, owned: UniqueKey<'_>, id: HolderId, now: Timestamp) -> Result<(), InternalError> {
-        let place = self.entry_of(owned);
-        let ends = self.entry_ends(now);
-        let mut update = self.backend.records.update(&place, now);
-        if let Some(mut entry) = update.load::<Entry>().await?.filter(|entry| entry.holder == id)
-            && !(entry.is_permanent && ends.is_none())
+    /// Renews an entry, and protects it if `protect`. One that was released stays released.
+    async fn renew(
+        &self,
+        owned: UniqueKey<'_>,
+        id: HolderId,
+        protect: bool,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let key = self.entry_of(owned);
+        let expires_at = self.entry_ends(now).filter(|_| !protect);
+        let mut update = self.backend.records.update(&key, now);
+        while let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.holder == id && !entry.is_protected)
         {
-            entry.is_permanent = ends.is_none();
-            // On a conflict, another request has renewed or released the entry.
-            update.write(&entry, ends, SideEffects::default()).await?;
+            let is_current = entry.is_permanent && expires_at.is_none() && !protect;
+            let entry = Entry { is_permanent: expires_at.is_none(), is_protected: protect, ..entry };
+            if is_current || update.write(&entry, expires_at, SideEffects::default()).await?.is_some() {
+                break;
+            }
         }
         Ok(())
+    }
+
+    /// Protects the addresses of the visit's account after it got a factor or an address. A failure is only logged: every
+    /// sign-in, change of address and deletion protects them first.
+    pub(crate) async fn protect_addresses(&self, visit: &Visit) {
+        if visit.is_signed_in() {
+            figures::follow_up("address reservation", self.reload_and_renew_entries(visit.session.holder).await);
+        }
+    }
+
+    pub(in crate::portal) async fn reload_and_renew_entries(&self, id: HolderId) -> Result<(), InternalError> {
+        let Some((holder, _)) = self.holder_of(id, self.now()).await? else { return Ok(()) };
+        self.renew_entries(id, &holder, self.now()).await
+    }
+
+    /// Ends the protection of an account's current address, after its owner removed the last second factor.
+    pub(in crate::portal) async fn unprotect_address(
+        &self,
+        address: &MailAddress,
+        id: HolderId,
+    ) -> Result<(), InternalError> {
+        let key = self.entry_of(UniqueKey::Address(address));
+        let mut update = self.backend.records.update(&key, self.now());
+        if let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.holder == id) {
+            update.write(&Entry { is_protected: false, ..entry }, None, SideEffects::default()).await?;
+        }
+        // Restores the expiry, or the protection if a factor was added in the meantime.
+        self.reload_and_renew_entries(id).await
+    }
+
+    /// Returns whether an address is protected.
+    pub(in crate::portal) async fn is_protected(&self, address: &MailAddress) -> Result<bool, InternalError> {
+        let entry = self.backend.records.load::<Entry>(&self.entry_of(UniqueKey::Address(address)), self.now()).await?;
+        Ok(entry.is_some_and(|(entry, _)| entry.is_protected))
+    }
+
+    /// Frees a former address of the account `owner`, or of any account, for sign-up. Refuses with
+    /// [`Refusal::AddressNotReserved`] if it is none, and with [`Refusal::AddressReplaced`] if an owner tries while the
+    /// change can still be undone.
+    pub(in crate::portal) async fn free_address(&self, address: &MailAddress, owner: Option<HolderId>) -> Answer<()> {
+        let (owned, now) = (UniqueKey::Address(address), self.now());
+        let key = self.entry_of(owned);
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let entry = update.load::<Entry>().await?.filter(|entry| owner.is_none_or(|id| id == entry.holder));
+            let id = entry.ok_or(Refusal::AddressNotReserved)?.holder;
+            let holder = self.holder_of(id, now).await?.map(|(holder, _)| holder).unwrap_or_default();
+            if owned.is_of(&holder)? {
+                return Err(Refusal::AddressNotReserved.into());
+            }
+            if let Some(until) = owner.and(owned.restorable_until(&holder, now)?) {
+                return Err(Refusal::AddressReplaced { until }.into());
+            }
+            if update.delete().await? {
+                return Ok(());
+            }
+        }
     }
 
     /// Releases addresses that were removed from an account's record, unless the account has them again or can restore

@@ -1,14 +1,16 @@
 //! Management of an account by its owner: activity, sessions, address, language, export and deletion.
 
+use std::collections::BTreeMap;
+
 use serde::Serialize;
 
 use super::index::{UniqueKey, credentials};
 use crate::letter::{CodeForm, Notification};
 use crate::portal::addresses::{address_of, has_address, set_address};
-use crate::portal::authorization::AccountAction;
 use crate::portal::notifications::Notifications;
 use crate::portal::visit_state::check_admitted;
 use crate::portal::{Answer, InternalError, Portal, Sent, keys};
+use postern_core::assurance::AccountAction;
 use postern_core::factor::email_code::{self, GRADE, KIND as EMAIL, Purpose};
 use postern_core::figures;
 use postern_core::model::{
@@ -49,8 +51,8 @@ pub struct ExportedSession {
 #[derive(Clone, Debug, Serialize)]
 pub struct ExportedAppPassword {
     pub name: String,
-    pub hosts: Vec<String>,
-    pub level: u8,
+    /// The level for each host.
+    pub hosts: BTreeMap<String, u8>,
     pub created_at: String,
     pub expires_at: Option<String>,
     pub last_used_at: Option<String>,
@@ -63,8 +65,7 @@ impl From<&AppPassword> for ExportedAppPassword {
         let last = password.last_use.as_ref();
         Self {
             name: password.name.clone(),
-            hosts: password.hosts.clone(),
-            level: password.level,
+            hosts: password.levels.clone(),
             created_at: password.created_at.rfc3339(),
             expires_at: password.expires_at.map(Timestamp::rfc3339),
             last_used_at: last.map(|last| last.at.rfc3339()),
@@ -106,9 +107,9 @@ impl Portal {
         Ok(events)
     }
 
-    /// Returns whether an address has an account.
+    /// Returns whether an address belongs to an account, or is reserved for one.
     pub(crate) async fn has_account(&self, address: &MailAddress, now: Timestamp) -> Result<bool, InternalError> {
-        Ok(self.account_of(address, now).await?.is_some())
+        Ok(self.account_of(address, now).await?.is_some() || self.is_protected(address).await?)
     }
 
     /// Removes this session from the account. The caller deletes the session's own record.
@@ -161,7 +162,7 @@ impl Portal {
     pub async fn send_change_code(&self, visit: &Visit, address: &str) -> Answer<Sent> {
         let state = self.load_visit_state(visit).await?;
         state.account().ok_or(Refusal::NoSession)?;
-        self.authorize(AccountAction::ChangeFactors, visit, state.holder(), state.now)?;
+        self.authorize(AccountAction::ChangeAddress, visit, state.holder(), state.now)?;
         let new: MailAddress = address.parse().map_err(Refusal::from)?;
         if has_address(state.holder(), &new)? {
             return Err(Refusal::AddressOfAccount.into());
@@ -178,7 +179,8 @@ impl Portal {
         let state = self.load_visit_state(visit).await?;
         state.account().ok_or(Refusal::NoSession)?;
         // Checked before the code is burned, so that a refusal does not use it up.
-        self.authorize(AccountAction::ChangeFactors, visit, state.holder(), state.now)?;
+        self.authorize(AccountAction::ChangeAddress, visit, state.holder(), state.now)?;
+        self.renew_entries(visit.session.holder, state.holder(), state.now).await?;
         let outcome = match self.burn_email_code(visit, Purpose::ChangeAddress, code).await {
             Ok(address) => self.change_address(visit, address, state.now).await,
             Err(error) => Err(error),
@@ -191,11 +193,13 @@ impl Portal {
         let (handle, fresh) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
         let dropped = self
             .change_holder_and_notify(visit, |holder, now| {
-                self.authorize(AccountAction::ChangeFactors, visit, holder, now)?;
+                let grade = self.authorize(AccountAction::ChangeAddress, visit, holder, now)?;
                 let mut notifications =
                     self.notification(holder, visit, EventKind::AddressReplaced, &address.masked(), now)?;
                 let earlier = holder.only(&EMAIL).filter(|record| record.id != fresh).cloned();
-                let factor = set_address(holder, &address, handle, fresh, now)?;
+                let factor = set_address(holder, &address, Some(handle), fresh, now)?;
+                // Sessions that a passkey opened have no proof of the old address.
+                holder.sessions.retain(|session| session.handle == handle);
                 holder.record_proof(handle, Proof::new(factor, GRADE, now));
                 notifications.extend(self.notification(
                     holder,
@@ -205,13 +209,34 @@ impl Portal {
                     now,
                 )?);
                 let replaced = earlier.filter(|earlier| earlier.id != factor).zip(holder.account.as_mut());
-                let dropped = replaced.map(|(earlier, account)| account.remember_address(earlier, now));
+                let dropped = replaced.map(|(earlier, account)| {
+                    account.trusted_browsers.clear();
+                    account.remember_address(earlier, grade, now)
+                });
                 let event = Some(self.event(visit, EventKind::AddressChanged, &EMAIL, now)?);
                 Ok((dropped.unwrap_or_default(), SideEffects::event(event), notifications))
             })
             .await?;
         self.release_addresses(&dropped, visit.session.holder, now).await;
+        self.protect_addresses(visit).await;
         Ok(address)
+    }
+
+    /// Frees a former address of the account, so that its mailbox can create another account.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::AddressNotReserved`] for any other address; [`Refusal::AddressReplaced`] while it can be restored.
+    pub async fn release_former_address(&self, visit: &Visit, address: &str) -> Answer<()> {
+        let state = self.load_visit_state(visit).await?;
+        state.account().ok_or(Refusal::NoSession)?;
+        self.authorize(AccountAction::ChangeAddress, visit, state.holder(), state.now)?;
+        let address: MailAddress = address.parse().map_err(Refusal::from)?;
+        self.free_address(&address, Some(visit.session.holder)).await?;
+        let (what, now) = (EventKind::AddressReleased, state.now);
+        figures::follow_up("activity", self.backend.store.append(self.event(visit, what, &EMAIL, now)?, now).await);
+        self.notify(self.notification(state.holder(), visit, what, &address.masked(), now)?, now).await;
+        Ok(())
     }
 
     /// Sets the language of an account's pages and emails.
@@ -233,7 +258,7 @@ impl Portal {
             Ok(((), SideEffects::event(event), self.notification(holder, visit, EventKind::Exported, "", now)?))
         })
         .await?;
-        let factors = state.enrolled().map(|factor| ExportedFactor {
+        let factors = state.enrolled().chain(state.suspended()).map(|factor| ExportedFactor {
             kind: factor.kind.to_string(),
             name: factor.name.clone(),
             added_at: factor.added_at.rfc3339(),
@@ -264,8 +289,8 @@ impl Portal {
     }
 
     /// Deletes the account. `typed` is the address that its owner typed as a confirmation. All sessions end with the
-    /// record.
-    pub async fn delete_account(&self, visit: &Visit, typed: &str) -> Answer<()> {
+    /// record. The address of an account with a second factor stays reserved, unless `releases_address`.
+    pub async fn delete_account(&self, visit: &Visit, typed: &str, releases_address: bool) -> Answer<()> {
         let (now, id) = (self.backend.clock.now(), visit.session.holder);
         let place = keys::holder(id);
         let mut update = self.backend.records.update(&place, now);
@@ -273,11 +298,15 @@ impl Portal {
             let holder: Holder = update.load().await?.ok_or(Refusal::NoSession)?;
             check_admitted(visit, Some(&holder), now)?;
             let address = self.may_delete(visit, &holder, typed, now)?;
+            self.renew_entries(id, &holder, now).await?;
             let deletion_notifications =
                 deletion_notifications(&holder, self.notification(&holder, visit, EventKind::Deleted, "", now)?, now)?;
             // Deletes only the revision that was checked: in the meantime this session may have ended, or the address
             // changed.
             if update.delete().await? {
+                if releases_address {
+                    figures::follow_up("address reservation", self.unprotect_address(&address, id).await);
+                }
                 figures::follow_up("rest of an account", self.forget_account(id, &holder, &address, now).await);
                 self.notify(deletion_notifications, now).await;
                 crate::portal::log(visit, &EMAIL, "account deleted");

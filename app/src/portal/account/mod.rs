@@ -7,7 +7,8 @@ mod index;
 mod invitation;
 mod manage;
 mod passkey;
-mod report_unauthorized;
+mod recovery;
+mod report;
 mod sign_in;
 mod trusted_browsers;
 
@@ -17,7 +18,8 @@ use postern_core::model::Timestamp;
 pub use from_visit::ClaimableFactor;
 pub use manage::Export;
 pub use passkey::PasskeyDetails;
-pub use report_unauthorized::{TicketDetails, UnauthorizedReport};
+pub use recovery::RestoreRequirement;
+pub use report::{ReportEffects, TicketDetails};
 pub use sign_in::{Choice, PendingSignInState, SignIn, SignedIn};
 
 pub(crate) use app_passwords::NewAppPassword;

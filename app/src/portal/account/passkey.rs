@@ -3,7 +3,7 @@
 use data_encoding::BASE64URL_NOPAD;
 
 use crate::portal::{InternalError, Portal, VisitState};
-use postern_core::factor::security_key::keys_of;
+use postern_core::factor::security_key::all_keys_of;
 use postern_core::model::HolderId;
 
 /// What password managers need to know to keep their passkeys in step with an account (WebAuthn Level 3, 5.1.10).
@@ -21,7 +21,8 @@ impl Portal {
     /// Returns the details of an account's passkeys; `None` for a visitor.
     pub fn passkey_details(&self, state: &VisitState) -> Result<Option<PasskeyDetails>, InternalError> {
         let Some(address) = state.address()?.filter(|_| state.account().is_some()) else { return Ok(None) };
-        let keys = keys_of(state.holder())?;
+        // Password managers delete the passkeys that are not listed, but a suspended one may still be kept.
+        let keys = all_keys_of(state.holder())?;
         Ok(Some(PasskeyDetails {
             user: BASE64URL_NOPAD.encode(&self.user_handle(state.session.holder)),
             name: address.to_string(),

@@ -5,14 +5,15 @@ use super::index::{Found, UniqueKey};
 use crate::portal::addresses::{address_factor, has_address};
 use crate::portal::notifications::Notifications;
 use crate::portal::verification::{FactorAnswer, NewAccountSession, VerificationRequest};
-use crate::portal::visit_state::{is_live, level};
+use crate::portal::visit_state::is_live;
 use crate::portal::{Answer, InternalError, Passed, Portal, VisitState, keys};
-use postern_core::factor;
+use postern_core::assurance;
 use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
 use postern_core::figures;
 use postern_core::model::{
-    Account, Code, DeviceId, EventKind, FactorKind, FactorRecord, Holder, HolderId, MailAddress, NextTry,
-    PendingSignIn, Proof, Refusal, Session, SessionEntry, SessionKind, SessionOrigin, Timestamp, TrustedBrowser, Visit,
+    Account, Code, DeviceId, EventKind, FactorKind, FactorRecord, FormerAddress, Grade, Holder, HolderId, MailAddress,
+    NextTry, PendingSignIn, Proof, Refusal, Session, SessionEntry, SessionKind, SessionOrigin, Timestamp,
+    TrustedBrowser, Visit,
 };
 use postern_core::port::{Expect, SideEffects};
 use postern_core::rules::limits;
@@ -44,6 +45,8 @@ pub struct PendingSignInState {
     pub proved_at: Timestamp,
     pub ends_at: Timestamp,
     pub choices: Vec<Choice>,
+    /// Whether the account has no usable second factor, so that only a recovery link opens it.
+    pub needs_recovery: bool,
 }
 
 /// A factor that the owner can choose to pass.
@@ -66,9 +69,6 @@ impl Portal {
         }
         let now = self.backend.clock.now();
         let (mut holder, revision) = self.holder(visit, now).await?.ok_or(Refusal::NoSession)?;
-        if level(&holder, visit.session.handle).number() == 0 {
-            return Err(Refusal::NoSession.into());
-        }
         let mut sessions = holder.sessions.iter_mut().filter(|session| session.handle == visit.session.handle);
         if let Some(opened) = sessions.next().and_then(|session| session.opened.as_mut())
             && opened.seen_at + limits::LAST_SEEN_PRECISION <= now
@@ -98,24 +98,36 @@ impl Portal {
         };
         self.renew_entries(found.id, &found.holder, now).await?;
         let epoch = found.holder.account.as_ref().map(|account| account.sign_in_epoch).unwrap_or_default();
-        if factor::has_second(&found.holder) && !self.trusts(&found.holder, visit, now) {
+        let link = self.presented_recovery_link(visit, &found).await?;
+        if assurance::requires_second_factor(&found.holder) && link.is_none() && !self.trusts(&found.holder, visit, now)
+        {
             let ends_at = visit.session.ends_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
-            let pending = Some(PendingSignIn { holder: found.id, address, proved_at: now, epoch, ends_at });
+            let pending =
+                Some(PendingSignIn { holder: found.id, address, proved_at: now, epoch, ends_at, restores: None });
             return Ok(SignIn::Second(Session { pending, ..visit.session.clone() }));
         }
         let inside = inside(visit, found.id, now);
         let device = self.new_device(found.id);
         let opened = self.change_account(found.id, |holder, now| {
-            let is_remembered = factor::has_second(holder);
-            let opening = NewAccountSession::new(entry(&inside, holder, now, is_remembered)?, epoch, device);
+            let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(holder, now));
+            let is_remembered = assurance::requires_second_factor(holder) && !is_recovery;
+            let opened = Some(SessionOrigin { is_remembered, is_recovery, ..origin(&inside) });
+            let entry = SessionEntry { opened, ..entry(&inside, holder.only(&EMAIL), now)? };
+            let opening = NewAccountSession::new(entry, epoch, device);
             // In the meantime the account may have got a second factor or another address.
             let may_enter = !is_remembered || self.trusts(holder, visit, now);
             if !may_enter || !has_address(holder, &address)? || !opening.is_good(holder) {
                 return Err(Refusal::NoSignIn.into());
             }
-            let notifications = self.admit_session(holder, &inside, &opening, now)?;
-            let event = Some(self.event(&inside, EventKind::SignedIn, &EMAIL, now)?);
-            Ok(((), SideEffects::event(event), notifications))
+            if is_recovery {
+                assurance::redeem_recovery_link(holder, now);
+            }
+            let mut notifications = self.admit_session(holder, &inside, &opening, now)?;
+            let what = if is_recovery { EventKind::RecoveryLinkRedeemed } else { EventKind::SignedIn };
+            if is_recovery {
+                notifications = self.notification(holder, &inside, what, "", now)?;
+            }
+            Ok(((), SideEffects::event(Some(self.event(&inside, what, &EMAIL, now)?)), notifications))
         });
         opened.await?;
         Ok(SignIn::In(self.complete_sign_in(visit, &inside, device, now).await))
@@ -133,7 +145,7 @@ impl Portal {
         self.reserve(UniqueKey::Address(&address), id, now).await?;
         let mut holder = Holder { account: Some(Account::new(visit.browser.language, now)), ..Holder::default() };
         holder.factors.push(address_factor(&address, self.backend.entropy.id(), now));
-        let opening = NewAccountSession::new(entry(&inside, &holder, now, false)?, 0, device);
+        let opening = NewAccountSession::new(entry(&inside, holder.only(&EMAIL), now)?, 0, device);
         self.admit_session(&mut holder, &inside, &opening, now)?;
         let event = Some(self.event(&inside, EventKind::AccountMade, &EMAIL, now)?);
         let notifications = self.notification(&holder, &inside, EventKind::AccountMade, "", now)?;
@@ -148,10 +160,14 @@ impl Portal {
     /// Returns the pending sign-in of this session, if there is one.
     pub async fn pending_sign_in_state(&self, visit: &Visit) -> Answer<Option<PendingSignInState>> {
         let now = self.backend.clock.now();
-        let Some((waiting, holder)) = self.waiting(visit, now).await? else { return Ok(None) };
+        let Some((waiting, mut holder)) = self.waiting(visit, now).await? else { return Ok(None) };
+        if let Some(former) = restored_address(waiting, &holder, now) {
+            holder.factors.retain(|factor| assurance::can_restore(factor, &former));
+        }
+        let needs_recovery = assurance::kinds_with_grade(&holder, Grade::Code).is_empty();
         let choices = self.choices(waiting.holder, &holder, now).await?;
         let PendingSignIn { address, proved_at, ends_at, .. } = waiting.clone();
-        Ok(Some(PendingSignInState { address, proved_at, ends_at, choices }))
+        Ok(Some(PendingSignInState { address, proved_at, ends_at, choices, needs_recovery }))
     }
 
     /// Returns the account whose second factor the pending sign-in requires, and the time of the request.
@@ -168,8 +184,11 @@ impl Portal {
         let (waiting, holder) = self.waiting(visit, now).await?.ok_or(Refusal::NoSignIn)?;
         let inside = inside(visit, waiting.holder, now);
         let device = self.new_device(waiting.holder);
-        let entry = entry(&inside, &holder, waiting.proved_at, false)?;
-        let opening = NewAccountSession { trusts_browser, ..NewAccountSession::new(entry, waiting.epoch, device) };
+        let restores = restored_address(waiting, &holder, now);
+        let email = restores.as_ref().map(|former| &former.record).or(holder.only(&EMAIL));
+        let entry = entry(&inside, email, waiting.proved_at)?;
+        let opening =
+            NewAccountSession { trusts_browser, restores, ..NewAccountSession::new(entry, waiting.epoch, device) };
         self.answer(VerificationRequest { visit: &inside, opens: Some(&opening) }, answer).await?;
         Ok(self.complete_sign_in(visit, &inside, device, now).await)
     }
@@ -237,7 +256,11 @@ impl Portal {
         let Some(waiting) = pending else { return Ok(None) };
         let Some((holder, _)) = self.holder_of(waiting.holder, now).await? else { return Ok(None) };
         let epoch = holder.account.as_ref().map(|account| account.sign_in_epoch);
-        let still = epoch == Some(waiting.epoch) && has_address(&holder, &waiting.address)?;
+        let is_own = match waiting.restores {
+            Some(_) => restored_address(waiting, &holder, now).is_some(),
+            None => has_address(&holder, &waiting.address)?,
+        };
+        let still = epoch == Some(waiting.epoch) && is_own;
         Ok(still.then_some((waiting, holder)))
     }
 
@@ -267,7 +290,6 @@ impl Portal {
         let surplus = holder.sessions.len().saturating_sub(limits::MAX_SESSIONS);
         holder.sessions.sort_by_key(|session| session.opened.as_ref().map(|opened| opened.seen_at));
         holder.sessions.drain(..surplus);
-        let factors = holder.confirmed_factors();
         let Some(account) = &mut holder.account else { return Ok(Notifications::new()) };
         account.last_sign_in = now;
         account.trusted_browsers.renew(&inside.browser.devices, opening.device, now);
@@ -275,7 +297,6 @@ impl Portal {
             account.trusted_browsers.add(TrustedBrowser {
                 session: opening.entry.handle,
                 device: opening.device,
-                factors,
                 browser: inside.browser.name.clone(),
                 since: now,
                 last_used: now,
@@ -311,6 +332,11 @@ impl Portal {
     }
 }
 
+/// Returns the former address that a pending sign-in restores.
+fn restored_address(pending: &PendingSignIn, holder: &Holder, now: Timestamp) -> Option<FormerAddress> {
+    holder.account.as_ref()?.former_address(pending.restores?, now).cloned()
+}
+
 /// Returns the visit as it is after the sign-in.
 pub(super) fn inside(visit: &Visit, holder: HolderId, now: Timestamp) -> Visit {
     let (kind, ends_at) = (SessionKind::Account, now + limits::ACCOUNT_SESSION_LIFETIME);
@@ -319,14 +345,14 @@ pub(super) fn inside(visit: &Visit, holder: HolderId, now: Timestamp) -> Visit {
 }
 
 /// Returns the session's entry in the account's record, with the proof of the email code.
-fn entry(inside: &Visit, holder: &Holder, proved_at: Timestamp, is_remembered: bool) -> Result<SessionEntry, Refusal> {
-    let email = holder.only(&EMAIL).ok_or(Refusal::NoSignIn)?;
-    let opened = Some(SessionOrigin { is_remembered, ..origin(inside) });
+fn entry(inside: &Visit, email: Option<&FactorRecord>, proved_at: Timestamp) -> Result<SessionEntry, Refusal> {
+    let email = email.ok_or(Refusal::NoSignIn)?;
+    let opened = Some(origin(inside));
     Ok(SessionEntry { handle: inside.session.handle, proofs: vec![Proof::new(email.id, GRADE, proved_at)], opened })
 }
 
 /// Returns what the account's record says about the beginning of a session.
 pub(super) fn origin(inside: &Visit) -> SessionOrigin {
     let (at, browser, network) = (inside.session.begun_at, inside.browser.name.clone(), inside.network.to_string());
-    SessionOrigin { at, seen_at: at, browser, network, is_remembered: false }
+    SessionOrigin { at, seen_at: at, browser, network, is_remembered: false, is_recovery: false }
 }

@@ -24,7 +24,7 @@ impl Portal {
         let Some((account, lasts)) = holder.account.as_ref().zip(self.settings.browser_trust) else {
             return Vec::new();
         };
-        account.trusted_browsers.live(holder.confirmed_factors(), lasts, now).collect()
+        account.trusted_browsers.live(lasts, now).collect()
     }
 
     /// Ends the trust in the browser that was trusted in this session or, without one, in all. Sessions stay open.

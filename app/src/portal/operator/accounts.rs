@@ -9,9 +9,11 @@ use crate::portal::addresses::address_of;
 use crate::portal::keys::HOLDER;
 use crate::portal::visit_state::is_live;
 use crate::portal::{Answer, InternalError, Portal};
-use postern_core::factor::{email_code, recovery_codes};
+use postern_core::assurance;
+use postern_core::factor::{email_code, recovery_codes, security_key};
 use postern_core::model::{
-    Event, FactorRecord, Holder, HolderId, MailAddress, Network, NextTry, Refusal, SessionOrigin, Timestamp, summarize,
+    Event, FactorRecord, Grade, Holder, HolderId, MailAddress, Network, NextTry, Refusal, SessionOrigin, Timestamp,
+    summarize,
 };
 use postern_core::port::{Scope, StoredValue};
 use postern_core::rules::limits;
@@ -46,13 +48,13 @@ impl Portal {
         let found = self.account_of(address, now).await?.ok_or(Refusal::NotEnrolled)?;
         let AccountLine { address, created_at, last_used_at, app_passwords, .. } =
             line(&found.holder, now)?.ok_or(Refusal::NotEnrolled)?;
-        let frozen_until = found.holder.account.as_ref().and_then(|account| account.frozen_until(now));
-        let factors = second_factors(&found.holder).map(factor).collect::<Result<_, InternalError>>()?;
+        let usable = second_factors(&found.holder).map(|record| factor(record, false));
+        let suspended = found.holder.suspended().map(|record| factor(record, true));
+        let factors = usable.chain(suspended).collect::<Result<_, InternalError>>()?;
         let sessions = sessions(&found.holder, now).into_iter().map(session).collect();
         let activity = self.activity_of(found.id, now).await?;
         let activity = summarize(&activity, EVENTS, MAX_EVENTS_PER_KIND).into_iter().map(event).collect();
-        let frozen_until = frozen_until.map(written);
-        Ok(AccountView { address, created_at, last_used_at, frozen_until, factors, sessions, app_passwords, activity })
+        Ok(AccountView { address, created_at, last_used_at, factors, sessions, app_passwords, activity })
     }
 
     /// Returns the reasons why somebody cannot sign in, as far as the portal can tell. `from` is the IP address from
@@ -68,6 +70,9 @@ impl Portal {
     }
 
     async fn reason_without_account(&self, address: &MailAddress, now: Timestamp) -> Result<Reason, InternalError> {
+        if self.is_protected(address).await? {
+            return Ok(Reason::AddressReserved);
+        }
         if let Some(until) = self.invited_until(address, now).await? {
             return Ok(Reason::Invited { until: written(until) });
         }
@@ -92,8 +97,14 @@ impl Portal {
                 NextTry::Left(_) => {}
             }
         }
-        if let Some(until) = holder.account.as_ref().and_then(|account| account.frozen_until(now)) {
-            reasons.push(Reason::Frozen { until: written(until) });
+        let required = assurance::required_grade(holder);
+        if assurance::kinds_with_grade(holder, required.min(Grade::Code)).is_empty() {
+            reasons.push(Reason::RecoveryLinkNeeded);
+        } else if assurance::kinds_with_grade(holder, required).is_empty() {
+            reasons.push(Reason::ApprovedKeyNeeded);
+        }
+        if holder.suspended().next().is_some() {
+            reasons.push(Reason::FactorsSuspended);
         }
         if self.lacks_second_factor(holder) {
             reasons.push(Reason::SecondFactorNeeded);
@@ -154,15 +165,19 @@ fn sessions(holder: &Holder, now: Timestamp) -> Vec<&SessionOrigin> {
     live
 }
 
-fn factor(record: &FactorRecord) -> Result<FactorView, InternalError> {
+fn factor(record: &FactorRecord, suspended: bool) -> Result<FactorView, InternalError> {
     let is_codes = record.kind == recovery_codes::KIND;
     let left = is_codes.then(|| recovery_codes::State::read(&record.state)).transpose()?;
     Ok(FactorView {
+        id: record.id.to_string(),
         kind: record.kind.to_string(),
         name: record.name.clone(),
         added_at: written(record.added_at),
         last_used_at: record.last_used_at.map(written),
         left: left.map(|codes| codes.remaining()),
+        fingerprint: security_key::fingerprint(record),
+        needs_approval: record.provenance.needs_approval,
+        suspended,
     })
 }
 

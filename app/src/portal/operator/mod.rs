@@ -6,85 +6,155 @@ mod accounts;
 mod admission;
 mod views;
 
-use super::account::{Found, credentials, deletion_notifications};
-use super::addresses::address_of;
+use super::account::{Found, UniqueKey, credentials, deletion_notifications};
+use super::addresses::{address_of, set_address};
 use super::notifications::{ChangeOrigin, Notifications};
 use super::{Answer, InternalError, Portal, keys};
 use crate::letter;
 use crate::words::language;
 use crate::words::notifications::OPERATOR;
-use postern_core::factor::email_code;
+use postern_core::assurance;
+use postern_core::factor::{email_code, security_key};
 use postern_core::figures;
 use postern_core::model::{
-    EventKind, GroupName, Holder, HolderId, Language, MailAddress, Refusal, SessionHandle, Timestamp,
+    Account, EventKind, FactorId, GroupName, Holder, HolderId, Language, MailAddress, RecoveryLink, Refusal, Secret,
+    Timestamp,
 };
 use postern_core::port::{Expect, Lane, SideEffects, Write};
 use postern_core::rules::limits;
 
 pub use admission::{Admin, Admission, Login};
-pub use views::{AccountLine, AccountView, EventView, FactorView, Invited, Reason, SessionView, ShownAddress, Why};
+pub use views::{
+    AccountLine, AccountView, EventView, FactorView, Invited, IssuedRecoveryLink, Reason, SessionView, ShownAddress,
+    Why,
+};
 
 /// The maximum number of groups of an account. Applications get them all in one header.
 const MAX_GROUPS: usize = 32;
 
 impl Portal {
-    /// Resets the counts of wrong answers to the account's factors and of wrong email codes for its address, and lifts
-    /// a freeze.
+    /// Resets the counts of wrong answers to the account's factors and of wrong email codes for its address.
     pub async fn unblock(&self, address: &MailAddress) -> Answer<()> {
-        let now = self.backend.clock.now();
-        let found = self.account_of(address, now).await?.ok_or(Refusal::NotEnrolled)?;
+        let found = self.find_account(address).await?;
         self.reset_all_attempts(found.id, address).await?;
-        let lift = |holder: &mut Holder| {
-            if let Some(account) = &mut holder.account {
-                account.lift_freeze();
-            }
-        };
-        self.operate(&found, EventKind::Unblocked, lift).await?;
-        log(found.id, "unblocked", now);
-        Ok(())
+        self.operate(&found, EventKind::Unblocked, "unblocked", |_| Ok(String::new())).await
     }
 
-    /// Removes all second factors, recovery codes and app passwords, and ends all sessions. From then on the email code
-    /// is enough to sign in.
+    /// Removes all second factors, recovery codes and app passwords, and ends all sessions. An account that had a second
+    /// factor then needs a [recovery link](Self::issue_recovery_link).
     pub async fn reset_factors(&self, address: &MailAddress) -> Answer<()> {
-        let now = self.backend.clock.now();
-        let found = self.account_of(address, now).await?.ok_or(Refusal::NotEnrolled)?;
+        let found = self.find_account(address).await?;
         // Wrong answers were counted for the secrets that are removed.
         self.reset_all_attempts(found.id, address).await?;
-        let (mut ended, mut keys) = (Vec::new(), Ok(Vec::new()));
-        let reset = |holder: &mut Holder| {
-            ended = end_sessions(holder);
-            keys = credentials(holder);
-            holder.factors.retain(|factor| factor.kind == email_code::KIND);
-            if let Some(account) = &mut holder.account {
-                account.forget_devices();
-                account.app_passwords.clear();
-            }
-        };
-        self.operate(&found, EventKind::Reset, reset).await?;
-        self.release_keys(&keys?, found.id, now).await;
-        self.forget_sessions(&ended, now).await;
-        log(found.id, "factors reset", now);
+        self.operate(&found, EventKind::Reset, "factors reset", |holder| {
+            assurance::revoke_factors(holder, None, |factor| factor.kind != email_code::KIND);
+            assurance::revoke_access(holder, None);
+            account_mut(holder)?.forget_devices();
+            Ok(String::new())
+        })
+        .await
+    }
+
+    /// Removes one usable or suspended second factor. The account's required grade stays.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::BadSetting`] naming `factor` if the account has no such factor.
+    pub async fn remove_factor_for_operator(&self, address: &MailAddress, id: FactorId) -> Answer<()> {
+        self.operate(&self.find_account(address).await?, EventKind::Removed, "factor removed", |holder| {
+            let factor = holder.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
+            let name = factor.ok_or_else(|| Refusal::BadSetting("factor".to_owned()))?.name.clone();
+            assurance::revoke_factors(holder, None, |factor| factor.id == id);
+            Ok(name)
+        })
+        .await
+    }
+
+    /// Approves a security key for level 3. A suspended key becomes usable again.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::BadSetting`] naming `fingerprint` if the account has no such key.
+    pub async fn approve_key_for_operator(&self, address: &MailAddress, fingerprint: &str) -> Answer<()> {
+        self.operate(&self.find_account(address).await?, EventKind::KeyApproved, "key approved", |holder| {
+            let key = security_key::find_by_fingerprint(holder.all_factors(), fingerprint);
+            let key = key.ok_or_else(|| Refusal::BadSetting("fingerprint".to_owned()))?.clone();
+            assurance::keep_factor(holder, key.id, self.now());
+            assurance::approve_key(holder, key.id, self.now());
+            Ok(key.name)
+        })
+        .await
+    }
+
+    /// Returns a link that, together with an email code, lets the owner enrol new factors. It works once within 24
+    /// hours, replaces an earlier one, and is never emailed.
+    pub async fn issue_recovery_link(&self, address: &MailAddress) -> Answer<IssuedRecoveryLink> {
+        let found = self.find_account(address).await?;
+        let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: self.now() };
+        // A lockout would also refuse the code that confirms a new factor of the same kind.
+        self.reset_all_attempts(found.id, address).await?;
+        self.operate(&found, EventKind::RecoveryLinkIssued, "recovery link issued", |holder| {
+            account_mut(holder)?.recovery_link = Some(link);
+            Ok(String::new())
+        })
+        .await?;
+        let expires_at = views::written(link.issued_at + limits::RECOVERY_LINK_LIFETIME);
+        Ok(IssuedRecoveryLink { url: Secret::new(self.recovery_url(found.id, link)?), expires_at })
+    }
+
+    /// Replaces the address of an account. Revokes all access, and voids all report and recovery links.
+    ///
+    /// # Errors
+    ///
+    /// A refusal if another account has or reserves the new address.
+    pub async fn set_address_for_operator(&self, address: &MailAddress, new: &MailAddress) -> Answer<()> {
+        let (found, now) = (self.find_account(address).await?, self.now());
+        self.reserve(UniqueKey::Address(new), found.id, now).await?;
+        let displaced =
+            self.operator_notification(found.id, &found.holder, EventKind::AddressReplaced, &new.masked())?;
+        self.operate(&found, EventKind::AddressChanged, "address set", |holder| {
+            set_address(holder, new, None, self.backend.entropy.id(), now)?;
+            assurance::revoke_access(holder, None);
+            let account = account_mut(holder)?;
+            account.recovery_link = None;
+            account.changes.void_links(now);
+            Ok(new.masked())
+        })
+        .await?;
+        figures::follow_up("address reservation", self.reload_and_renew_entries(found.id).await);
+        if address.lookup_form() != new.lookup_form() {
+            self.notify(displaced, now).await;
+        }
         Ok(())
     }
 
-    /// Ends every session of the account.
+    /// Frees an address that an account used to have, so that its mailbox can create a new account.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::AddressNotReserved`] if the address is free or is the current address of an account.
+    pub async fn release_address(&self, address: &MailAddress) -> Answer<()> {
+        self.free_address(address, None).await
+    }
+
+    /// Ends all sessions, pending sign-ins and browser trust of the account.
     pub async fn end_all_sessions(&self, address: &MailAddress) -> Answer<()> {
-        let now = self.backend.clock.now();
-        let found = self.account_of(address, now).await?.ok_or(Refusal::NotEnrolled)?;
-        let mut ended = Vec::new();
-        self.operate(&found, EventKind::SessionsEnded, |holder| ended = end_sessions(holder)).await?;
-        self.forget_sessions(&ended, now).await;
-        log(found.id, "sessions ended", now);
-        Ok(())
+        self.operate(&self.find_account(address).await?, EventKind::SessionsEnded, "sessions ended", |holder| {
+            holder.sessions.clear();
+            let account = account_mut(holder)?;
+            account.end_sign_ins();
+            account.trusted_browsers.clear();
+            Ok(String::new())
+        })
+        .await
     }
 
     /// Adds an account to a group, or removes it. The gate tells applications the groups, and its rules can name them.
     pub async fn set_group(&self, address: &MailAddress, group: &GroupName, is_member: bool) -> Answer<()> {
         let now = self.backend.clock.now();
-        let found = self.account_of(address, now).await?.ok_or(Refusal::NotEnrolled)?;
+        let found = self.find_account(address).await?;
         self.change_account(found.id, |holder, _| {
-            let groups = &mut holder.account.as_mut().ok_or(Refusal::NotEnrolled)?.groups;
+            let groups = &mut account_mut(holder)?.groups;
             groups.retain(|own| own != group);
             if is_member {
                 if groups.len() == MAX_GROUPS {
@@ -102,8 +172,9 @@ impl Portal {
     /// Deletes the account and all data that belongs to it.
     pub async fn delete_for_operator(&self, address: &MailAddress) -> Answer<()> {
         let now = self.backend.clock.now();
-        let found = self.account_of(address, now).await?.ok_or(Refusal::NotEnrolled)?;
-        let news = self.operator_notification(found.id, &found.holder, EventKind::Deleted, now)?;
+        let found = self.find_account(address).await?;
+        let news = self.operator_notification(found.id, &found.holder, EventKind::Deleted, "")?;
+        self.renew_entries(found.id, &found.holder, now).await?;
         let deletion_notifications = deletion_notifications(&found.holder, news, now)?;
         let own = address_of(&found.holder)?.unwrap_or_else(|| address.clone());
         self.backend.store.delete(&keys::holder(found.id), Expect::Anything, now).await?;
@@ -120,6 +191,9 @@ impl Portal {
         if self.account_of(address, now).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
         }
+        if self.is_protected(address).await? {
+            return Err(Refusal::AddressReserved.into());
+        }
         let until = now + limits::INVITATION_LIFETIME;
         let place = self.invitation(address);
         let sealed = self.backend.records.seal(&place, &until)?;
@@ -130,15 +204,34 @@ impl Portal {
         Ok(Invited { address: address.into(), until: views::written(until) })
     }
 
-    /// Changes an account, records the change in its activity and informs its owner.
-    async fn operate(&self, found: &Found, what: EventKind, mut change: impl FnMut(&mut Holder)) -> Answer<()> {
-        self.renew_entries(found.id, &found.holder, self.backend.clock.now()).await?;
-        self.change_account(found.id, |holder, now| {
-            change(holder);
+    async fn find_account(&self, address: &MailAddress) -> Answer<Found> {
+        Ok(self.account_of(address, self.now()).await?.ok_or(Refusal::NotEnrolled)?)
+    }
+
+    /// Changes an account, records the change in its activity, notifies its owner and logs `result`. `change` returns
+    /// the name of what it changed, for the notification.
+    async fn operate(
+        &self,
+        found: &Found,
+        what: EventKind,
+        result: &str,
+        mut change: impl FnMut(&mut Holder) -> Answer<String>,
+    ) -> Answer<()> {
+        let now = self.now();
+        self.renew_entries(found.id, &found.holder, now).await?;
+        let changed = self.change_account(found.id, |holder, now| {
+            let mut ended: Vec<_> = holder.sessions.iter().map(|session| session.handle).collect();
+            let keys = credentials(holder)?;
+            let name = change(holder)?;
+            ended.retain(|handle| holder.session(*handle).is_none());
             let event = Some(self.event_from(found.id, what, OPERATOR.to_owned(), now)?);
-            Ok(((), SideEffects::event(event), self.operator_notification(found.id, holder, what, now)?))
-        })
-        .await
+            Ok(((ended, keys), SideEffects::event(event), self.operator_notification(found.id, holder, what, &name)?))
+        });
+        let (ended, keys) = changed.await?;
+        self.release_keys(&keys, found.id, now).await;
+        self.forget_sessions(&ended, now).await;
+        log(found.id, result, now);
+        Ok(())
     }
 
     fn operator_notification(
@@ -146,10 +239,10 @@ impl Portal {
         id: HolderId,
         holder: &Holder,
         what: EventKind,
-        now: Timestamp,
+        name: &str,
     ) -> Result<Notifications, InternalError> {
         let origin = ChangeOrigin { holder: id, browser: "", network: OPERATOR, asked_by: None };
-        self.notification_from(holder, &origin, what, "", now)
+        self.notification_from(holder, &origin, what, name, self.now())
     }
 
     async fn reset_all_attempts(&self, id: HolderId, address: &MailAddress) -> Result<(), InternalError> {
@@ -165,11 +258,6 @@ fn log(id: HolderId, result: &str, now: Timestamp) {
     tracing::info!(target: "postern::auth", holder = %id, result, at = %now, network = OPERATOR);
 }
 
-/// Ends all sessions, pending sign-ins and the trust in browsers. Returns the handles of the sessions.
-fn end_sessions(holder: &mut Holder) -> Vec<SessionHandle> {
-    if let Some(account) = &mut holder.account {
-        account.end_sign_ins();
-        account.trusted_browsers.clear();
-    }
-    holder.sessions.drain(..).map(|session| session.handle).collect()
+fn account_mut(holder: &mut Holder) -> Result<&mut Account, Refusal> {
+    holder.account.as_mut().ok_or(Refusal::NotEnrolled)
 }

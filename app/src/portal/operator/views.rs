@@ -1,8 +1,8 @@
-//! What operators see of accounts, to be printed or sent as JSON. Times are in RFC 3339, and nothing is secret.
+//! What operators see of accounts, to be printed or sent as JSON. Times are in RFC 3339.
 
 use serde::{Deserialize, Serialize};
 
-use postern_core::model::{GroupName, MailAddress, SendLimit, Timestamp};
+use postern_core::model::{GroupName, MailAddress, Secret, SendLimit, Timestamp};
 
 /// An address together with its ASCII form. A domain with other letters can look like a different domain; its A-labels
 /// (RFC 5890 2.3.2.1) cannot.
@@ -42,7 +42,6 @@ pub struct AccountView {
     pub address: ShownAddress,
     pub created_at: String,
     pub last_used_at: String,
-    pub frozen_until: Option<String>,
     pub factors: Vec<FactorView>,
     /// The live sessions, the one used last first.
     pub sessions: Vec<SessionView>,
@@ -54,12 +53,17 @@ pub struct AccountView {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct FactorView {
+    pub id: String,
     pub kind: String,
     pub name: String,
     pub added_at: String,
     pub last_used_at: Option<String>,
     /// For recovery codes: how many are unused.
     pub left: Option<usize>,
+    /// For security keys.
+    pub fingerprint: Option<String>,
+    pub needs_approval: bool,
+    pub suspended: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -93,8 +97,14 @@ pub enum Reason {
     /// The factor was answered wrongly so often that it is locked until the owner passes another one, or an operator
     /// unblocks the account.
     FactorBlocked { factor: String },
-    /// Somebody used the link "This wasn't me". Signing in works, but factors cannot be changed before this time.
-    Frozen { until: String },
+    /// The account needs a second factor and has no usable one, so that only a recovery link opens it.
+    RecoveryLinkNeeded,
+    /// A "This wasn't me" report has suspended factors.
+    FactorsSuspended,
+    /// Level 3 needs an approved security key, and the account has no usable one.
+    ApprovedKeyNeeded,
+    /// There is no account, and the address is reserved because it belonged to one with a second factor.
+    AddressReserved,
     /// This limit on emails is reached. No email code is sent before this time.
     SendsUsedUp { limit: SendLimit, until: String },
     /// Codes for this address have eight digits, because too many were answered wrongly.
@@ -120,6 +130,13 @@ pub struct Invited {
     #[serde(flatten)]
     pub address: ShownAddress,
     pub until: String,
+}
+
+/// A recovery link, for the operator to pass on by another channel than the account's mailbox.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct IssuedRecoveryLink {
+    pub url: Secret<String>,
+    pub expires_at: String,
 }
 
 pub(super) fn written(at: Timestamp) -> String {

@@ -1,7 +1,7 @@
 //! The German texts.
 
 use super::Words;
-use crate::words::{Message, span, when};
+use crate::words::{Message, span};
 
 pub static WORDS: Words = Words {
     title: "Konto",
@@ -86,12 +86,6 @@ pub static WORDS: Words = Words {
     required_heading: "Fügen Sie einen zweiten Faktor hinzu",
     required_lede: "Dieses Portal verlangt einen zweiten Faktor. Wählen Sie einen aus; weitere können Sie später hinzufügen.",
 
-    frozen_until: |until| format!("Änderungen sind bis {} gesperrt.", when::day_and_time(until)),
-    frozen_text: "Jemand hat den Link „Das war ich nicht“ in einer unserer E-Mails verwendet. Sie können Ihr Konto weiterhin ansehen und Sitzungen beenden.",
-    lift_freeze_title: "Jetzt Änderungen vornehmen",
-    lift_freeze_text: "Haben Sie seitdem Ihren E-Mail-Code und einen zweiten Faktor bestätigt, können Sie die Sperre aufheben und Ihr Konto sofort ändern.",
-    lift_freeze: "Sperre aufheben",
-
     fixed_name: Message::fixed(
         "Dieser Faktor kann nicht umbenannt werden.",
         "Ein E-Mail-Faktor heißt wie seine Adresse. Ändern Sie stattdessen die E-Mail-Adresse Ihres Kontos.",
@@ -142,10 +136,6 @@ pub static WORDS: Words = Words {
         "Die nächste Anmeldung dort braucht wieder Ihren zweiten Faktor.",
     ),
     others_ended: Message::fixed("Alle anderen Sitzungen wurden beendet.", "Sie sind nur noch hier angemeldet."),
-    freeze_lifted: Message::fixed(
-        "Die Sperre wurde aufgehoben.",
-        "Entfernen Sie Faktoren, die nicht Ihnen gehören, und prüfen Sie Ihre E-Mail-Adresse.",
-    ),
     factor_added: |name| {
         Message::new(
             format!("{name} wurde hinzugefügt."),

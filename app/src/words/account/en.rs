@@ -1,7 +1,7 @@
 //! The English texts.
 
 use super::Words;
-use crate::words::{Message, span, when};
+use crate::words::{Message, span};
 
 pub static WORDS: Words = Words {
     title: "Account",
@@ -86,12 +86,6 @@ pub static WORDS: Words = Words {
     required_heading: "Add a second factor to continue",
     required_lede: "This portal requires a second factor. Choose one; you can add more later.",
 
-    frozen_until: |until| format!("Changes are frozen until {}.", when::day_and_time(until)),
-    frozen_text: "Someone used the \u{201c}This wasn\u{2019}t me\u{201d} link in one of our emails. You can still view your account and end sessions.",
-    lift_freeze_title: "Make changes now",
-    lift_freeze_text: "If you have confirmed your email code and a second factor since then, you can lift the freeze and change your account now.",
-    lift_freeze: "Lift the freeze",
-
     fixed_name: Message::fixed(
         "You can\u{2019}t rename this factor.",
         "An email factor is named after its address. Change the email address of your account instead.",
@@ -136,10 +130,6 @@ pub static WORDS: Words = Words {
     session_ended: Message::fixed("The session has ended.", "Anyone using that browser has to sign in again."),
     trust_ended: Message::fixed("Trust ended.", "The next sign-in there needs your second factor again."),
     others_ended: Message::fixed("All other sessions have ended.", "You are signed in only here."),
-    freeze_lifted: Message::fixed(
-        "The freeze has been lifted.",
-        "Remove factors that aren\u{2019}t yours, and check your email address.",
-    ),
     factor_added: |name| {
         Message::new(
             format!("{name} has been added."),

@@ -12,7 +12,7 @@ pub static WORDS: Words = Words {
         "Alle Ihre Faktoren und Wiederherstellungscodes.",
         "Alle Ihre Sitzungen, auch diese.",
         "Ihre Aktivitäten und alle anderen Daten, die wir über Sie gespeichert haben.",
-        "Ihre E-Mail-Adresse. Wer ihr Postfach lesen kann, kann damit später ein neues Konto anlegen.",
+        "Ihre E-Mail-Adresse. Bleibt sie reserviert, behalten wir nur einen Hashwert.",
     ],
     export_first: "Zuerst Daten exportieren",
     type_address: |address| format!("Geben Sie zur Bestätigung {address} ein"),

@@ -12,7 +12,7 @@ pub static WORDS: Words = Words {
         "All your factors and recovery codes.",
         "All your sessions, including this one.",
         "Your activity and all other data we hold about you.",
-        "Your email address. Anyone who can read its mailbox can create a new account with it later.",
+        "Your email address. If it stays reserved, we keep only a hash of it.",
     ],
     export_first: "Export data first",
     type_address: |address| format!("Enter {address} to confirm"),

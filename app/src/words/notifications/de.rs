@@ -1,6 +1,6 @@
 //! The German texts.
 
-use super::{Event, Report, Words};
+use super::{Event, Words};
 
 pub static WORDS: Words = Words {
     enrolled: Event {
@@ -105,25 +105,39 @@ pub static WORDS: Words = Words {
         title: "Ihr Konto wurde gelöscht", text: |_| "Auch alle seine Daten wurden gelöscht.".to_owned()
     },
     disowned: Event {
-        title: "Ihr Konto ist für 24 Stunden eingefroren",
+        title: "Alle wurden von Ihrem Konto abgemeldet",
         text: |done| format!("Jemand hat den Link „Das war ich nicht“ in einer unserer E-Mails verwendet. {done}"),
     },
-    unfrozen: Event {
-        title: "Ihr Konto kann wieder geändert werden",
+    key_approved: Event {
+        title: "Ein Sicherheitsschlüssel Ihres Kontos wurde freigegeben",
+        text: |name| format!("„{name}“ erreicht jetzt Stufe 3."),
+    },
+    recovery_link_issued: Event {
+        title: "Ein Betreiber hat einen Link zur Wiederherstellung erstellt",
         text: |_| {
-            "Jemand hat einen E-Mail-Code und einen zweiten Faktor bestätigt und die Sperre für Änderungen aufgehoben."
+            "Sie erhalten ihn vom Betreiber. Wir senden ihn nie per E-Mail. Er funktioniert einmal, 24 Stunden lang."
                 .to_owned()
         },
+    },
+    recovery_link_redeemed: Event {
+        title: "Jemand hat einen Link zur Wiederherstellung verwendet",
+        text: |_| {
+            "Alle anderen Sitzungen sind beendet. App-Passwörter und ausgesetzte Faktoren wurden entfernt.".to_owned()
+        },
+    },
+    address_released: Event {
+        title: "Eine frühere E-Mail-Adresse Ihres Kontos wurde freigegeben",
+        text: |name| format!("{name} kann jetzt für ein neues Konto verwendet werden."),
     },
     reset: Event {
         title: "Ein Betreiber hat die zweiten Faktoren Ihres Kontos entfernt",
         text: |_| {
-            "Alle Sitzungen sind beendet. Melden Sie sich mit einem E-Mail-Code an und fügen Sie wieder einen zweiten Faktor hinzu.".to_owned()
+            "Alle Sitzungen sind beendet. Hatten Sie einen zweiten Faktor, bitten Sie den Betreiber um einen Link zur Wiederherstellung. Öffnen Sie ihn, geben Sie den Code aus unserer E-Mail ein und fügen Sie einen neuen Faktor hinzu.".to_owned()
         },
     },
     unblocked: Event {
         title: "Ein Betreiber hat Ihr Konto entsperrt",
-        text: |_| "Frühere Fehlversuche zählen nicht mehr, und Sie können Ihre Faktoren wieder ändern.".to_owned(),
+        text: |_| "Frühere Fehlversuche zählen nicht mehr.".to_owned(),
     },
     app_password_created: Event {
         title: "Für Ihr Konto wurde ein App-Passwort erstellt",
@@ -134,7 +148,6 @@ pub static WORDS: Words = Words {
         text: |name| format!("Programme, die „{name}“ verwenden, brauchen ein neues."),
     },
     used: Event { title: "Ihr Konto wurde verwendet", text: |_| String::new() },
-    reported: |report| reported(report).join(" "),
 
     digest: Event {
         title: "Weitere Änderungen an Ihrem Konto",
@@ -151,43 +164,15 @@ pub static WORDS: Words = Words {
 
     was_it_you: "Waren Sie das, müssen Sie nichts tun. Wenn nicht, schützen Sie Ihr Konto:",
     not_me: "Das war ich nicht",
-    not_me_effect: |restores_address, days| {
-        let restores =
-            if restores_address { "macht diese Adresse wieder zur E-Mail-Adresse Ihres Kontos, " } else { "" };
+    sign_in: "Anmelden",
+    not_me_effect: |days| {
         format!(
-            "Die Schaltfläche auf der nächsten Seite {restores}beendet alle Sitzungen, entfernt kürzlich hinzugefügte Faktoren und Wiederherstellungscodes und sperrt Änderungen an Ihren Faktoren für 24 Stunden. Der Link funktioniert einmal, {days} Tage lang."
+            "Die Schaltfläche auf der nächsten Seite beendet alle Sitzungen und setzt Faktoren und Wiederherstellungscodes aus, die mit dieser Änderung oder später hinzugefügt wurden. Der Link funktioniert einmal, {days} Tage lang."
         )
     },
-    sign_in: "Anmelden",
+    can_restore: "Dort können Sie auch diese E-Mail-Adresse wiederherstellen.",
+    contact_support: |support| {
+        let who = support.unwrap_or("den Betreiber dieses Portals");
+        format!("Haben Sie das nicht erwartet oder brauchen Sie Hilfe, wenden Sie sich an {who}.")
+    },
 };
-
-fn reported(report: &Report<'_>) -> Vec<String> {
-    let mut sentences = vec![match report.sessions_ended {
-        0 => "Niemand war angemeldet.".to_owned(),
-        1 => "Eine Sitzung wurde beendet.".to_owned(),
-        sessions => format!("{sessions} Sitzungen wurden beendet."),
-    }];
-    if !report.removed.is_empty() {
-        let names: Vec<_> = report.removed.iter().map(|name| format!("„{name}“")).collect();
-        sentences.push(format!("Kürzlich hinzugefügt und jetzt entfernt: {}.", names.join(", ")));
-    }
-    match report.app_passwords {
-        0 => {}
-        1 => sentences.push("Auch Ihr App-Passwort wurde entfernt.".to_owned()),
-        passwords => sentences.push(format!("Auch Ihre {passwords} App-Passwörter wurden entfernt.")),
-    }
-    if report.restored_address {
-        sentences.push("Diese Adresse ist wieder die E-Mail-Adresse Ihres Kontos.".to_owned());
-    }
-    sentences.push(
-        "In den nächsten 24 Stunden kann niemand Faktoren, Wiederherstellungscodes oder die E-Mail-Adresse ändern."
-            .to_owned(),
-    );
-    let next = if report.has_second_factor {
-        "Um Änderungen früher zu erlauben, melden Sie sich mit einem E-Mail-Code und einem zweiten Faktor an und öffnen Sie Ihre Kontoseite."
-    } else {
-        "Ihr Konto hat jetzt keinen zweiten Faktor. Wer Ihre E-Mails lesen kann, kann sich anmelden: Ändern Sie das Passwort Ihres Postfachs."
-    };
-    sentences.push(next.to_owned());
-    sentences
-}

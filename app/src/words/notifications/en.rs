@@ -1,6 +1,6 @@
 //! The English texts.
 
-use super::{Event, Report, Words};
+use super::{Event, Words};
 
 pub static WORDS: Words = Words {
     enrolled: Event {
@@ -103,22 +103,38 @@ pub static WORDS: Words = Words {
     },
     deleted: Event { title: "Your account was deleted", text: |_| "All its data has been deleted, too.".to_owned() },
     disowned: Event {
-        title: "Your account is frozen for 24 hours",
+        title: "Everyone was signed out of your account",
         text: |done| {
             format!("Someone used the \u{201c}This wasn\u{2019}t me\u{201d} link in one of our emails. {done}")
         },
     },
-    unfrozen: Event {
-        title: "Your account can be changed again",
-        text: |_| "Someone confirmed an email code and a second factor, and lifted the freeze.".to_owned(),
+    key_approved: Event {
+        title: "A security key of your account was approved",
+        text: |name| format!("\u{201c}{name}\u{201d} now gives level 3."),
+    },
+    recovery_link_issued: Event {
+        title: "An operator created a recovery link for your account",
+        text: |_| {
+            "The operator will give it to you. We never send it by email. It works once, for 24 hours.".to_owned()
+        },
+    },
+    recovery_link_redeemed: Event {
+        title: "Someone signed in with a recovery link",
+        text: |_| "All other sessions have ended. App passwords and suspended factors were removed.".to_owned(),
+    },
+    address_released: Event {
+        title: "A former email address of your account was released",
+        text: |name| format!("{name} can now be used for a new account."),
     },
     reset: Event {
         title: "An operator removed the second factors of your account",
-        text: |_| "All sessions have ended. Sign in with an email code, then add a second factor again.".to_owned(),
+        text: |_| {
+            "All sessions have ended. If you had a second factor, ask the operator for a recovery link. Open it, enter the code that we email you, and add a new factor.".to_owned()
+        },
     },
     unblocked: Event {
         title: "An operator unlocked your account",
-        text: |_| "Earlier failed attempts no longer count, and you can change your factors again.".to_owned(),
+        text: |_| "Earlier failed attempts no longer count.".to_owned(),
     },
     app_password_created: Event {
         title: "An app password was created for your account",
@@ -129,7 +145,6 @@ pub static WORDS: Words = Words {
         text: |name| format!("Programs that use \u{201c}{name}\u{201d} need a new one."),
     },
     used: Event { title: "Your account was used", text: |_| String::new() },
-    reported: |report| reported(report).join(" "),
 
     digest: Event {
         title: "More changes to your account",
@@ -149,39 +164,15 @@ pub static WORDS: Words = Words {
 
     was_it_you: "If this was you, you don\u{2019}t need to do anything. If not, secure your account:",
     not_me: "This wasn\u{2019}t me",
-    not_me_effect: |restores_address, days| {
-        let restores = if restores_address { "makes this your account\u{2019}s email address again, " } else { "" };
+    sign_in: "Sign in",
+    not_me_effect: |days| {
         format!(
-            "The button on the next page {restores}ends all sessions, removes factors and recovery codes that were added recently, and blocks changes to your factors for 24 hours. The link works once, for {days} days."
+            "The button on the next page ends all sessions, and suspends factors and recovery codes that were added by this change or later. The link works once, for {days} days."
         )
     },
-    sign_in: "Sign in",
+    can_restore: "You can also restore this email address there.",
+    contact_support: |support| {
+        let who = support.unwrap_or("the operator of this portal");
+        format!("If you did not expect this or need help, contact {who}.")
+    },
 };
-
-fn reported(report: &Report<'_>) -> Vec<String> {
-    let mut sentences = vec![match report.sessions_ended {
-        0 => "Nobody was signed in.".to_owned(),
-        1 => "One session was ended.".to_owned(),
-        sessions => format!("{sessions} sessions were ended."),
-    }];
-    if !report.removed.is_empty() {
-        let names: Vec<_> = report.removed.iter().map(|name| format!("\u{201c}{name}\u{201d}")).collect();
-        sentences.push(format!("Recently added and now removed: {}.", names.join(", ")));
-    }
-    match report.app_passwords {
-        0 => {}
-        1 => sentences.push("Your app password was removed, too.".to_owned()),
-        passwords => sentences.push(format!("Your {passwords} app passwords were removed, too.")),
-    }
-    if report.restored_address {
-        sentences.push("This is your account\u{2019}s email address again.".to_owned());
-    }
-    sentences.push("For 24 hours, nobody can change factors, recovery codes or the email address.".to_owned());
-    let next = if report.has_second_factor {
-        "To lift the freeze earlier, sign in with an email code and a second factor, and go to your account page."
-    } else {
-        "Your account has no second factor now, so anyone who can read your email can sign in: change the password of your mailbox."
-    };
-    sentences.push(next.to_owned());
-    sentences
-}

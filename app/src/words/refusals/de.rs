@@ -79,8 +79,8 @@ pub static WORDS: Words = Words {
         "Versuchen Sie es noch einmal und berühren Sie ihn, wenn er blinkt.",
     ),
     key_unverified: Message::fixed(
-        "Der Passkey hat nicht geprüft, ob Sie es sind.",
-        "Er muss nach einer PIN, Ihrem Fingerabdruck oder Gesicht fragen. Richten Sie das für den Schlüssel ein oder melden Sie sich per E-Mail an.",
+        "Dieser Schlüssel allein kann Sie noch nicht anmelden.",
+        "Er muss nach PIN, Fingerabdruck oder Gesicht fragen. Richten Sie das ein und melden Sie sich einmal mit E-Mail-Code und Schlüssel an.",
     ),
     key_signature: Message::fixed(
         "Die Signatur Ihres Sicherheitsschlüssels ist ungültig.",

@@ -66,8 +66,8 @@ pub static WORDS: Words = Words {
         "Try again, and touch the key when it blinks.",
     ),
     key_unverified: Message::fixed(
-        "The passkey did not check that it is you.",
-        "It has to ask for a PIN, your fingerprint or your face. Set one up for the key, or sign in by email.",
+        "This key can\u{2019}t sign you in on its own yet.",
+        "It has to ask for a PIN, your fingerprint or your face. Set one up, then sign in once with an email code and the key.",
     ),
     key_signature: Message::fixed("The signature of your security key is not valid.", "Try again, or use another key."),
     key_malformed: Message::fixed(

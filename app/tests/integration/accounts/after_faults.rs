@@ -62,7 +62,7 @@ async fn sign_out_is_answered_as_done() {
 
 #[tokio::test]
 async fn deletion_of_an_account_is_answered_as_done() {
-    let delete = async |app: &TestApp, ada: &Visitor| app.portal.delete_account(&ada.visit, ADA).await.is_ok();
+    let delete = async |app: &TestApp, ada: &Visitor| app.portal.delete_account(&ada.visit, ADA, true).await.is_ok();
     assert_told_as_done(with_mail, delete, async |_, ada| is_over(ada).await).await;
 }
 

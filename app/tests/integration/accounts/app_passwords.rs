@@ -8,16 +8,16 @@ use postern_app::gate::{
 use postern_app::portal::{Answer, Settings};
 use postern_app::words::notifications::words;
 use postern_core::factor::totp as app;
-use postern_core::model::{AppPasswordId, Network, Refusal};
+use postern_core::model::{AppPasswordId, Grade, Network, Refusal};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
 use postern_core::rules::sign_up::AllowListEntry;
 
-use crate::accounts::setup::{FRESH, HOUR, MINUTE, ticket, with_mail, with_totp};
+use crate::accounts::setup::{FRESH, HOUR, MINUTE, ticket, with_key, with_mail, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 
-const WIKI: &str = "https://wiki.example.org/";
+pub const WIKI: &str = "https://wiki.example.org/";
 const CODE: &str = "https://code.example.org/";
 const DAY: Duration = Duration::from_hours(24);
 
@@ -45,11 +45,11 @@ fn gate(app: &TestApp) -> Gate {
     Gate::new(app.portal.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
 }
 
-const CALENDAR: ProgramAccess<'_> =
+pub const CALENDAR: ProgramAccess<'_> =
     ProgramAccess { name: "Calendar", hosts: &[], has_highest_level: false, lasts: None };
 
 impl Visitor {
-    async fn tries_to_create(&self, access: ProgramAccess<'_>, hosts: &[&str]) -> Answer<String> {
+    pub async fn tries_to_create(&self, access: ProgramAccess<'_>, hosts: &[&str]) -> Answer<String> {
         let state = self.app.portal.load_visit_state(&self.visit).await?;
         let hosts: Vec<String> = hosts.iter().map(ToString::to_string).collect();
         let access = ProgramAccess { hosts: &hosts, ..access };
@@ -67,7 +67,7 @@ impl Visitor {
     }
 }
 
-async fn send(app: &TestApp, address: &str, password: &str) -> Result<Identity, ProgramRefusal> {
+pub async fn send(app: &TestApp, address: &str, password: &str) -> Result<Identity, ProgramRefusal> {
     let (target, method) = (address.parse::<Target>().expect(address), Method::get());
     let request = GateRequest { target: &target, method: &method, passes: &[], network: Network::LOCAL };
     match gate(app).check_program(request, password).await {
@@ -113,7 +113,7 @@ async fn app_password_is_worth_its_level_and_never_a_fresh_factor() {
     assert_eq!(send(&app, WIKI, &low).await.map(|identity| identity.level), Ok(1));
     assert_eq!(send(&app, "https://wiki.example.org/admin", &low).await, unmet(Shortfall::Level(2)));
     assert_eq!(send(&app, "https://wiki.example.org/admin", &high).await.map(|identity| identity.level), Ok(2));
-    assert_eq!(send(&app, "https://wiki.example.org/fresh", &high).await, unmet(Shortfall::Fresh));
+    assert_eq!(send(&app, "https://wiki.example.org/fresh", &high).await, unmet(Shortfall::Fresh(Grade::Code)));
 }
 
 #[tokio::test]
@@ -210,7 +210,7 @@ async fn app_password_ends_with_what_its_owner_cannot_have_wanted_and_survives_t
                 assert!(told.text.expose().contains("Your app password was removed"), "{}", told.text.expose());
             }
             "reset by an operator" => app.portal.reset_factors(&address).await.done(),
-            _ => app.portal.delete_account(&ada.visit, ADA).await.done(),
+            _ => app.portal.delete_account(&ada.visit, ADA, true).await.done(),
         }
         assert_eq!(send(&app, WIKI, &password).await.is_ok(), survives, "{change}");
     }
@@ -249,4 +249,27 @@ async fn account_that_only_programs_use_stays_and_is_found_by_its_address() {
     }
     let back = app.visitor().await.signs_in(ADA).await;
     assert_eq!(back.visit.session.holder, ada.visit.session.holder);
+}
+
+#[tokio::test]
+async fn level_for_one_host_does_not_apply_to_another() {
+    let app = TestApp::open().await;
+    let (ada, _) = with_totp(&app).await;
+    let password = ada.creates(&["wiki.example.org", "code.example.org"]).await;
+    assert_eq!(send(&app, CODE, &password).await.expect("allowed").level, 2);
+    assert!(send(&app, "https://wiki.example.org/admin", &password).await.is_err());
+}
+
+#[tokio::test]
+async fn level_3_needs_a_fresh_key_and_ends_with_the_last_one() {
+    let app = TestApp::open().await;
+    let (ada, mut key) = with_key(&app).await;
+    let (phone, password) = (ada.enrols_totp().await, ada.creates(&["root.example.org"]).await);
+    app.advance(FRESH);
+    ada.passes_totp(&phone).await.done();
+    assert!(matches!(ada.tries_to_create(CALENDAR, &["root.example.org"]).await.refusal(), Refusal::StepUp { .. }));
+    assert!(send(&app, "https://root.example.org/", &password).await.is_ok());
+    ada.steps_up_with(&mut key).await;
+    ada.removes(&postern_core::factor::security_key::KIND).await.done();
+    assert!(send(&app, "https://root.example.org/", &password).await.is_err());
 }

@@ -20,7 +20,7 @@ where
         app.portal.send_change_code(&first.visit, BOB).await.done();
         app.letters().await;
         let beside = beside(first, second.clone());
-        let deletes = async move { second.app.portal.delete_account(&second.visit, ADA).await };
+        let deletes = async move { second.app.portal.delete_account(&second.visit, ADA, true).await };
         let deletes = tokio::spawn(after(late, deletes));
         let beside = tokio::spawn(after(later, beside));
         match (deletes.await.expect("no panic"), beside.await.expect("no panic")) {

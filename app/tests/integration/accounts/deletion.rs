@@ -22,8 +22,10 @@ async fn nothing_is_left_but_what_limits_others() {
     let before = throttle_state(&app).await;
     let (ada, phone, _) = with_paper(&app).await;
     let mut token = ada.enrols_hotp().await;
-    ada.registers(&mut Authenticator::new(1)).await;
+    let mut key = Authenticator::new(1);
+    ada.registers(&mut key).await;
     let other = app.visitor().await.signs_in_with_phone(&phone).await;
+    other.steps_up_with(&mut key).await;
     // A try at each, a code that waits, and a letter kept for the demo's outbox.
     other.answers_totp(&phone.wrong_code(app.now())).await.refusal();
     other.answers_hotp(&token.wrong_code()).await.refusal();
@@ -36,7 +38,7 @@ async fn nothing_is_left_but_what_limits_others() {
     ));
     app.portal.keep_letter(&other.letter().await).await.expect("a store");
     assert!(throttle_state(&app).await.len() > before.len() + 8, "or this finds nothing below");
-    app.portal.delete_account(&ada.visit, "ada.byron@EXAMPLE.org").await.done();
+    app.portal.delete_account(&ada.visit, "ada.byron@EXAMPLE.org", true).await.done();
     let left: BTreeSet<String> =
         throttle_state(&app).await.difference(&before).map(|key| key.name().to_owned()).collect();
     // Windows that last an hour at most, so that deleting an account is no way around them, and the count of guesses
@@ -56,7 +58,7 @@ async fn deletion_is_told_to_every_address_that_could_be_restored() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     ada.moves_to("new@example.net").await;
-    app.portal.delete_account(&ada.visit, "new@example.net").await.done();
+    app.portal.delete_account(&ada.visit, "new@example.net", true).await.done();
     let letters = app.letters().await;
     let farewells = letters.iter().filter(|letter| letter.subject.expose().contains(words().deleted.title));
     assert_eq!(farewells.map(|letter| letter.to.to_string()).collect::<Vec<_>>(), ["new@example.net", ADA]);
@@ -68,7 +70,7 @@ async fn it_takes_the_accounts_own_address_to_confirm_it() {
     let ada = with_mail(&app).await;
     app.visitor().await.signs_in(BOB).await;
     for typed in ["", "ada", BOB, "ada.byron@example.or"] {
-        assert_eq!(app.portal.delete_account(&ada.visit, typed).await.refusal(), Refusal::NotConfirmed);
+        assert_eq!(app.portal.delete_account(&ada.visit, typed, true).await.refusal(), Refusal::NotConfirmed);
     }
     assert!(ada.is_admitted().await);
 }
@@ -77,7 +79,7 @@ async fn it_takes_the_accounts_own_address_to_confirm_it() {
 async fn the_address_is_free_at_once_and_what_was_is_not_there() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    app.portal.delete_account(&ada.visit, ADA).await.done();
+    app.portal.delete_account(&ada.visit, ADA, true).await.done();
     let anew = app.visitor().await.signs_in(ADA).await;
     assert_ne!(anew.visit.session.holder, ada.visit.session.holder);
     assert_eq!((anew.enrolled().await.len(), anew.level().await), (1, 1));
@@ -90,7 +92,7 @@ async fn a_visitor_has_none_to_delete() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.proves(ADA).await;
-    assert_eq!(app.portal.delete_account(&visitor.visit, ADA).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.delete_account(&visitor.visit, ADA, true).await.refusal(), Refusal::NoSession);
 }
 
 #[tokio::test]

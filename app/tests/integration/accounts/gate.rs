@@ -5,26 +5,26 @@ use std::time::Duration;
 use postern_app::gate::{
     Answer, Gate, GateRefusal, GateRequest, GateSettings, Identity, PassState, RemoteUser, UseCaseError,
 };
-use postern_core::model::Network;
+use postern_core::model::{Grade, Network};
 use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
 
-use crate::accounts::setup::{BOB, HOUR, MINUTE, with_mail, with_totp};
+use crate::accounts::setup::{BOB, FRESH, HOUR, MINUTE, with_key, with_mail, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 
 const WIKI: &str = "https://wiki.example.org/";
 const CODE: &str = "https://code.example.org/";
 
-/// A gate to one application for every account, and to one that needs a second factor.
+/// Returns a gate with one application for each level. Level 3 also needs a fresh proof.
 fn gate(app: &TestApp) -> Gate {
-    let rule = |host: &str, level| Rule {
+    let rule = |host: &str, level: u8| Rule {
         hosts: vec![HostPattern::read(host).expect(host)],
         paths: Vec::new(),
         methods: Vec::new(),
-        access: Access::Restricted(Requirement { level, fresh: None, who: Vec::new() }),
+        access: Access::Restricted(Requirement { level, fresh: (level == 3).then_some(FRESH), who: Vec::new() }),
     };
-    let rules = Rules::new(vec![rule("wiki.example.org", 1), rule("code.example.org", 2)]);
+    let rules = Rules::new(vec![rule("wiki.example.org", 1), rule("code.example.org", 2), rule("root.example.org", 3)]);
     let cookie_domains = vec!["example.org".to_owned()];
     Gate::new(app.portal.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
 }
@@ -150,4 +150,15 @@ async fn account_without_a_required_second_factor_is_refused() {
     let state = app.portal.load_visit_state(&ada.visit).await.done();
     let entered = gate(&app).enter(&target(WIKI), &state);
     assert!(matches!(entered, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{entered:?}");
+}
+
+#[tokio::test]
+async fn fresh_totp_code_does_not_satisfy_a_fresh_level_3_rule() {
+    let app = TestApp::open().await;
+    let (gate, (ada, _)) = (gate(&app), with_key(&app).await);
+    let phone = ada.enrols_totp().await;
+    app.advance(FRESH);
+    ada.passes_totp(&phone).await.done();
+    let refused = refusal(&gate, "https://root.example.org/", &[&pass(&gate, &ada, CODE).await]).await;
+    assert_eq!(refused, GateRefusal::Session(Shortfall::Fresh(Grade::Key)));
 }

@@ -30,7 +30,7 @@ async fn another_account_cannot_register_it_while_it_belongs_to_one() {
 async fn it_is_free_once_its_account_is_deleted() {
     let app = TestApp::open().await;
     let (ada, _) = with_key(&app).await;
-    app.portal.delete_account(&ada.visit, ADA).await.done();
+    app.portal.delete_account(&ada.visit, ADA, true).await.done();
     app.advance(MINUTE);
     let bob = app.visitor().await.signs_in(BOB).await;
     bob.tries_to_register(&mut copy_of_adas()).await.done();

@@ -96,7 +96,8 @@ async fn ended_sessions_an_export_and_the_end_are_told() {
     with_mail(&app).await;
     tells(&ada, portal.end_other_sessions(&ada.visit), &[words().sessions_ended.title]).await;
     tells(&ada, portal.export(&ada.visit), &[words().exported.title]).await;
-    let deletion_notifications = tells(&ada, portal.delete_account(&ada.visit, ADA), &[words().deleted.title]).await;
+    let deletion_notifications =
+        tells(&ada, portal.delete_account(&ada.visit, ADA, true), &[words().deleted.title]).await;
     assert!(!deletion_notifications.text.expose().contains("ticket="), "there is nothing left to disown");
 }
 

@@ -104,3 +104,12 @@ async fn the_browser_is_known_for_signing_in_only() {
     floods(&app).await;
     assert!(matches!(ada.again().await.asks_for_mail(ADA).await.refusal(), Refusal::TooManySends { .. }));
 }
+
+#[tokio::test]
+async fn strangers_cannot_use_up_the_step_up_emails_of_a_signed_in_owner() {
+    let app = TestApp::open().await;
+    let ada = with_mail(&app).await;
+    floods(&app).await;
+    app.advance(MINUTE);
+    ada.asks_for_mail(ADA).await.done();
+}

@@ -9,7 +9,7 @@ use crate::accounts::setup::{FRESH, MOMENT, with_key, with_totp};
 use crate::harness::{ExpectAnswer, ORIGIN, TestApp, Visitor};
 
 impl Visitor {
-    async fn answers_with_passkey(
+    pub async fn answers_with_passkey(
         &self,
         key: &mut Authenticator,
         change: impl FnOnce(&mut AssertionDraft),
@@ -21,16 +21,16 @@ impl Visitor {
         AssertionAnswer::read(&key.get(&options, ORIGIN, change).to_string()).expect("an answer")
     }
 
-    async fn tries_passkey(&self, answer: &AssertionAnswer) -> Answer<SignedIn> {
+    pub async fn tries_passkey(&self, answer: &AssertionAnswer) -> Answer<SignedIn> {
         self.app.portal.sign_in_with_passkey(&self.visit, answer).await.map(|(_, signed_in)| signed_in)
     }
 
-    async fn signs_in_with_passkey(&self, key: &mut Authenticator) -> Self {
+    pub async fn signs_in_with_passkey(&self, key: &mut Authenticator) -> Self {
         let answer = self.answers_with_passkey(key, |_| {}).await;
         self.inside(self.tries_passkey(&answer).await.done())
     }
 
-    async fn passkeys(&self) -> PasskeyDetails {
+    pub async fn passkeys(&self) -> PasskeyDetails {
         let state = self.app.portal.load_visit_state(&self.visit).await.done();
         self.app.portal.passkey_details(&state).expect("readable keys").expect("an account")
     }

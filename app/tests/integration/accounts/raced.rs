@@ -131,7 +131,7 @@ async fn an_address_is_never_both_given_up_and_the_opener_of_a_session() {
 
 #[tokio::test]
 async fn an_account_is_never_both_deleted_and_opened() {
-    let change = |ada: Visitor| async move { ada.app.portal.delete_account(&ada.visit, ADA).await.is_ok() };
+    let change = |ada: Visitor| async move { ada.app.portal.delete_account(&ada.visit, ADA, true).await.is_ok() };
     let (came_in, kept_out) = never_both(change).await;
     assert!(came_in > 0 && kept_out > 0, "{came_in} {kept_out}");
 }

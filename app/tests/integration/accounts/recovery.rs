@@ -167,7 +167,7 @@ async fn where_a_second_factor_is_required_an_account_without_one_may_only_add_i
     assert_eq!(portal.export(visit).await.refusal(), needed);
     assert_eq!(portal.end_other_sessions(visit).await.refusal(), needed);
     assert_eq!(portal.send_change_code(visit, BOB).await.refusal(), needed);
-    assert_eq!(portal.delete_account(visit, ADA).await.refusal(), needed);
+    assert_eq!(portal.delete_account(visit, ADA, true).await.refusal(), needed);
     assert_eq!(portal.renew_recovery_codes(visit).await.refusal(), needed);
     ada.enrols_totp().await;
     assert!(!portal.load_visit_state(visit).await.done().must_enrol);

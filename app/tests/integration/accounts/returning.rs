@@ -75,7 +75,7 @@ async fn a_sign_in_that_waits_opens_nothing() {
     assert_eq!(look.address().expect("readable"), None);
     assert!(app.portal.activity(&visitor.visit).await.done().is_empty());
     assert_eq!(app.portal.export(&visitor.visit).await.refusal(), Refusal::NoSession);
-    assert_eq!(app.portal.delete_account(&visitor.visit, ADA).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.delete_account(&visitor.visit, ADA, true).await.refusal(), Refusal::NoSession);
     assert_eq!(app.portal.renew_recovery_codes(&visitor.visit).await.refusal(), Refusal::NoSession);
     assert_eq!(app.portal.send_change_code(&visitor.visit, BOB).await.refusal(), Refusal::NoSession);
     assert_eq!(ada.sessions().await, 1);
@@ -208,7 +208,7 @@ async fn it_is_refused_if_the_account_is_deleted_by_now() {
     let (ada, phone) = with_totp(&app).await;
     let eve = app.visitor().await;
     let eve = eve.waits(ADA).await;
-    app.portal.delete_account(&ada.visit, ADA).await.done();
+    app.portal.delete_account(&ada.visit, ADA, true).await.done();
     let right: FactorAnswer = totp(&phone.code(app.now()));
     assert_eq!(eve.answers_second(&right).await.refusal(), Refusal::NoSignIn);
     assert!(app.portal.pending_sign_in_state(&eve.visit).await.done().is_none());

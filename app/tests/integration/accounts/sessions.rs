@@ -24,7 +24,7 @@ async fn is_dead(session: &Visitor) {
     assert_eq!(portal.send_email_code(visit, CodeForm::ConfirmAddress, ADA).await.refusal(), none);
     assert_eq!(portal.send_change_code(visit, BOB).await.refusal(), none);
     assert_eq!(portal.export(visit).await.refusal(), none);
-    assert_eq!(portal.delete_account(visit, ADA).await.refusal(), none);
+    assert_eq!(portal.delete_account(visit, ADA, true).await.refusal(), none);
     assert_eq!(portal.renew_recovery_codes(visit).await.refusal(), none);
     assert_eq!(portal.begin_totp(visit, Setting::default(), None).await.refusal(), none);
     assert_eq!(portal.begin_hotp(visit, hotp::Setting::default(), None).await.refusal(), none);
@@ -187,7 +187,6 @@ async fn with_a_factor_left_that_it_did_not_pass_this_session_is_over() {
     ada.enrols_hotp().await;
     let by_phone = app.visitor().await.signs_in_with_phone(&phone).await;
     by_phone.removes(&postern_core::factor::totp::KIND).await.done();
-    assert_eq!(by_phone.level().await, 0);
     assert!(!by_phone.is_admitted().await);
 }
 

@@ -42,7 +42,7 @@ async fn may_do_nothing(ada: &Visitor) {
     assert_eq!(portal.answer_change_code(visit, &code("123456")).await.refusal(), step_up);
     assert_eq!(portal.end_other_sessions(visit).await.refusal(), step_up);
     assert_eq!(portal.export(visit).await.refusal(), step_up);
-    assert_eq!(portal.delete_account(visit, ADA).await.refusal(), step_up);
+    assert_eq!(portal.delete_account(visit, ADA, true).await.refusal(), step_up);
 }
 
 /// Mail, read anew.
@@ -138,9 +138,9 @@ async fn a_session_that_is_not_fresh_confirms_nothing_that_another_began() {
     app.advance(FRESH + MOMENT);
     let fresh = with_mail(&app).await;
     let phone = fresh.begins_totp().await;
-    assert_eq!(stale.passes_totp(&phone).await.refusal(), asks_for(&[EMAIL]));
+    assert_eq!(stale.passes_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     let as_step_up = totp(&phone.code(app.now()));
-    assert_eq!(app.portal.answer_step_up(&stale.visit, &as_step_up).await.refusal(), asks_for(&[EMAIL]));
+    assert_eq!(app.portal.answer_step_up(&stale.visit, &as_step_up).await.refusal(), Refusal::NotEnrolled);
     assert!(fresh.passes_totp(&phone).await.done().confirmed_now);
 }
 

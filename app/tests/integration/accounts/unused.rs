@@ -18,10 +18,11 @@ fn is_same(one: &Visitor, other: &Visitor) -> bool {
 }
 
 #[tokio::test]
-async fn one_that_nobody_uses_is_gone_and_its_address_can_be_taken_anew() {
+async fn unused_account_expires_and_its_address_can_be_released() {
     let app = TestApp::with(a_month()).await;
     let (ada, phone) = with_totp(&app).await;
     app.advance(MONTH);
+    app.portal.release_address(&ADA.parse().expect("an address")).await.done();
     let anew = app.visitor().await.signs_in(ADA).await;
     assert!(!is_same(&anew, &ada));
     assert_eq!((anew.level().await, anew.enrolled().await.len()), (1, 1));
@@ -68,6 +69,7 @@ async fn a_sign_in_that_waits_does_not() {
     app.advance(MINUTE);
     let right = crate::accounts::setup::totp(&phone.code(app.now()));
     assert!(visitor.answers_second(&right).await.is_err());
+    app.portal.release_address(&ADA.parse().expect("an address")).await.done();
     assert!(!is_same(&app.visitor().await.signs_in(ADA).await, &ada));
 }
 

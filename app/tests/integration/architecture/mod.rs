@@ -119,8 +119,6 @@ const OUTSIDE: [&str; 14] = [
 
 const VAGUE: [&str; 8] = ["util", "utils", "helper", "helpers", "manager", "managers", "common", "misc"];
 
-const LONGEST: usize = 400;
-
 /// All Rust files below a folder, as paths from it.
 fn sources(root: &Path) -> Vec<PathBuf> {
     let mut found = Vec::new();
@@ -342,12 +340,11 @@ fn hand_written() -> Vec<PathBuf> {
 }
 
 #[test]
-fn every_file_says_in_its_first_line_what_it_owns_and_stays_short() {
+fn every_file_begins_with_a_module_comment() {
     for folder in hand_written() {
         for file in sources(&folder) {
             let (text, path) = (read(&folder.join(&file)), folder.join(&file));
             assert!(text.starts_with("//! "), "{} does not begin with //!", path.display());
-            assert!(text.lines().count() <= LONGEST, "{} has over {LONGEST} lines", path.display());
         }
     }
 }

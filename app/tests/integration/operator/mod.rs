@@ -44,7 +44,7 @@ async fn an_account_is_shown_with_factors_sessions_and_activity_but_no_secret() 
     let phone = app.account(ADA).await.pairs_app().await;
     app.advance(Duration::from_mins(5));
     let view = app.portal.account(&address("ADA@example.org")).await.expect("an account");
-    assert_eq!((view.address.address.as_str(), view.frozen_until.as_deref()), (ADA, None));
+    assert_eq!(view.address.address, ADA);
     assert_eq!(view.factors.iter().map(|factor| factor.kind.as_str()).collect::<Vec<_>>(), ["totp"]);
     assert_eq!((view.sessions[0].browser.as_str(), view.sessions[0].network.as_str()), ("Firefox on Linux", HOME));
     assert_eq!(view.activity.iter().map(|event| event.what.as_str()).collect::<Vec<_>>(), ["Enrolled", "AccountMade"]);
@@ -136,24 +136,7 @@ async fn letters_that_are_used_up_are_told_and_asking_why_uses_up_none() {
 }
 
 #[tokio::test]
-async fn a_freeze_is_told_and_lifted() {
-    let app = TestApp::open().await;
-    let ada = app.account(ADA).await;
-    app.portal.reset_factors(&address(ADA)).await.expect("done");
-    let letter = app.letter().await;
-    let text = letter.text.expose();
-    let ticket = text.split("ticket=").nth(1).and_then(|rest| rest.split_whitespace().next()).expect("a link");
-    app.portal.report_unauthorized(&ada.visit, ticket).await.expect("the owner says no");
-    let until = (app.now() + Duration::from_hours(24)).rfc3339();
-    assert_eq!(app.why(ADA).await, [Reason::Frozen { until: until.clone() }]);
-    let view = app.portal.account(&address(ADA)).await.expect("an account");
-    assert_eq!(view.frozen_until, Some(until));
-    app.portal.unblock(&address(ADA)).await.expect("done");
-    assert_eq!(app.why(ADA).await, []);
-}
-
-#[tokio::test]
-async fn after_a_reset_the_email_code_alone_opens_the_account_and_its_owner_was_told() {
+async fn reset_account_needs_a_recovery_link_and_the_email_says_so() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     let phone = ada.pairs_app().await;
@@ -173,8 +156,9 @@ async fn after_a_reset_the_email_code_alone_opens_the_account_and_its_owner_was_
     let view = app.portal.account(&address(ADA)).await.expect("an account");
     assert!(view.factors.is_empty() && view.sessions.is_empty());
     assert_eq!(view.activity[0].what, "Reset");
-    assert_eq!(app.why(ADA).await, [], "what was counted is forgiven");
-    assert!(matches!(app.person().await.signs_in(ADA).await, Ok(SignIn::In(_))));
+    assert_eq!(app.why(ADA).await, [Reason::RecoveryLinkNeeded]);
+    assert!(letter.text.expose().contains("recovery link") && !letter.text.expose().contains("ticket="));
+    assert!(matches!(app.person().await.signs_in(ADA).await, Ok(SignIn::Second(_))));
 }
 
 #[tokio::test]
@@ -189,7 +173,7 @@ async fn ended_sessions_open_nothing_and_factors_stay() {
 }
 
 #[tokio::test]
-async fn a_deleted_account_leaves_nothing_and_its_address_is_free() {
+async fn deleted_account_leaves_only_a_reservation_of_its_address() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.pairs_app().await;
@@ -197,6 +181,8 @@ async fn a_deleted_account_leaves_nothing_and_its_address_is_free() {
     assert!(app.letter().await.subject.expose().contains(words().deleted.title));
     assert!(accounts(&app).await.is_empty());
     assert!(!ada.is_signed_in().await);
+    assert_eq!(app.why(ADA).await, [Reason::AddressReserved]);
+    app.portal.release_address(&address(ADA)).await.expect("released");
     assert_eq!(app.why(ADA).await, [Reason::NoAccount]);
     let again = app.account(ADA).await;
     assert!(again.is_signed_in().await);

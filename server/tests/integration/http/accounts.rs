@@ -70,6 +70,14 @@ pub async fn told(app: &TestApp, address: &str, subject: &str, times: usize) {
     }
 }
 
+/// Waits for an email with this subject, and returns the path of its first link to the portal.
+pub async fn emailed_link(app: &TestApp, address: &str, subject: &str) -> String {
+    told(app, address, subject, 1).await;
+    let email = app.mail.received().into_iter().find(|email| email.to == [address] && email.subject.contains(subject));
+    let text = email.expect("an email").text;
+    text.lines().find_map(|line| line.strip_prefix(&app.origin)).expect("a link").to_owned()
+}
+
 /// Asks for a sign-in code on the page; answers the page after it, and the code of the letter.
 pub async fn ask(app: &TestApp, browser: &mut Browser, address: &str) -> (Answer, String) {
     let before = codes_to(app, address).len();

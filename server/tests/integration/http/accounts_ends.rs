@@ -12,7 +12,7 @@ use crate::http::accounts::{ADA, GRACE, Owner, forms, is_in, sessions, signed_in
 /// At its next request, whatever that is: a page that leads to the sign-in, a problem for programs, and no cookie.
 async fn assert_signed_out(browser: &mut Browser) {
     let cookies = browser.cookies.clone();
-    for path in ["/account", "/", "/totp", "/sign-in"] {
+    for path in ["/account", "/account/address", "/step-up"] {
         for method in [Method::HEAD, Method::GET] {
             let answer = browser.send(browser.request(method.clone(), path)).await;
             assert_eq!(answer.status, 401, "{path}: {answer:?}");
@@ -109,9 +109,9 @@ on_each_store! {
         let mut owner = Owner::of(&app, ADA).await;
         let mut other = owner.again(&app, ADA).await;
         let mut stranger = signed_in(&app, GRACE).await;
-        let page = owner.browser.open("/account/delete").await;
         let before = owner.browser.session_id().to_owned();
-        let gone = owner.browser.submit(&page, forms::DELETE, &[("address", ADA)]).await;
+        let gone = owner.browser.post_form(forms::DELETE, &[("address", ADA), ("release", "yes")]).await;
+        let gone = owner.browser.follow(gone).await;
         gone.page(200, "Sign in");
         assert!(gone.note().expect("a note").contains("Your account and all its data have been deleted"));
         assert!(!is_in(&owner.browser, &before).await);

@@ -123,6 +123,7 @@ on_each_store! {
         let mut browser = pending(&app, ADA).await;
         let page = browser.open("/sign-in?with=recovery").await;
         browser.submit(&page, forms::RECOVERY, &[("code", &old[0])]).await.page(200, "Your account");
+        owner.refresh(&app).await;
         let page = owner.browser.submit(&shown, forms::KEEP_CODES, &[]).await;
         assert!(page.note().expect("a note").contains(&*account::words().codes_renewed.title), "{}", page.text());
         let late = owner.browser.post_form(forms::KEEP_CODES, &[("set", "x")]).await;

@@ -1,14 +1,12 @@
 //! Pages of accounts as they are served: each at every stage with every header, by GET and by HEAD alike.
 
-use postern_app::words::{
-    account, app_password, change_address, delete_account, keep, message, not_me, sign_in, step_up,
-};
+use postern_app::words::{app_password, change_address, delete_account, keep, message, not_me, sign_in, step_up};
 use reqwest::Method;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Answer, Browser};
 use testkit::on_each_store;
 
-use crate::http::accounts::{ADA, GRACE, Owner, ask, factor, forms, pending, told};
+use crate::http::accounts::{ADA, GRACE, Owner, ask, emailed_link, enter, factor, forms, pending};
 use crate::http::headers::assert_headers;
 
 /// A page by GET, and that HEAD says the same of it.
@@ -90,45 +88,21 @@ on_each_store! {
         led(&mut waiting, "/account", "/sign-in").await;
     }
 
-    async fn the_link_in_a_letter_asks_before_it_does_anything_and_then_freezes_the_account(backend: Backend) {
+    async fn report_link_asks_first_and_then_suspends_the_factor(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let owner = Owner::of(&app, ADA).await;
-        told(&app, ADA, "A factor was added", 1).await;
-        // What was added within the hour would be removed.
-        app.advance(3600);
-        let mut session = owner.again(&app, ADA).await;
-        let letter = app.mail.received().into_iter().rfind(|letter| letter.subject.contains("factor")).expect("a letter");
-        let link = letter.text.split_whitespace().find(|word| word.contains("/not-me?ticket=")).expect("a link").to_owned();
-        let path = link.strip_prefix(&app.origin).expect("to us").to_owned();
+        let mut owner = Owner::of(&app, ADA).await;
+        let path = emailed_link(&app, ADA, "A factor was added").await;
         let mut reader = app.browser();
         reader.get("/").await;
         let page = shown(&mut reader, &path, "Was this you?").await;
-        session.get("/account").await.page(200, "Your account");
+        assert!(page.text().contains(not_me::words().will_need_recovery), "{}", page.text());
+        owner.browser.get("/account").await.page(200, "Your account");
         let done = reader.submit(&page, "/forms/not-me", &[]).await;
-        done.page(200, "Your account is frozen");
         assert!(done.text().contains(&(not_me::words().sessions_ended)(1)), "{}", done.text());
-        session.get("/account").await.page(401, message::words().signed_out.heading);
-        app.advance(721);
-        let mut back = owner.again(&app, ADA).await;
-        let page = back.open("/account").await;
-        assert!(page.text().contains("frozen until"), "{}", page.text());
-        let id = factor(&mut back, "totp").await;
-        let refused = back.post_form(forms::RENAME, &[("factor", &id), ("name", "Mine")]).await;
-        let page = back.follow(refused).await;
-        assert!(page.note().is_some() && page.path == "/account", "{}", page.text());
-        back.api_delete("/totp").await.problem(403, "frozen");
-        let spoilt = format!("{}x", &path[..path.len() - 4]);
-        shown(&mut reader, &spoilt, not_me::words().expired.heading).await;
+        owner.browser.get("/account").await.page(401, message::words().signed_out.heading);
+        shown(&mut reader, &format!("{}x", &path[..path.len() - 4]), not_me::words().expired.heading).await;
         shown(&mut reader, &path, not_me::words().used.heading).await;
-        let page = back.open("/account").await;
-        let page = back.submit(&page, "/forms/account/lift-freeze", &[]).await;
-        page.page(200, "Your account");
-        assert!(page.note().expect("a note").contains(&*account::words().freeze_lifted.title), "{:?}", page.note());
-        back.submit(&page, forms::RENAME, &[("factor", &id), ("name", "Mine")]).await.page(200, "Your account");
-        app.advance(3 * 24 * 3600);
-        let mut late = app.browser();
-        late.get("/").await;
-        shown(&mut late, &path, not_me::words().expired.heading).await;
+        enter(&app, &mut reader, ADA).await.page(200, "You need a recovery link");
     }
 
     async fn sign_in_says_that_it_creates_accounts_only_where_anybody_may_have_one(backend: Backend) {

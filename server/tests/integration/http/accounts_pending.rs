@@ -92,7 +92,7 @@ on_each_store! {
         assert_ne!(browser.session_id(), copy);
         let mut thief = app.browser();
         thief.set_session_id(&copy);
-        assert_eq!(thief.get("/sign-in").await.status, 401);
+        assert!(thief.get("/sign-in").await.has_form(forms::SEND));
     }
 
     async fn no_route_tells_a_waiting_sign_in_anything_of_the_account_or_opens_it(backend: Backend) {

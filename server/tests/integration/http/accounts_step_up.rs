@@ -199,13 +199,14 @@ on_each_store! {
             (Method::DELETE, "/totp", Value::Null),
             (Method::POST, "/security-keys/registration", json!({})),
             (Method::PATCH, path.as_str(), json!({ "name": "Red key" })),
-            (Method::DELETE, path.as_str(), Value::Null),
         ] {
             let problem = owner.browser.api(method.clone(), path, body).await.problem(403, "step-up");
             assert_eq!(problem["factors"], json!(["totp", "security-key", "hotp"]), "{method} {path}");
         }
         assert_eq!(factors(&mut owner.browser).await, before);
         owner.refresh(&app).await;
-        owner.browser.api(Method::DELETE, &path, Value::Null).await.expect(204);
+        owner.browser.api(Method::DELETE, "/hotp", Value::Null).await.expect(204);
+        let problem = owner.browser.api(Method::DELETE, &path, Value::Null).await.problem(403, "step-up");
+        assert_eq!(problem["factors"], json!(["security-key"]));
     }
 }

@@ -229,6 +229,18 @@ on_each_store! {
         call(&app, &key, &secret).await.expect(200);
     }
 
+    async fn mailbox_does_not_open_the_keys_of_a_reserved_address(backend: Backend) {
+        let app = TestApp::open(backend).await;
+        let mut owner = Owner::of(&app, ADA).await;
+        let (key, _) = activated(&app, &mut owner.browser, ADA).await;
+        let page = owner.browser.open("/account/delete").await;
+        owner.browser.submit(&page, crate::http::accounts::forms::DELETE, &[("address", ADA)]).await.page(200, "Sign in");
+        app.advance(STALE);
+        let page = proved_elsewhere(&app).await.open("/clients").await;
+        page.page(200, words().has_account_heading);
+        assert!(!page.body.contains(&key[..8]));
+    }
+
     async fn an_accounts_keys_are_its_sessions_alone_and_a_stale_one_steps_up(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = Owner::of(&app, ADA).await;

@@ -81,10 +81,10 @@ on_each_store! {
         let mut stranger = walk.browser.clone();
         stranger.set_session_id("c2Vzc2lvbi1vZi1vdGhlcnM");
         walk.note("c2Vzc2lvbi1vZi1vdGhlcnM");
-        stranger.get("/").await.page(401, message::words().time_over.heading);
+        assert_eq!(stranger.get("/account").await.status, 401);
         stranger.set_session_id("malformed-session-cookie");
         walk.note("malformed-session-cookie");
-        stranger.get("/").await.page(401, message::words().time_over.heading);
+        assert_eq!(stranger.get("/account").await.status, 401);
         let elsewhere = walk.browser.request(Method::POST, forms::CHECK_TOTP).header("origin", "https://evil.example");
         stranger.send(elsewhere.form(&[("code", &right)])).await.page(403, message::words().refused.heading);
         walk.browser.api(Method::DELETE, "/session", Value::Null).await.expect(204);

@@ -27,7 +27,7 @@ const PAYLOADS: [&str; 5] = [
 ];
 
 /// Forms that are not found on the pages below, with their fields: they are sent as they are.
-const ELSEWHERE: [(&str, &[&str]); 12] = [
+const ELSEWHERE: [(&str, &[&str]); 14] = [
     ("/forms/account/app-password", &["name", "host", "lasts"]),
     ("/forms/step-up/totp", &["code"]),
     ("/forms/sign-in/hotp", &["code"]),
@@ -39,18 +39,22 @@ const ELSEWHERE: [(&str, &[&str]); 12] = [
     ("/forms/security-keys/authenticate", &["answer"]),
     ("/forms/clients/check", &["code"]),
     ("/forms/not-me", &["ticket"]),
+    ("/forms/not-me/restore", &["ticket"]),
+    ("/forms/recover", &["ticket"]),
     ("/forms/clients/disable/check", &["code", "client"]),
 ];
 
 /// Forms without a field of their own to fill in.
-const BUTTONS: [&str; 15] = [
+const BUTTONS: [&str; 17] = [
+    "/forms/account/keep-factor",
+    "/forms/account/approve-key",
+    "/forms/account/release-address",
     "/forms/account/remove-app-password",
     "/forms/account/distrust",
     "/forms/clients/options",
     "/forms/clients/saved",
     "/forms/session/start-over",
     "/forms/account/keep-codes",
-    "/forms/account/lift-freeze",
     "/forms/step-up/send",
     "/forms/step-up/resend",
     "/forms/sign-in/resend",

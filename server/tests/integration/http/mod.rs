@@ -30,6 +30,7 @@ mod clients_webauthn;
 mod connections;
 mod described;
 mod documents;
+mod emailed_links;
 mod faults;
 mod faulty;
 mod front;

@@ -10,7 +10,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 use testkit::phone::Phone;
 
-use crate::http::accounts::{ADA, GRACE, Owner, code_after, factor, pending, signed_in, told};
+use crate::http::accounts::{ADA, GRACE, Owner, code_after, factor, pending, signed_in};
 use crate::http::journey::{enrol_totp, visitor};
 
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
@@ -54,7 +54,7 @@ impl Walk {
             }
             let page = browser.follow(answer).await;
             let mut said = page.texts(".note:not(.done)").concat();
-            if *form == "/forms/not-me" {
+            if form.starts_with("/forms/not-me") || *form == "/forms/recover" {
                 said = page.texts("h1").concat();
             }
             if said.is_empty() {
@@ -210,9 +210,6 @@ async fn account_with_email_alone(app: &TestApp, walk: &mut Walk) {
         ],
     )
     .await;
-    freeze(app, GRACE).await;
-    let mut browser = signed_in(app, GRACE).await;
-    walk.refused(&mut browser, &[("/forms/account/lift-freeze", "no second factor", &[])]).await;
 }
 
 async fn account_with_an_app(app: &TestApp, walk: &mut Walk) {
@@ -228,6 +225,11 @@ async fn account_with_an_app(app: &TestApp, walk: &mut Walk) {
             ("/forms/account/rename", "gone", &[("factor", "x"), ("name", "Phone")]),
             ("/forms/account/rename", "email", &[("factor", &email), ("name", "Phone")]),
             ("/forms/account/remove", "gone", &[("factor", "x")]),
+            ("/forms/account/keep-factor", "not suspended", &[("factor", &id)]),
+            ("/forms/account/approve-key", "unknown", &[("fingerprint", "x")]),
+            ("/forms/account/release-address", "not reserved", &[("address", GRACE)]),
+            ("/forms/not-me/restore", "invalid", &[("ticket", "x")]),
+            ("/forms/recover", "invalid", &[("ticket", "x")]),
             ("/forms/account/keep-codes", "not the newest", &[("set", "x")]),
             ("/forms/account/app-password", "duration", &[("name", "Calendar"), ("lasts", "1")]),
             ("/forms/account/app-password", "name", &[("name", LONG), ("lasts", "30")]),
@@ -260,38 +262,6 @@ async fn account_with_an_app(app: &TestApp, walk: &mut Walk) {
             ("/forms/sign-in/hotp", "gone", &[("code", "123456")]),
             ("/forms/sign-in/security-key", "missing", &[("answer", "")]),
             ("/forms/sign-in/recovery", "malformed", &[("code", "x")]),
-        ],
-    )
-    .await;
-    frozen(app, &owner, &id, walk).await;
-}
-
-/// Follows "this was not me" in the first letter that has it, an hour later: what was added before is kept.
-async fn freeze(app: &TestApp, address: &str) {
-    told(app, address, "account", 1).await;
-    let ticket = app.mail.received().into_iter().filter(|letter| letter.raw.contains(address)).find_map(|letter| {
-        let rest = letter.text.split("/not-me?ticket=").nth(1)?;
-        rest.split_whitespace().next().map(str::to_owned)
-    });
-    app.advance(3600);
-    visitor(app).await.post_form("/forms/not-me", &[("ticket", &ticket.expect("a link"))]).await;
-}
-
-/// On the account's page and on those of factors.
-async fn frozen(app: &TestApp, owner: &Owner, id: &str, walk: &mut Walk) {
-    freeze(app, ADA).await;
-    let mut browser = owner.again(app, ADA).await;
-    walk.refused(
-        &mut browser,
-        &[
-            ("/forms/account/rename", "frozen", &[("factor", id), ("name", "Phone")]),
-            ("/forms/account/remove", "frozen", &[("factor", id)]),
-            ("/forms/account/recovery-codes", "frozen", &[]),
-            ("/forms/account/address/send", "frozen", &[("address", GRACE)]),
-            ("/forms/account/delete", "frozen", &[("address", ADA)]),
-            ("/forms/totp/rename", "frozen", &[("name", "Phone")]),
-            ("/forms/hotp/begin", "frozen", &[]),
-            ("/forms/security-keys/register", "frozen", &[("name", "Key"), ("answer", "")]),
         ],
     )
     .await;

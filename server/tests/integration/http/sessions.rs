@@ -101,21 +101,21 @@ on_each_store! {
         assert_eq!(name, "__Host-postern");
     }
 
-    async fn an_id_that_we_did_not_give_is_neither_adopted_nor_taken_back_nor_replaced_unasked(backend: Backend) {
+    async fn unknown_id_is_never_adopted_and_blocks_only_account_pages(backend: Backend) {
         let app = TestApp::open(backend).await;
         for stale in [UNKNOWN, "x", "", "not an id", "%00", "AAAAAAAAAAAAAAAAAAAAAA==", "\u{fc}"] {
             let mut browser = app.browser();
             browser.set_session_id(stale);
             for path in ["/", "/email-code", "/totp"] {
-                let answer = browser.get(path).await;
-                answer.page(401, message::words().time_over.heading);
-                assert!(answer.cookies().is_empty(), "{stale:?} at {path}: {:?}", answer.cookies());
+                let answer = browser.clone().get(path).await;
+                answer.page(200, "");
+                assert_ne!(cookie(&answer).1, stale);
             }
             let answer = browser.api_get("/session").await;
             answer.problem(401, "no-session");
             assert!(answer.cookies().is_empty(), "{stale:?}: {:?}", answer.cookies());
 
-            let page = browser.get("/").await;
+            let page = browser.get("/account").await;
             let begun = browser.post(&page, forms::BEGIN, &[]).await;
             assert_eq!((begun.status, begun.location().as_deref()), (303, Some("/")), "{stale:?}");
             let (_, id, _) = cookie(&begun);
@@ -144,7 +144,8 @@ on_each_store! {
         assert!(!is_alive(&browser, &first).await);
         let mut late = browser.clone();
         late.set_session_id(&first);
-        late.get("/totp").await.page(401, message::words().time_over.heading);
+        let page = late.get("/email-code").await;
+        assert!(page.cookies().is_empty() && !page.body.contains(ADDRESS), "{page:?}");
         late.post_form(forms::BEGIN_TOTP, &[]).await.page(401, message::words().time_over.heading);
 
         let phone = begin_totp(&mut browser).await;
@@ -282,7 +283,7 @@ on_each_store! {
         let phone = enrol_totp(&app, &mut browser).await;
         let last = browser.session_id().to_owned();
         app.advance(1);
-        for path in ["/", "/email-code", "/totp"] {
+        for path in ["/account", "/step-up"] {
             let over = browser.get(path).await;
             over.page(401, message::words().time_over.heading);
             assert!(over.cookies().is_empty());
@@ -291,8 +292,7 @@ on_each_store! {
         browser.post_form(forms::SEND, &[("address", ADDRESS)]).await.page(401, message::words().time_over.heading);
         assert_eq!(app.mail.received().len(), 1);
 
-        let page = browser.get("/").await;
-        browser.submit(&page, forms::BEGIN, &[]).await.page(200, overview::words().heading);
+        browser.get("/").await.page(200, overview::words().heading);
         assert!(browser.session_id() != last && browser.session_id() != id, "another id, too");
         let session = browser.api_get("/session").await.expect(200);
         assert_eq!((&session["factors"], &session["level"]), (&json!([]), &json!(0)));

@@ -215,6 +215,7 @@ async fn every_moment_since_a_backup_can_be_restored() {
     std::fs::write(&journal, whole).expect("a file");
 
     // A command that opens the store itself writes no journal.
+    postern.accounts(&["release-address", ADA]).expect("done");
     postern.accounts(&["invite", ADA]).expect("done");
     let invited = moment();
     postern.process.start_again();

@@ -53,6 +53,15 @@ fn walk(postern: &Postern) {
     let refused = postern.accounts(&["reset-factors", ADA]).expect_err("nobody is there to be asked");
     assert!(refused.contains("--yes"), "{refused}");
     assert_eq!(postern.json(&["list"])[0]["factors"], json!(["totp"]));
+    let id = postern.json(&["show", ADA])["factors"][0]["id"].as_str().expect("an id").to_owned();
+    postern.accounts(&["remove-factor", ADA, &id]).expect("done");
+    assert_eq!(postern.json(&["why", ADA])["reasons"][0]["reason"], "recovery-link-needed");
+    assert!(postern.accounts(&["recovery-link", ADA]).expect("a link").contains("/recover?ticket="));
+    assert!(postern.accounts(&["approve-key", ADA, "0"]).expect_err("no key").contains("unknown fingerprint"));
+    postern.accounts(&["set-address", ADA, "eve@example.org"]).expect("done");
+    postern.accounts(&["set-address", "eve@example.org", ADA]).expect("done");
+    assert_eq!(postern.json(&["why", "eve@example.org"])["reasons"][0]["reason"], "address-reserved");
+    postern.accounts(&["release-address", "eve@example.org"]).expect("done");
     assert_eq!(postern.json(&["reset-factors", ADA, "--yes"]), json!({ "done": true }));
     let account = postern.json(&["show", ADA]);
     assert_eq!((&account["factors"], &account["sessions"]), (&json!([]), &json!([])));

@@ -53,7 +53,7 @@ pub fn id(number: u8) -> FactorId {
 /// Returns a confirmed factor.
 pub fn factor(number: u8, kind: FactorKind, state: FactorState) -> FactorRecord {
     let name = format!("factor {number}");
-    FactorRecord { id: id(number), kind, name, added_at: NOW, confirmed_at: Some(NOW), last_used_at: None, state }
+    FactorRecord::confirmed(id(number), kind, name, state, NOW)
 }
 
 /// Returns a factor whose code is `number`, padded to six digits.
@@ -204,7 +204,7 @@ impl VerificationContext for Context {
     }
 }
 
-/// A context that overrides the hooks: it lifts lockouts, excludes factor 9, confirms no enrolment, and collects
+/// A context that overrides the hooks: it lifts lockouts, excludes factor 9, and collects
 /// reports to the owner.
 pub struct HookedContext {
     pub inner: Context,
@@ -254,10 +254,6 @@ impl VerificationContext for HookedContext {
 
     fn may_answer(&self, record: &FactorRecord) -> bool {
         record.id != id(9)
-    }
-
-    fn may_confirm(&self, _: &Holder, now: Timestamp) -> Result<(), Refusal> {
-        Err(Refusal::Frozen { until: now })
     }
 
     async fn cloned(&self, _: &Holder, _: &FactorKind, name: &str, _: Timestamp) -> Answer<()> {

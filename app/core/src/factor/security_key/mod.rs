@@ -19,10 +19,12 @@ mod verify;
 
 use std::fmt;
 
+use data_encoding::HEXUPPER;
 use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
 
 use super::{Factor, Notice, Submission, Unreadable, Verdict, read, write};
-use crate::model::{FactorKind, FactorState, Grade, Holder, Timestamp};
+use crate::model::{FactorKind, FactorRecord, FactorState, Grade, Holder, Timestamp};
 
 pub use answer::{AssertionAnswer, Bytes, RegistrationAnswer};
 pub use ceremony::{AuthenticationCeremony, RegistrationCeremony};
@@ -61,6 +63,28 @@ impl RelyingParty {
 /// Returns the security keys of a holder.
 pub fn keys_of(holder: &Holder) -> Result<Vec<State>, Unreadable> {
     holder.factors.iter().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
+}
+
+/// Returns the security keys of a holder, including suspended ones.
+pub fn all_keys_of(holder: &Holder) -> Result<Vec<State>, Unreadable> {
+    holder.all_factors().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
+}
+
+/// Returns the fingerprint by which an approval names a key: 80 bits of the SHA-256 of its public key and credential
+/// id, as in `1A2B-3C4D-5E6F-7A8B-9C0D`. `None` if the factor is not a readable security key.
+pub fn fingerprint(factor: &FactorRecord) -> Option<String> {
+    let key = (factor.kind == KIND).then(|| State::read(&factor.state))?.ok()?;
+    let hash = Sha256::new_with_prefix(key.public_key).chain_update(key.credential_id).finalize();
+    Some(hash[..10].chunks(2).map(|group| HEXUPPER.encode(group)).collect::<Vec<_>>().join("-"))
+}
+
+/// Returns the key with a [`fingerprint`], ignoring case, spaces and dashes.
+pub fn find_by_fingerprint<'f>(
+    mut factors: impl Iterator<Item = &'f FactorRecord>,
+    typed: &str,
+) -> Option<&'f FactorRecord> {
+    let typed = typed.replace(['-', ' '], "");
+    factors.find(|factor| fingerprint(factor).is_some_and(|own| own.replace('-', "").eq_ignore_ascii_case(&typed)))
 }
 
 /// What is stored for a credential (the credential record of section 4).

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use crate::model::{GroupName, MailAddress, Proof, Timestamp};
+use crate::model::{Grade, GroupName, MailAddress, Proof, Timestamp};
 use crate::rules::level::Level;
 use crate::rules::sign_up::AllowListEntry;
 use crate::rules::step_up;
@@ -12,7 +12,7 @@ use crate::rules::step_up;
 pub struct Requirement {
     /// The minimum level: 1 to 3.
     pub level: u8,
-    /// How long ago a factor may have been passed; `None`: any time.
+    /// The maximum age of a proof of that level; `None`: any time.
     pub fresh: Option<Duration>,
     /// Whose sessions are let through; empty: those of every account.
     pub who: Vec<Member>,
@@ -58,8 +58,8 @@ pub enum Shortfall {
     Account,
     /// The session needs this level.
     Level(u8),
-    /// The last factor was passed too long ago.
-    Fresh,
+    /// The session needs a more recent proof of this grade.
+    Fresh(Grade),
 }
 
 impl Requirement {
@@ -75,7 +75,9 @@ impl Requirement {
         if session.level.number() < self.level {
             return Err(Shortfall::Level(self.level));
         }
-        let is_fresh = |span| step_up::is_passed_within(span, session.proofs, session.has_second_factor, now);
-        if self.fresh.is_none_or(is_fresh) { Ok(()) } else { Err(Shortfall::Fresh) }
+        // An email code is not fresh beside a second factor, so neither is a trusted browser.
+        let grade = Grade::for_level(self.level).max(if session.has_second_factor { Grade::Code } else { Grade::Mail });
+        let is_fresh = |span| step_up::grade_within(span, session.proofs, now) >= Some(grade);
+        if self.fresh.is_none_or(is_fresh) { Ok(()) } else { Err(Shortfall::Fresh(grade)) }
     }
 }

@@ -253,5 +253,5 @@ fn session_needs_the_account_the_level_and_a_fresh_factor_in_this_order() {
     assert_eq!(check(needs(3, Some(1), &["group:staff"]), &[]), Err(Shortfall::Account));
     assert_eq!(check(needs(3, Some(1), &[]), &[]), Err(Shortfall::Level(3)));
     // The email code is more recent, but does not count beside a second factor.
-    assert_eq!(check(needs(2, Some(599), &[]), &[]), Err(Shortfall::Fresh));
+    assert_eq!(check(needs(2, Some(599), &[]), &[]), Err(Shortfall::Fresh(Grade::Code)));
 }

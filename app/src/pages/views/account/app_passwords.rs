@@ -29,7 +29,7 @@ pub struct AppPasswordRow {
     pub last_use: Option<LastUse>,
 }
 
-pub(super) fn app_passwords(view: AppPasswordsView, now: Timestamp, frozen: bool) -> AnyView {
+pub(super) fn app_passwords(view: AppPasswordsView, now: Timestamp) -> AnyView {
     let AppPasswordsView { rows, create, remove } = view;
     let list = if rows.is_empty() {
         view! { <Card><p>{words().none}</p></Card> }.into_any()
@@ -42,9 +42,7 @@ pub(super) fn app_passwords(view: AppPasswordsView, now: Timestamp, frozen: bool
         }
         .into_any()
     };
-    let create = (!frozen).then(|| {
-        view! { <p><ButtonLink label=words().create href=create kind=Kind::Outlined /></p> }
-    });
+    let create = view! { <p><ButtonLink label=words().create href=create kind=Kind::Outlined /></p> };
     view! {
         <Section id="app-passwords" title=words().section text=words().section_text>
             {list}

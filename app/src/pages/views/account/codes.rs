@@ -19,10 +19,10 @@ pub struct CodesView {
     pub made: Timestamp,
 }
 
-pub(super) fn codes(codes: Option<CodesView>, has_factor: bool, actions: Actions, frozen: bool) -> AnyView {
+pub(super) fn codes(codes: Option<CodesView>, has_factor: bool, actions: Actions) -> AnyView {
     let inside = match codes {
-        Some(codes) => some(codes, actions, frozen),
-        None if has_factor && !frozen => view! {
+        Some(codes) => some(codes, actions),
+        None if has_factor => view! {
             <Card>
                 <p>{words().no_codes}</p>
                 <OneButton once=true action=actions.new_codes label=words().get_codes kind=Kind::Outlined />
@@ -31,7 +31,7 @@ pub(super) fn codes(codes: Option<CodesView>, has_factor: bool, actions: Actions
         .into_any(),
         None => view! {
             <Card>
-                <p>{words().no_codes}" "{(!has_factor).then_some(words().codes_later)}</p>
+                <p>{words().no_codes}" "{words().codes_later}</p>
             </Card>
         }
         .into_any(),
@@ -39,20 +39,18 @@ pub(super) fn codes(codes: Option<CodesView>, has_factor: bool, actions: Actions
     view! { <Section id="codes" title=words().codes text=words().codes_text>{inside}</Section> }.into_any()
 }
 
-fn some(codes: CodesView, actions: Actions, frozen: bool) -> AnyView {
+fn some(codes: CodesView, actions: Actions) -> AnyView {
     let CodesView { left, of, made } = codes;
     let few = left <= FEW;
     let dots = (0..of).map(|n| if n < left { "dot" } else { "dot spent" });
     let dots = dots.map(|class| view! { <span class=class></span> }).collect_view();
     let warning = few.then(|| view! { <p class="few"><strong>{words().few_codes}</strong></p> });
-    let renew = (!frozen).then(|| {
-        view! {
-            <Disclosure summary=words().renew open=few>
-                <p class="quiet">{words().renew_text}</p>
-                <OneButton once=true action=actions.new_codes label=words().renew_now kind=Kind::Outlined />
-            </Disclosure>
-        }
-    });
+    let renew = view! {
+        <Disclosure summary=words().renew open=few>
+            <p class="quiet">{words().renew_text}</p>
+            <OneButton once=true action=actions.new_codes label=words().renew_now kind=Kind::Outlined />
+        </Disclosure>
+    };
     view! {
         <Card>
             <div class="left-of">

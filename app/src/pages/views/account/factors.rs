@@ -5,10 +5,11 @@ use leptos::prelude::*;
 use super::Actions;
 use super::section::Section;
 use crate::pages::parts::{
-    ButtonLink, Card, Day, Disclosure, Door, FactorCardState, Kind, PostForm, Submit, TextField, When,
+    ButtonLink, Card, Day, Disclosure, Door, FactorCardState, Kind, OneButton, PostForm, Submit, TextField, When,
 };
 use crate::words::account::words;
 use crate::words::labels::FactorLabel;
+use crate::words::recovery;
 use postern_core::model::Timestamp;
 
 #[derive(Clone, Debug)]
@@ -19,6 +20,11 @@ pub struct FactorView {
     pub name: String,
     pub added: Timestamp,
     pub last_used: Option<Timestamp>,
+    /// For security keys.
+    pub fingerprint: Option<String>,
+    pub needs_approval: bool,
+    /// Whether this session has passed it, which shows its holder which key is theirs.
+    pub is_used_here: bool,
     /// The page that removes it.
     pub remove: String,
 }
@@ -46,20 +52,15 @@ pub(super) fn factors(
     bad_name: Option<BadName>,
     actions: Actions,
     now: Timestamp,
-    frozen_until: Option<Timestamp>,
 ) -> AnyView {
-    let text = match (frozen_until, factors.is_empty()) {
-        (Some(until), _) => (words().frozen_until)(until),
-        (None, true) => words().no_factors.to_owned(),
-        (None, false) => words().factors_text.to_owned(),
-    };
+    let text = if factors.is_empty() { words().no_factors } else { words().factors_text };
     let first = factors.is_empty();
     let list = (!factors.is_empty()).then(|| {
         let rows = factors
             .into_iter()
             .map(|factor| {
                 let typed = bad_name.clone().filter(|bad| bad.factor == factor.id).map(|bad| bad.typed);
-                row(factor, typed, actions, now, frozen_until.is_some())
+                row(factor, typed, actions, now)
             })
             .collect_view();
         view! {
@@ -71,14 +72,30 @@ pub(super) fn factors(
     view! {
         <Section id="factors" title=words().factors text=text>
             {list}
-            {frozen_until.is_none().then(|| more(add, first))}
+            {more(add, first)}
         </Section>
     }
     .into_any()
 }
 
-fn row(factor: FactorView, bad_name: Option<String>, actions: Actions, now: Timestamp, frozen: bool) -> AnyView {
-    let FactorView { id, label, name, added, last_used, remove } = factor;
+fn row(factor: FactorView, bad_name: Option<String>, actions: Actions, now: Timestamp) -> AnyView {
+    let FactorView { id, label, name, added, last_used, fingerprint, needs_approval, is_used_here, remove } = factor;
+    let approval = fingerprint.filter(|_| needs_approval).map(|fingerprint| {
+        let words = recovery::words();
+        view! {
+            <p>{words.needs_approval}</p>
+            {fingerprint_line(fingerprint.clone())}
+            {is_used_here.then(|| view! { <p class="small"><strong>{words.used_here}</strong></p> })}
+            <OneButton
+                once=true
+                action=actions.approve_key
+                label=words.approve
+                described=format!("{}: {name}", words.approve)
+                kind=Kind::Outlined
+                hidden=vec![("fingerprint", fingerprint)]
+            />
+        }
+    });
     let used = match last_used {
         Some(at) => view! { {words().used}<When at=at now=now /> }.into_any(),
         None => words().not_used.into_any(),
@@ -87,46 +104,88 @@ fn row(factor: FactorView, bad_name: Option<String>, actions: Actions, now: Time
     let refused = bad_name.is_some();
     let typed = bad_name.unwrap_or_else(|| name.clone());
     let (change_label, remove_label) = ((words().save_name_of)(&name), (words().remove_of)(&name));
-    let change = (!frozen).then(move || {
-        view! {
-            <Disclosure summary=words().change open=refused>
-                <PostForm once=true action=actions.rename>
-                    <input type="hidden" name="factor" value=id.clone() />
-                    <TextField
-                        label=words().new_name
-                        name="name"
-                        id=format!("name-{id}")
-                        value=typed
-                        autocomplete="off"
-                        maxlength=40
-                        refused=refused
-                        autofocus=refused
-                    >
-                        <Submit label=words().save_name kind=Kind::Outlined described=change_label />
-                    </TextField>
-                </PostForm>
-                <p>
-                    <ButtonLink
-                        label=words().remove
-                        href=remove
-                        kind=Kind::Danger
-                        described=remove_label
-                    />
-                </p>
-            </Disclosure>
-        }
-    });
+    let change = view! {
+        <Disclosure summary=words().change open=refused>
+            <PostForm once=true action=actions.rename>
+                <input type="hidden" name="factor" value=id.clone() />
+                <TextField
+                    label=words().new_name
+                    name="name"
+                    id=format!("name-{id}")
+                    value=typed
+                    autocomplete="off"
+                    maxlength=40
+                    refused=refused
+                    autofocus=refused
+                >
+                    <Submit label=words().save_name kind=Kind::Outlined described=change_label />
+                </TextField>
+            </PostForm>
+            <p>
+                <ButtonLink
+                    label=words().remove
+                    href=remove
+                    kind=Kind::Danger
+                    described=remove_label
+                />
+            </p>
+        </Disclosure>
+    };
     view! {
         <li class="row">
             <Door state=last_used.map_or(FactorCardState::Closed, FactorCardState::Passed) />
             <div class="row-words">
                 <h3>{name}</h3>
                 <p class="quiet small">{kind}{words().added}<Day at=added />", "{used}</p>
+                {approval}
                 {change}
             </div>
         </li>
     }
     .into_any()
+}
+
+fn fingerprint_line(fingerprint: String) -> impl IntoView {
+    view! { <p class="small">{recovery::words().fingerprint}" "<code>{fingerprint}</code></p> }
+}
+
+/// Renders the suspended factors for review, if there are any.
+pub(super) fn suspended(factors: Vec<FactorView>, actions: Actions, now: Timestamp) -> Option<AnyView> {
+    let row = move |FactorView { id, label, name, added, fingerprint, remove, .. }| {
+        let keep = recovery::words().keep;
+        let (keep_label, remove_label) = (format!("{keep}: {name}"), (words().remove_of)(&name));
+        view! {
+            <li class="row">
+                <Door state=FactorCardState::Closed />
+                <div class="row-words">
+                    <h3>{name}</h3>
+                    <p class="quiet small">{label.name}", "{words().added}<When at=added now=now /></p>
+                    {fingerprint.map(fingerprint_line)}
+                    <div class="actions">
+                        <OneButton
+                            once=true
+                            action=actions.keep_factor
+                            label=keep
+                            described=keep_label
+                            kind=Kind::Outlined
+                            hidden=vec![("factor", id)]
+                        />
+                        <ButtonLink label=words().remove href=remove kind=Kind::Danger described=remove_label />
+                    </div>
+                </div>
+            </li>
+        }
+    };
+    (!factors.is_empty()).then(|| {
+        view! {
+            <Section id="suspended" title=recovery::words().review_title text=recovery::words().review_text>
+                <Card class="rows">
+                    <ul>{factors.into_iter().map(row).collect_view()}</ul>
+                </Card>
+            </Section>
+        }
+        .into_any()
+    })
 }
 
 fn more(add: Vec<AddLink>, first: bool) -> AnyView {

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use super::Actions;
 use super::factors::AddLink;
-use crate::pages::parts::{Address, ButtonLink, Card, Day, Fact, Facts, Kind, OneButton};
+use crate::pages::parts::{Address, ButtonLink, Card, Day, Fact, Facts, OneButton};
 use crate::words::account::words;
 use crate::words::level::describe;
 use postern_core::model::Timestamp;
@@ -23,18 +23,6 @@ pub(super) fn head(address: String, level: u8, made: Timestamp) -> AnyView {
                     <Day at=made />
                 </Fact>
             </Facts>
-        </Card>
-    }
-    .into_any()
-}
-
-/// Renders the form with which an owner who has a second factor lifts the freeze after "This wasn't me".
-pub(super) fn lift_freeze(actions: Actions) -> AnyView {
-    view! {
-        <Card>
-            <h2>{words().lift_freeze_title}</h2>
-            <p>{words().lift_freeze_text}</p>
-            <OneButton once=true action=actions.lift_freeze label=words().lift_freeze kind=Kind::Outlined />
         </Card>
     }
     .into_any()

@@ -15,7 +15,7 @@ use leptos::prelude::*;
 
 use crate::pages::parts::{ButtonLink, Heading, Kind, Note, NoteView, PASSKEYS_SCRIPT, Passkeys};
 use crate::portal::PasskeyDetails;
-use crate::words::account::{self as catalogue, words};
+use crate::words::account::words;
 use crate::words::gate;
 use postern_core::model::Timestamp;
 
@@ -45,7 +45,12 @@ pub struct Actions {
     pub end_others: &'static str,
     pub change_address: &'static str,
     pub delete: &'static str,
-    pub lift_freeze: &'static str,
+    /// Field: `factor`.
+    pub keep_factor: &'static str,
+    /// Field: `fingerprint`.
+    pub approve_key: &'static str,
+    /// Field: `address`.
+    pub release_address: &'static str,
 }
 
 /// The application that the browser came from, and the page that leads back there.
@@ -66,8 +71,8 @@ pub struct AccountView {
     /// The message of the last form.
     pub note: Option<NoteView>,
     pub application: Option<ApplicationLink>,
-    /// The end of the freeze after "This wasn't me", during which only sessions can be ended.
-    pub frozen_until: Option<Timestamp>,
+    /// The factors that "This wasn't me" suspended.
+    pub suspended: Vec<FactorView>,
     /// The second factors except recovery codes, in display order.
     pub factors: Vec<FactorView>,
     pub add: Vec<AddLink>,
@@ -93,7 +98,7 @@ pub fn account(page: AccountView) -> impl IntoView {
         made,
         note,
         application,
-        frozen_until,
+        suspended,
         factors,
         add,
         bad_name,
@@ -107,11 +112,8 @@ pub fn account(page: AccountView) -> impl IntoView {
     let application = application.map(|ApplicationLink { host, path }| {
         view! { <p><ButtonLink label=(gate::words().open)(&host) href=path kind=Kind::Outlined /></p> }
     });
-    let frozen = frozen_until.is_some();
-    let note = note.or_else(|| frozen_until.map(|until| NoteView::wait(catalogue::frozen(until))));
-    let offer = if frozen { None } else { head::offer(factors.is_empty(), codes.is_some(), &add, actions) };
+    let offer = head::offer(factors.is_empty(), codes.is_some(), &add, actions).filter(|_| suspended.is_empty());
     let has_factor = !factors.is_empty();
-    let lift = (frozen && has_factor).then(|| head::lift_freeze(actions));
     view! {
         <div class="beside account">
             {section::contents(!trusted.is_empty(), app_passwords.is_some())}
@@ -121,14 +123,14 @@ pub fn account(page: AccountView) -> impl IntoView {
                 {application}
                 {head::head(address, level, made)}
                 {offer}
-                {lift}
-                {factors::factors(factors, add, bad_name, actions, now, frozen_until)}
-                {codes::codes(codes, has_factor, actions, frozen)}
+                {factors::suspended(suspended, actions, now)}
+                {factors::factors(factors, add, bad_name, actions, now)}
+                {codes::codes(codes, has_factor, actions)}
                 {sessions::sessions(sessions, actions, now)}
                 {trusted::trusted(trusted, actions, now)}
-                {app_passwords.map(|view| app_passwords::app_passwords(view, now, frozen))}
+                {app_passwords.map(|view| app_passwords::app_passwords(view, now))}
                 {activity::activity(events, now)}
-                {data::data(actions, frozen)}
+                {data::data(actions)}
                 <Passkeys details=passkeys />
             </main>
         </div>

@@ -6,21 +6,25 @@ use crate::pages::parts::{
     ButtonLink, CardView, FactorCard, FactorCardState, Heading, Plain, SessionFoot, SessionView,
 };
 use crate::words::account::words;
+use crate::words::recovery;
 
 #[derive(Clone, Debug)]
 pub struct RequiredView {
     /// The second factors.
     pub cards: Vec<CardView>,
+    /// Whether a recovery link opened the session.
+    pub is_recovery: bool,
     pub session: SessionView,
 }
 
 pub fn required(page: RequiredView) -> impl IntoView {
-    let RequiredView { cards, session } = page;
+    let RequiredView { cards, is_recovery, session } = page;
+    let lede = if is_recovery { recovery::words().enrol_lede } else { words().required_lede };
     let next = cards.iter().find(|card| card.state == FactorCardState::Next).copied();
     let cards = cards.into_iter().map(|card| view! { <FactorCard card=card /> }).collect_view();
     view! {
         <Plain class="overview">
-            <Heading title=words().required_heading lede=words().required_lede />
+            <Heading title=words().required_heading lede=lede />
             <ol class="doors three">{cards}</ol>
             {next.map(|card| view! { <p class="next-step"><ButtonLink label=card.label.go_on href=card.path /></p> })}
             <SessionFoot session=session start_over=None />

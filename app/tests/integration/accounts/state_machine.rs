@@ -1,0 +1,650 @@
+//! Checks the guarantees G1 to G5 of `docs/security.md` against the real use cases. An owner, an attacker, an operator
+//! and the clock act in random order. The model records only who holds what and what was revoked; it does not use the
+//! policy under test. Every new way to sign in or to change an account must become an [`Action`] or an [`Event`].
+
+use std::time::Duration;
+
+use postern_app::factors::totp::TotpStatus;
+use postern_app::gate::ProgramAccess;
+use postern_app::portal::operator::AccountView;
+use postern_app::portal::{Answer, FactorAnswer, SignIn, SignedIn, Snapshot, UseCaseError};
+use postern_app::words::notifications::words;
+use postern_core::factor::security_key::{self, RegistrationAnswer};
+use postern_core::factor::{self, recovery_codes};
+use postern_core::model::{FactorId, MailAddress, Refusal, SessionHandle, Timestamp};
+use postern_core::testing::Authenticator;
+use proptest::prelude::*;
+use proptest::sample::{Index, select};
+use serde_json::json;
+
+use super::app_passwords::{CALENDAR, WIKI, send};
+use super::setup::{FRESH, HOUR, MINUTE, hotp, on_paper, recovery, ticket_of, totp, with_mail};
+use crate::harness::restore::{back_up, restore_over};
+use crate::harness::{ADA, ExpectAnswer, ORIGIN, Phone, TestApp, Token, Visitor, code};
+
+/// What the attacker has besides all of the account's mailboxes and every link that was sent to them.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Threat {
+    MailboxOnly,
+    /// Every TOTP, HOTP and recovery code of the owner.
+    RelayedCodes,
+    /// Copies of session cookies whose proofs are older than 10 minutes.
+    StaleCookie,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Actor {
+    Owner,
+    Attacker,
+}
+
+/// What the owner or the attacker tries. An [`Index`] selects the factor, address or link.
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Action {
+    SignIn,
+    SignInAndTrust,
+    SignInWithPasskey,
+    SignUpWithFormerAddress,
+    StepUp,
+    BeginTotp,
+    AddTotp,
+    AddHotp,
+    AddKey,
+    RenewRecoveryCodes,
+    Remove,
+    Keep,
+    Approve,
+    CreateAppPassword,
+    ChangeAddress,
+    RestoreAddress,
+    Report,
+    DeleteAccount,
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Event {
+    Act(Actor, Action),
+    Wait(Duration),
+    StealCookie,
+    StrangerFloods,
+    OperatorResets,
+    OperatorRemoves,
+    OperatorApproves,
+    OperatorSetsAddress,
+    OwnerRecovers,
+    BackUp,
+    RestoreBackup,
+}
+
+enum Device {
+    Totp(Phone),
+    Hotp(Token),
+    Key(Authenticator),
+    RecoveryCodes(Vec<String>),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+enum Status {
+    Usable,
+    Suspended,
+    Removed,
+}
+
+struct Credential {
+    id: FactorId,
+    device: Device,
+    holder: Actor,
+    /// The step that added, kept or approved it.
+    step: usize,
+    status: Status,
+    is_approved_key: bool,
+}
+
+struct Link {
+    ticket: String,
+    step: usize,
+    /// Until when a report with it must succeed; `None` if it may have been used up.
+    works_until: Option<Timestamp>,
+}
+
+struct Model {
+    app: TestApp,
+    threat: Threat,
+    step: usize,
+    /// The current browser of each [`Actor`].
+    browsers: [Visitor; 2],
+    address: String,
+    /// Each with the step that replaced it.
+    former_addresses: Vec<(String, usize)>,
+    credentials: Vec<Credential>,
+    links: Vec<Link>,
+    emails_read: usize,
+    sessions: Vec<Visitor>,
+    app_passwords: Vec<String>,
+    /// How many of `sessions` and of `app_passwords`, from the first on, are revoked.
+    revoked: (usize, usize),
+    /// The session that began the last TOTP enrolment.
+    enrolling: Option<SessionHandle>,
+    backup: Option<Snapshot>,
+    /// Who added the first key since the owner last gave up all approved keys. It is trusted on first use.
+    first_key: Option<Actor>,
+    /// Whether the account was deleted or lost its last second factor by choice, which ends the guarantees.
+    is_over: bool,
+}
+
+/// Returns the result of a use case, or `None` if it was refused.
+fn accepted<T>(answer: Answer<T>) -> Option<T> {
+    match answer {
+        Err(UseCaseError::InternalError(error)) => panic!("{error}"),
+        other => other.ok(),
+    }
+}
+
+impl Model {
+    async fn new(threat: Threat) -> Self {
+        let app = TestApp::open().await;
+        let browsers = [with_mail(&app).await, app.visitor().await];
+        Self {
+            threat,
+            step: 0,
+            sessions: vec![browsers[0].clone()],
+            browsers,
+            app,
+            address: ADA.to_owned(),
+            former_addresses: Vec::new(),
+            credentials: Vec::new(),
+            links: Vec::new(),
+            emails_read: 0,
+            app_passwords: Vec::new(),
+            revoked: (0, 0),
+            enrolling: None,
+            backup: None,
+            first_key: None,
+            is_over: false,
+        }
+    }
+
+    fn mail_address(&self) -> MailAddress {
+        self.address.parse().expect("an address")
+    }
+
+    async fn account(&self) -> AccountView {
+        self.app.portal.account(&self.mail_address()).await.done()
+    }
+
+    fn choose(&self, index: Index, filter: impl Fn(&Credential) -> bool) -> Option<usize> {
+        let matching: Vec<_> = (0..self.credentials.len()).filter(|at| filter(&self.credentials[*at])).collect();
+        (!matching.is_empty()).then(|| *index.get(&matching))
+    }
+
+    /// Chooses a credential that the actor can answer with. The attacker also tries revoked ones.
+    fn choose_own(&self, actor: Actor, index: Index) -> Option<usize> {
+        self.choose(index, |it| match actor {
+            Actor::Owner => it.holder == actor && it.status == Status::Usable,
+            Actor::Attacker => {
+                it.holder == actor || self.threat == Threat::RelayedCodes && !matches!(it.device, Device::Key(_))
+            }
+        })
+    }
+
+    async fn answer(&mut self, at: usize, browser: &Visitor) -> Option<FactorAnswer> {
+        let (portal, visit) = (&self.app.portal, &browser.visit);
+        Some(match &mut self.credentials[at].device {
+            Device::Totp(phone) => totp(&phone.code(self.app.now())),
+            Device::Hotp(token) => hotp(&token.press()),
+            Device::RecoveryCodes(codes) => recovery(&codes.pop()?),
+            Device::Key(key) => {
+                let options = if visit.is_signed_in() {
+                    portal.begin_authentication(visit).await
+                } else {
+                    portal.begin_sign_in_authentication(visit).await
+                };
+                FactorAnswer::new(security_key::KIND, key.get(&json!(accepted(options)?), ORIGIN, |_| {}).to_string())
+            }
+        })
+    }
+
+    fn assert_usable(&self, at: usize) {
+        assert_eq!(self.credentials[at].status, Status::Usable, "G3, G4: a revoked factor was accepted");
+    }
+
+    fn open_session(&mut self, actor: Actor, browser: &Visitor, signed_in: SignedIn) {
+        assert!(actor == Actor::Owner || self.threat == Threat::RelayedCodes, "G1: a mailbox reader signed in");
+        assert!(!signed_in.is_new, "G1, G2: an address of the account was used for a new one");
+        self.browsers[actor as usize] = browser.inside(signed_in);
+        self.sessions.push(self.browsers[actor as usize].clone());
+    }
+
+    /// Applies the id rotation that a use case asks for, which invalidates a copy of the owner's cookie.
+    async fn rotate(&mut self, actor: Actor, needs_new_id: bool) {
+        if needs_new_id && actor == Actor::Owner && self.browsers[0].visit.session == self.browsers[1].visit.session {
+            self.browsers[1] = self.app.visitor().await;
+        }
+    }
+
+    fn revoke_access(&mut self) {
+        self.revoked = (self.sessions.len(), self.app_passwords.len());
+    }
+
+    fn set_status(&mut self, status: Status, filter: impl Fn(&Credential) -> bool) {
+        self.credentials
+            .iter_mut()
+            .filter(|it| it.status != Status::Removed && filter(it))
+            .for_each(|it| it.status = status);
+    }
+
+    fn use_up_links(&mut self, since: usize) {
+        self.links.iter_mut().filter(|link| link.step >= since).for_each(|link| link.works_until = None);
+    }
+
+    fn record_report(&mut self, since: usize) {
+        self.revoke_access();
+        self.set_status(Status::Suspended, |it| it.step >= since);
+        // Earlier links stay usable only if they are about a factor that this report does not reach.
+        let last_added = self.credentials.iter().map(|it| it.step).filter(|step| *step < since).max();
+        self.use_up_links(last_added.map_or(0, |step| step + 1));
+    }
+
+    fn record_address(&mut self, address: String) {
+        self.former_addresses.retain(|(former, _)| *former != address);
+        self.former_addresses.push((std::mem::replace(&mut self.address, address), self.step));
+    }
+
+    async fn sign_in(&mut self, actor: Actor, address: &str, trust: bool, index: Option<Index>) -> Option<()> {
+        let mut browser = self.browsers[actor as usize].again().await;
+        accepted(browser.asks_to_sign_in(address).await)?;
+        let signed_in = match accepted(browser.answers_sign_in_mail(&browser.mailed_code().await).await)? {
+            SignIn::In(signed_in) => signed_in,
+            SignIn::Second(session) => {
+                browser.visit.session = session;
+                self.pass_second_factor(actor, &browser, trust, index?).await?
+            }
+        };
+        self.open_session(actor, &browser, signed_in);
+        Some(())
+    }
+
+    async fn pass_second_factor(
+        &mut self,
+        actor: Actor,
+        browser: &Visitor,
+        trust: bool,
+        index: Index,
+    ) -> Option<SignedIn> {
+        let at = self.choose_own(actor, index)?;
+        let answer = self.answer(at, browser).await?;
+        let signed_in = accepted(self.app.portal.answer_sign_in(&browser.visit, &answer, trust).await)?;
+        self.assert_usable(at);
+        Some(signed_in)
+    }
+
+    async fn sign_in_with_passkey(&mut self, actor: Actor, at: usize) -> Option<()> {
+        let browser = self.browsers[actor as usize].again().await;
+        let Device::Key(key) = &mut self.credentials[at].device else { return None };
+        let signed_in = accepted(browser.tries_passkey(&browser.answers_with_passkey(key, |_| {}).await).await)?;
+        self.assert_usable(at);
+        self.open_session(actor, &browser, signed_in);
+        Some(())
+    }
+
+    async fn restore_address(&mut self, actor: Actor, index: Index) -> Option<()> {
+        let mut browser = self.app.visitor().await;
+        let pending =
+            accepted(self.app.portal.begin_address_restore(&browser.visit, &index.get(&self.links).ticket).await)?;
+        browser.visit.session = pending.expect("G1: a link alone restored an address");
+        let signed_in = self.pass_second_factor(actor, &browser, false, index).await?;
+        let address = browser.visit.session.pending.as_ref()?.address.to_string();
+        let (_, step) = self.former_addresses.iter().find(|(former, _)| *former == address).expect("a former address");
+        self.record_report(*step);
+        self.record_address(address);
+        self.open_session(actor, &browser, signed_in);
+        Some(())
+    }
+
+    async fn act(&mut self, actor: Actor, action: Action, index: Index) -> Option<()> {
+        let address = self.address.clone();
+        match action {
+            Action::SignIn | Action::SignInAndTrust => {
+                self.sign_in(actor, &address, action == Action::SignInAndTrust, Some(index)).await
+            }
+            Action::SignInWithPasskey => {
+                let at = self.choose(index, |it| it.holder == actor && matches!(it.device, Device::Key(_)))?;
+                self.sign_in_with_passkey(actor, at).await
+            }
+            Action::SignUpWithFormerAddress => {
+                self.former_addresses.first()?;
+                self.sign_in(actor, &index.get(&self.former_addresses).0.clone(), false, None).await
+            }
+            Action::RestoreAddress => self.restore_address(actor, index).await,
+            Action::Report => {
+                let link = index.get(&self.links);
+                let report =
+                    accepted(self.app.portal.report_unauthorized(&self.app.visitor().await.visit, &link.ticket).await);
+                assert!(report.is_some() || link.works_until <= Some(self.app.now()), "G3: a report link was disarmed");
+                report?;
+                self.record_report(link.step);
+                Some(())
+            }
+            _ => {
+                let browser = &self.browsers[actor as usize];
+                if !browser.visit.is_signed_in() || !browser.is_admitted().await {
+                    self.sign_in(actor, &address, false, Some(index)).await?;
+                    self.next_step().await;
+                }
+                self.change(actor, action, index).await?;
+                assert!(actor == Actor::Owner || self.threat == Threat::RelayedCodes, "a stale cookie made a change");
+                Some(())
+            }
+        }
+    }
+
+    async fn change(&mut self, actor: Actor, action: Action, index: Index) -> Option<()> {
+        let (browser, portal) = (self.browsers[actor as usize].clone(), self.app.portal.clone());
+        let visit = &browser.visit;
+        let may_vouch = |it: &Credential| actor == Actor::Attacker || it.holder == actor;
+        let is_g2_violated = actor == Actor::Attacker && self.first_key == Some(Actor::Owner);
+        match action {
+            Action::StepUp => {
+                let at = self.choose_own(actor, index)?;
+                let passed = accepted(portal.answer_step_up(visit, &self.answer(at, &browser).await?).await)?;
+                self.assert_usable(at);
+                self.rotate(actor, passed.rose).await;
+            }
+            Action::Remove => {
+                let at = self.choose(index, |it| it.status != Status::Removed)?;
+                accepted(portal.remove_factor(visit, self.credentials[at].id).await)?;
+                let was_approved = self.credentials[at].is_approved_key;
+                assert!(!(is_g2_violated && was_approved), "G2: the attacker removed an approved key");
+                self.credentials[at].status = Status::Removed;
+                let mut left = self.credentials.iter().filter(|it| it.status != Status::Removed);
+                if was_approved && !left.clone().any(|it| it.is_approved_key) {
+                    self.first_key = None;
+                }
+                self.is_over = self.first_key.is_none() && left.all(|it| matches!(it.device, Device::RecoveryCodes(_)));
+            }
+            Action::Keep => {
+                let at = self.choose(index, |it| it.status == Status::Suspended && may_vouch(it))?;
+                accepted(portal.keep_factor(visit, self.credentials[at].id).await)?;
+                (self.credentials[at].status, self.credentials[at].step) = (Status::Usable, self.step);
+            }
+            Action::Approve => {
+                let at = self.choose(index, |it| matches!(it.device, Device::Key(_)) && may_vouch(it))?;
+                accepted(portal.approve_key(visit, &self.fingerprint(at).await?).await)?;
+                assert!(!is_g2_violated, "G2: the attacker approved a key");
+                self.record_approval(at);
+            }
+            Action::CreateAppPassword => {
+                let access = ProgramAccess { has_highest_level: true, ..CALENDAR };
+                self.app_passwords.push(accepted(browser.tries_to_create(access, &["wiki.example.org"]).await)?);
+            }
+            Action::ChangeAddress => {
+                let address = format!("step{}@example.org", self.step);
+                accepted(portal.send_change_code(visit, &address).await)?;
+                accepted(portal.answer_change_code(visit, &code(&browser.mailed_code().await)).await)?;
+                assert!(!is_g2_violated, "G2: the attacker changed the address");
+                self.record_address(address);
+            }
+            Action::DeleteAccount => {
+                accepted(portal.delete_account(visit, &self.address, false).await)?;
+                assert!(!is_g2_violated, "G2: the attacker deleted the account");
+                self.is_over = true;
+                self.app.advance(HOUR);
+                self.sign_in(Actor::Attacker, &self.address.clone(), false, None).await;
+            }
+            _ => self.enrol(actor, action, &browser).await?,
+        }
+        Some(())
+    }
+
+    async fn enrol(&mut self, actor: Actor, action: Action, browser: &Visitor) -> Option<()> {
+        let (portal, visit) = (self.app.portal.clone(), &browser.visit);
+        let (id, device, needs_new_id) = match action {
+            Action::BeginTotp | Action::AddTotp => {
+                let enrolment =
+                    portal.begin_named_totp(visit, factor::totp::Setting::default(), None, Some("Phone")).await;
+                let phone = Phone::scans(&accepted(enrolment)?);
+                self.enrolling = Some(visit.session.handle);
+                if action == Action::BeginTotp {
+                    return Some(());
+                }
+                let passed = accepted(browser.passes_totp(&phone).await)?;
+                (passed.factor, Device::Totp(phone), passed.rose)
+            }
+            Action::AddHotp => {
+                let mut token =
+                    Token::scans(&accepted(portal.begin_hotp(visit, factor::hotp::Setting::default(), None).await)?);
+                let passed = accepted(browser.answers_hotp(&token.press()).await)?;
+                (passed.factor, Device::Hotp(token), passed.rose)
+            }
+            Action::AddKey => {
+                let mut key = Authenticator::new(u8::try_from(self.credentials.len() + 1).expect("few credentials"));
+                let options = json!(accepted(portal.begin_registration(visit, None).await)?);
+                let answer =
+                    RegistrationAnswer::read(&key.create(&options, ORIGIN, |_| {}).to_string()).expect("an answer");
+                let added = accepted(portal.finish_registration(visit, &answer, None).await)?;
+                (added.id, Device::Key(key), added.rose)
+            }
+            _ => {
+                let set = accepted(portal.renew_recovery_codes(visit).await)?;
+                if let Some(id) = set.waits {
+                    portal.keep_recovery_codes(visit, id).await.done();
+                }
+                self.set_status(Status::Removed, |it| matches!(it.device, Device::RecoveryCodes(_)));
+                (browser.factor(&recovery_codes::KIND).await?, Device::RecoveryCodes(on_paper(&set)), false)
+            }
+        };
+        let is_shown_as_approved =
+            self.account().await.factors.iter().any(|it| it.id == id.to_string() && !it.needs_approval);
+        let is_approved_key = action == Action::AddKey && is_shown_as_approved;
+        if action == Action::AddKey {
+            self.first_key.get_or_insert(actor);
+        }
+        self.credentials.push(Credential {
+            id,
+            device,
+            holder: actor,
+            step: self.step,
+            status: Status::Usable,
+            is_approved_key,
+        });
+        self.rotate(actor, needs_new_id).await;
+        Some(())
+    }
+
+    async fn fingerprint(&self, at: usize) -> Option<String> {
+        let id = self.credentials[at].id.to_string();
+        self.account().await.factors.into_iter().find(|it| it.id == id)?.fingerprint
+    }
+
+    fn record_approval(&mut self, at: usize) {
+        let key = &mut self.credentials[at];
+        (key.is_approved_key, key.status, key.step) = (true, Status::Usable, self.step);
+        self.first_key.get_or_insert(key.holder);
+    }
+
+    /// Sends forged passkey assertions and uses up the address's email budget, then checks G5.
+    async fn flood(&mut self, index: Index) -> Option<()> {
+        let at = self.choose_own(Actor::Owner, index)?;
+        let Device::Key(key) = &self.credentials[at].device else { return None };
+        let mut forged = Authenticator { secret: [0x77; 32], ..key.clone() };
+        let before = self.app.portal.why(&self.mail_address(), None).await.done().reasons;
+        let stranger = self.app.visitor().await;
+        let answer = stranger.answers_with_passkey(&mut forged, |_| {}).await;
+        for _ in 0..6 {
+            assert!(matches!(stranger.tries_passkey(&answer).await.refusal(), Refusal::BadAssertion(_)), "G5");
+        }
+        assert_eq!(
+            self.app.portal.why(&self.mail_address(), None).await.done().reasons,
+            before,
+            "G5: a factor is locked"
+        );
+        while accepted(self.app.visitor().await.asks_to_sign_in(&self.address).await).is_some() {}
+        self.sign_in_with_passkey(Actor::Owner, at).await.expect("G5: a stranger blocked a passkey");
+        let known_browser = self.browsers[0].again().await;
+        accepted(known_browser.asks_to_sign_in(&self.address).await).expect("G5: a stranger blocked a known browser");
+        self.next_step().await;
+        self.app.advance(HOUR);
+        Some(())
+    }
+
+    async fn apply(&mut self, event: Event, index: Index) -> Option<()> {
+        let (portal, address) = (self.app.portal.clone(), self.mail_address());
+        match event {
+            Event::Act(actor, action) => self.act(actor, action, index).await?,
+            Event::Wait(span) => self.app.advance(span),
+            Event::StealCookie if self.threat == Threat::StaleCookie => {
+                self.app.advance(FRESH);
+                self.browsers[1].visit.session = self.browsers[0].visit.session.clone();
+                self.sign_in(Actor::Owner, &address.to_string(), false, Some(index).filter(|it| it.index(2) == 0))
+                    .await;
+            }
+            Event::StealCookie => {}
+            Event::StrangerFloods => self.flood(index).await?,
+            Event::OperatorResets => {
+                portal.reset_factors(&address).await.done();
+                self.set_status(Status::Removed, |_| true);
+                self.revoke_access();
+            }
+            Event::OperatorRemoves => {
+                let at = self.choose(index, |it| it.status != Status::Removed)?;
+                portal.remove_factor_for_operator(&address, self.credentials[at].id).await.done();
+                self.credentials[at].status = Status::Removed;
+            }
+            Event::OperatorApproves => {
+                let at = self.choose(index, |it| it.holder == Actor::Owner && matches!(it.device, Device::Key(_)))?;
+                portal.approve_key_for_operator(&address, &self.fingerprint(at).await?).await.done();
+                self.record_approval(at);
+            }
+            Event::OperatorSetsAddress => {
+                self.record_address(format!("step{}@example.org", self.step));
+                portal.set_address_for_operator(&address, &self.mail_address()).await.done();
+                self.revoke_access();
+                self.use_up_links(0);
+            }
+            Event::OwnerRecovers => {
+                let ticket = self.app.recovery_ticket(&self.address).await;
+                self.sign_in(Actor::Attacker, &address.to_string(), false, None).await;
+                let browser = self.app.visitor().await;
+                let signed_in = accepted(browser.redeem(&ticket).await)?;
+                self.set_status(Status::Removed, |it| it.status == Status::Suspended);
+                self.revoke_access();
+                self.use_up_links(0);
+                self.open_session(Actor::Owner, &browser, signed_in);
+                self.change(Actor::Owner, *index.get(&[Action::AddKey, Action::AddTotp]), index).await?;
+            }
+            Event::BackUp => self.backup = Some(back_up(&portal, self.app.now()).await),
+            Event::RestoreBackup => {
+                restore_over(&*self.app.store, self.backup.as_ref()?, self.app.now()).await.expect("a restore");
+            }
+        }
+        Some(())
+    }
+
+    /// Collects the links of new emails, and waits for the next TOTP step.
+    async fn next_step(&mut self) {
+        let emails = self.app.letters().await;
+        for email in &emails[std::mem::replace(&mut self.emails_read, emails.len())..] {
+            // A digest arrives after the steps that it is about; `reports.rs` tests its link.
+            let ticket = ticket_of(email).filter(|_| !email.subject.expose().contains(words().digest.title));
+            let works_until = Some(email.written_at + HOUR * 24 * 7);
+            self.links.extend(ticket.map(|ticket| Link { ticket, step: self.step, works_until }));
+        }
+        self.step += 1;
+        self.app.advance(MINUTE / 2);
+    }
+
+    async fn check_invariants(&self) {
+        for session in &self.sessions[..self.revoked.0] {
+            assert!(!session.is_admitted().await, "G3, G4: a revoked session works");
+        }
+        for password in &self.app_passwords[..self.revoked.1] {
+            assert!(send(&self.app, WIKI, password).await.is_err(), "G3, G4: a revoked app password works");
+        }
+        for factor in self.account().await.factors {
+            let credential =
+                self.credentials.iter().rfind(|it| it.id.to_string() == factor.id).expect("a known factor");
+            let status = if factor.suspended { Status::Suspended } else { Status::Usable };
+            assert_eq!(status, credential.status, "G3, G4: the status of a {}", factor.kind);
+        }
+        let Some(state) = accepted(self.app.portal.load_visit_state(&self.browsers[1].visit).await) else { return };
+        if self.threat == Threat::RelayedCodes && self.first_key == Some(Actor::Owner) {
+            assert!(state.level.number() < 3, "G2: relayed codes reached level 3");
+        }
+        if matches!(self.app.portal.totp_status(&state).done(), TotpStatus::Waiting(_)) {
+            assert_eq!(self.enrolling, Some(state.session.handle), "the attacker sees another session's secret");
+        }
+    }
+}
+
+fn event() -> impl Strategy<Value = Event> {
+    use Action::{
+        AddHotp, AddKey, AddTotp, Approve, BeginTotp, ChangeAddress, CreateAppPassword, Keep, Remove, Report,
+        RestoreAddress, SignIn, SignInAndTrust, SignInWithPasskey, SignUpWithFormerAddress, StepUp,
+    };
+    use Event::{
+        BackUp, OperatorApproves, OperatorRemoves, OperatorResets, OperatorSetsAddress, OwnerRecovers, RestoreBackup,
+        StrangerFloods,
+    };
+    let action = prop_oneof![
+        30 => select(&[SignIn, StepUp, BeginTotp, AddKey, Report, Keep][..]),
+        30 => select(&[SignInAndTrust, SignInWithPasskey, SignUpWithFormerAddress, AddTotp, AddHotp, Remove, Approve, CreateAppPassword, ChangeAddress, RestoreAddress][..]),
+        1 => select(&[Action::RenewRecoveryCodes, Action::DeleteAccount][..]),
+    ];
+    prop_oneof![
+        24 => (select(&[Actor::Owner, Actor::Attacker][..]), action).prop_map(|(actor, action)| Event::Act(actor, action)),
+        2 => select(&[11, 65, 6 * 24 * 60, 8 * 24 * 60][..]).prop_map(|minutes| Event::Wait(Duration::from_mins(minutes))),
+        3 => select(&[Event::StealCookie, Event::StealCookie, OwnerRecovers][..]),
+        4 => select(&[StrangerFloods, OperatorResets, OperatorRemoves, OperatorApproves, OperatorSetsAddress, BackUp, RestoreBackup][..]),
+    ]
+}
+
+/// Runs random sequences of up to 40 events against an account that begins with a TOTP app, a key or both.
+fn check(threat: Threat, cases: u32) {
+    let factors = select(vec![vec![Action::AddTotp], vec![Action::AddKey], vec![Action::AddTotp, Action::AddKey]]);
+    let events = prop::collection::vec((event(), any::<Index>()), 1..=40);
+    let runtime = tokio::runtime::Builder::new_current_thread().build().expect("a runtime");
+    let config = ProptestConfig { cases, failure_persistence: None, ..ProptestConfig::default() };
+    proptest!(config, |(factors in factors, age_days in select(&[0, 8][..]), events in events)| {
+        runtime.block_on(Box::pin(run(threat, &factors, age_days, &events)));
+    });
+}
+
+async fn run(threat: Threat, factors: &[Action], age_days: u32, events: &[(Event, Index)]) {
+    let mut model = Model::new(threat).await;
+    for action in factors {
+        model.next_step().await;
+        model.enrol(Actor::Owner, *action, &model.browsers[0].clone()).await.expect("the first factors");
+    }
+    model.next_step().await;
+    model.app.advance(HOUR * 24 * age_days);
+    for (event, index) in events {
+        model.apply(*event, *index).await;
+        if model.is_over {
+            break;
+        }
+        model.next_step().await;
+        model.check_invariants().await;
+    }
+}
+
+#[test]
+fn guarantees_hold_in_a_few_sequences() {
+    for threat in [Threat::MailboxOnly, Threat::RelayedCodes, Threat::StaleCookie] {
+        check(threat, 8);
+    }
+}
+
+#[test]
+fn slow_guarantees_hold_against_a_mailbox_reader() {
+    check(Threat::MailboxOnly, 100);
+}
+
+#[test]
+fn slow_guarantees_hold_against_relayed_codes() {
+    check(Threat::RelayedCodes, 200);
+}
+
+#[test]
+fn slow_guarantees_hold_against_a_stale_cookie() {
+    check(Threat::StaleCookie, 100);
+}

@@ -1,0 +1,73 @@
+//! Emailed links and public pages work whatever cookie the browser has.
+
+use postern_app::letter::CodeForm;
+use postern_app::words::not_me;
+use testkit::app::{Backend, TestApp};
+use testkit::browser::Browser;
+
+use super::accounts::{ADA, GRACE, Owner, code_after, emailed_link, forms, signed_in};
+
+#[derive(Clone, Copy, Debug)]
+enum Cookie {
+    None,
+    Live,
+    Expired,
+    Revoked,
+}
+
+const COOKIES: [Cookie; 4] = [Cookie::None, Cookie::Live, Cookie::Expired, Cookie::Revoked];
+
+/// Returns the owner's browser with its cookie in this state.
+async fn with_cookie(app: &TestApp, owner: &Owner, address: &str, cookie: Cookie) -> Browser {
+    match cookie {
+        Cookie::None => return app.browser(),
+        Cookie::Live => {}
+        Cookie::Expired => app.advance(2 * 3600),
+        Cookie::Revoked => _ = owner.again(app, address).await.post_form(forms::END_OTHERS, &[]).await,
+    }
+    owner.browser.clone()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn public_pages_and_report_link_work_with_any_cookie() {
+    for cookie in COOKIES {
+        let app = TestApp::open(Backend::Embedded).await;
+        let browser = with_cookie(&app, &Owner::of(&app, ADA).await, ADA, cookie).await;
+        let link = emailed_link(&app, ADA, "A factor was added").await;
+        for path in ["/", "/vault", "/recover", &link].into_iter().chain(CodeForm::ALL.map(CodeForm::path)) {
+            let page = browser.clone().open(path).await;
+            let needs_account = path.starts_with("/account") || path == "/step-up";
+            let offers_sign_in = needs_account && page.has_form("/forms/session/begin");
+            assert!(page.status == 200 || offers_sign_in, "{path}, {cookie:?}: {}", page.text());
+            app.advance(3);
+        }
+        let mut browser = browser;
+        let page = browser.open(&link).await;
+        browser.submit(&page, "/forms/not-me", &[]).await.page(200, not_me::words().done_heading);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn report_succeeds_if_the_session_is_revoked_while_its_page_is_open() {
+    let app = TestApp::open(Backend::Embedded).await;
+    let mut victim = signed_in(&app, ADA).await;
+    let page = victim.open(&emailed_link(&app, ADA, "account was created").await).await;
+    signed_in(&app, ADA).await.post_form(forms::END_OTHERS, &[]).await;
+    victim.submit(&page, "/forms/not-me", &[]).await.page(200, not_me::words().done_heading);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn former_address_is_restored_with_any_cookie() {
+    for cookie in COOKIES {
+        let app = TestApp::open(Backend::Embedded).await;
+        let mut owner = Owner::of(&app, ADA).await;
+        app.advance(30);
+        owner.browser.post_form(forms::ADDRESS_SEND, &[("address", GRACE)]).await;
+        owner.browser.post_form(forms::ADDRESS_CHECK, &[("code", &code_after(&app, GRACE, 0).await)]).await;
+        let mut browser = with_cookie(&app, &owner, GRACE, cookie).await;
+        let page = browser.open(&emailed_link(&app, ADA, "was changed").await).await;
+        let page = browser.submit(&page, "/forms/not-me/restore", &[]).await;
+        let account = browser.submit(&page, forms::TOTP, &[("code", &owner.next_code(&app))]).await;
+        assert!(account.path == "/account" && account.text().contains(ADA), "{cookie:?}: {}", account.text());
+    }
+}
