@@ -39,8 +39,8 @@ test("ending all other sessions keeps the current one", async ({ visitor, newVis
   await expect(account.sessions).toHaveCount(1);
   await expect(account.page.getByRole("link", { name: "End all other sessions" })).toHaveCount(0);
   for (const one of others) {
-    await one.overview.open();
-    await one.overview.expectHeading("You are signed out");
+    await one.account.open();
+    await one.account.expectHeading("You are signed out");
   }
   await endSessions.open();
   await expect(endSessions.page.getByText("You are signed in only here.")).toBeVisible();
@@ -57,7 +57,7 @@ test("adding the first second factor ends other sessions and rejects their forms
   await expect(visitor.account.events.filter({ hasText: "Data exported" })).toHaveCount(0);
 });
 
-test("reporting a change by its email link ends all sessions and freezes the account", async ({ visitor, newVisitor, mail }) => {
+test("reporting a change by its email link ends all sessions and suspends the factor", async ({ visitor, newVisitor, mail }) => {
   const { account } = visitor;
   await visitor.signInByEmail();
   await visitor.enrolTotp();
@@ -73,34 +73,23 @@ test("reporting a change by its email link ends all sessions and freezes the acc
   await account.reload();
   await account.expectAddress(ADA);
   await notMe.press("This wasn’t me");
-  await notMe.expectHeading("Your account is frozen");
-  await mail?.read(ADA, /: Your account is frozen for 24 hours$/);
+  await notMe.expectHeading("Everyone has been signed out");
+  await mail?.read(ADA, /: Everyone was signed out of your account$/);
   await account.reload();
   await account.expectHeading("You are signed out");
 
-  // The app was added within the last hour, so it was removed as well.
   await third.signInByEmail();
-  await third.account.expectMessage(/Changes are frozen until/, "You can still view your account and end sessions.");
-  await expect(third.account.offer).toHaveCount(0);
-  for (const gone of ["Rename or remove", "Get recovery codes", "Change email address", "Delete account", "Add another factor"]) {
-    await expect(third.account.page.getByText(gone)).toHaveCount(0);
-  }
-  await expect(third.account.events.filter({ hasText: "\u201cThis wasn\u2019t me\u201d" })).toHaveCount(1);
-  // A page that is still open, or is opened by its address, cannot make changes either.
-  await third.changeAddress.open();
-  await third.changeAddress.requestCode("eve@example.org");
-  await third.account.expectHeading("Your account");
-  await third.account.expectMessage(/Changes are frozen until/);
+  await third.signIn.expectHeading("You need a recovery link");
 });
 
-test("reporting a change from the signed-in browser confirms the freeze and signs out", async ({ visitor, mail }) => {
+test("reporting a change from the signed-in browser shows the result and signs out", async ({ visitor, mail }) => {
   await visitor.signInByEmail();
   const email = await mail?.read(ADA, /: Your account was created$/);
   const link = new URL(email?.text?.match(/^http\S+ticket=\S+$/m)?.[0] ?? "");
   const notMe = visitor.at(link.pathname + link.search);
   await notMe.open();
   await notMe.press("This wasn’t me");
-  await notMe.expectHeading("Your account is frozen");
+  await notMe.expectHeading("Everyone has been signed out");
   await visitor.account.open();
   await visitor.signIn.expectHeading("Sign in");
 });

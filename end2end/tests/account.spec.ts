@@ -13,7 +13,7 @@ for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
     test.use({ javaScriptEnabled });
 
-    test("after an account is deleted, the next sign-in creates an empty one", async ({ visitor, mail }) => {
+    test("after an account is deleted and its address released, the next sign-in creates an empty one", async ({ visitor, mail }) => {
       const { account, deleteAccount, signIn } = visitor;
       await visitor.signInByEmail();
       const app = await visitor.enrolTotp();
@@ -23,6 +23,7 @@ for (const javaScriptEnabled of [true, false]) {
       await deleteAccount.expectMessage("The email address is missing.");
       await deleteAccount.type(GRACE);
       await deleteAccount.expectMessage("That is not the email address of this account.");
+      await visitor.page.getByLabel("Allow a new account with this address").check();
       await deleteAccount.type("Ada@Example.ORG");
       await signIn.expectMessage("Your account and all its data have been deleted.");
       const email = await mail?.read(ADA, /: Your account was deleted$/);

@@ -36,8 +36,8 @@ test("verifying a key raises the session to level 3 and rotates its id", async (
   await expect(overview.method("Security key")).toContainText(/Verified at \d\d:\d\d/);
   const thief = await newVisitor();
   await thief.page.context().addCookies([{ name: "postern", value: before?.value ?? "", url: portal.origin }]);
-  await thief.overview.open();
-  await thief.overview.expectHeading(texts.sessionEnded);
+  await thief.account.open();
+  await thief.account.expectHeading(texts.sessionEnded);
 });
 
 test("failed user verification shows an error, and the next attempt succeeds", async ({ visitor: { securityKeys: keys, page } }) => {

@@ -25,15 +25,11 @@ test("ending a session discards its factors, and a new one starts at level 0", a
   await totp.expectHeading(texts.setUpTotp);
 });
 
-test("an unknown session cookie gets 401 and is not adopted", async ({ visitor, portal }) => {
+test("an unknown session cookie is replaced, not adopted", async ({ visitor, portal }) => {
   const { overview, emailCode, page } = visitor;
   const unknown = { name: "postern", value: "AAAAAAAAAAAAAAAAAAAAAA", url: portal.origin };
   await page.context().addCookies([unknown]);
-  await emailCode.open();
-  await emailCode.expectHeading(texts.sessionEnded);
-  expect(visitor.monitor.document(page).status).toBe(401);
-  expect((await page.context().cookies())[0]?.value).toBe(unknown.value);
-  await emailCode.press(texts.begin);
+  await overview.open();
   await overview.expectHeading(texts.walkthrough);
   expect((await page.context().cookies())[0]?.value).not.toBe(unknown.value);
   await emailCode.open();
@@ -48,8 +44,8 @@ test("raising the level rotates the session id and invalidates the old one", asy
   expect(after?.value).not.toBe(before?.value);
   const thief = await newVisitor();
   await thief.page.context().addCookies([{ name: "postern", value: before?.value ?? "", url: portal.origin }]);
-  await thief.overview.open();
-  await thief.overview.expectHeading(texts.sessionEnded);
+  await thief.account.open();
+  await thief.account.expectHeading(texts.sessionEnded);
 });
 
 test("back, forward and reload do not resubmit a form", async ({ visitor }) => {

@@ -1,7 +1,7 @@
 // Scenarios for the pages of an account, in every state that a person can reach within minutes.
 import { hotpCode } from "../fixtures/authenticator.ts";
 import { SecurityKey } from "../fixtures/security-key.ts";
-import { ADA, type Visitor } from "../pages/visitor.ts";
+import { ADA } from "../pages/visitor.ts";
 import type { Scenario } from "./scenarios.ts";
 import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
@@ -169,30 +169,7 @@ export const accountScenarios: Record<string, Scenario> = {
     await checkpoint("keep-exists");
   },
 
-  async "account freeze"(visitor, checkpoint) {
-    const { outbox, account } = visitor;
-    await visitor.at("/not-me?ticket=abc").open();
-    await checkpoint("not-me-gone");
-    await visitor.signInByEmail();
-    await visitor.enrolTotp();
-    await outbox.open();
-    await checkpoint("outbox-news");
-    const notMe = visitor.at(await linkIn(visitor));
-    await notMe.open();
-    await checkpoint("not-me");
-    await notMe.press("This wasn’t me");
-    await checkpoint("not-me-done");
-    await account.open();
-    await checkpoint("message-signed-out");
-  },
 };
-
-/** Returns the link in the newest notification. */
-async function linkIn({ outbox }: Visitor): Promise<string> {
-  const text = await outbox.page.getByRole("main").innerText();
-  const { pathname, search } = new URL(text.match(/http\S+\/not-me\?ticket=\S+/)?.[0] ?? "");
-  return pathname + search;
-}
 
 function otherThan(code: string): string {
   return code.slice(0, -1) + ((Number(code.at(-1)) + 1) % 10);

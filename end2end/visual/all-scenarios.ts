@@ -2,8 +2,9 @@
 import { accountScenarios } from "./account-scenarios.ts";
 import { clientScenarios } from "./client-scenarios.ts";
 import { quorumScenarios } from "./quorum-scenarios.ts";
+import { recoveryScenarios } from "./recovery-scenarios.ts";
 import { referenceScenarios } from "./reference-scenarios.ts";
 import { vaultScenarios } from "./vault-scenarios.ts";
 import { visitScenarios } from "./scenarios.ts";
 
-export const allScenarios = Object.entries({ ...visitScenarios, ...accountScenarios, ...clientScenarios, ...vaultScenarios, ...quorumScenarios, ...referenceScenarios });
+export const allScenarios = Object.entries({ ...visitScenarios, ...accountScenarios, ...recoveryScenarios, ...clientScenarios, ...vaultScenarios, ...quorumScenarios, ...referenceScenarios });

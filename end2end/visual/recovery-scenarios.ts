@@ -1,0 +1,110 @@
+// Scenarios for regaining an account: reports, the review of suspended factors, key approval and recovery links.
+import { expect } from "@playwright/test";
+import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
+import { SecurityKey } from "../fixtures/security-key.ts";
+import { ADA, type Visitor } from "../pages/visitor.ts";
+import type { Scenario } from "./scenarios.ts";
+
+export const review: Scenario = async (visitor, checkpoint) => {
+  const { account, page } = visitor;
+  await visitor.at("/not-me?ticket=abc").open();
+  await checkpoint("not-me-gone");
+  await visitor.signInByEmail();
+  const app = await visitor.enrolTotp();
+  await visitor.enrolHotp();
+  const link = await reportLink(visitor, /use “Counter token”|Sie können „Zähler-Token“/);
+  await checkpoint("outbox-news");
+  await visitor.at(link).open();
+  await checkpoint("not-me");
+  await submit(visitor, "/forms/not-me");
+  await checkpoint("not-me-done");
+  await visitor.signInByEmail();
+  await visitor.stepUp.type(app.next());
+  await expect(page.locator("#suspended li")).toHaveCount(1);
+  await checkpoint("account-review");
+  await submit(visitor, "/forms/account/keep-factor");
+  await expect(page.locator("#suspended")).toHaveCount(0);
+  await expect(account.factors).toHaveCount(2);
+};
+
+export const recoveryLink: Scenario = async (visitor, checkpoint, portal) => {
+  await visitor.signInByEmail();
+  await visitor.enrolTotp();
+  portal.accounts("reset-factors", ADA, "--yes");
+  await visitor.account.open();
+  await checkpoint("message-signed-out");
+  await visitor.signInByEmail();
+  await expect(visitor.stepUp.code).toHaveCount(0);
+  await checkpoint("sign-in-needs-recovery");
+  const link = visitor.at(portal.accounts("recovery-link", ADA).url ?? "");
+  await link.open();
+  await checkpoint("recover");
+  await submit(visitor, "/forms/recover");
+  await visitor.signIn.type(await visitor.readCode());
+  await checkpoint("recover-enrol");
+  await visitor.enrolTotp();
+  await expect(visitor.account.factors).toHaveCount(1);
+  await link.open();
+  await expect(visitor.page.locator('form[action="/forms/recover"]')).toHaveCount(0);
+  await checkpoint("recover-used");
+};
+
+export const keyApproval: Scenario = async (visitor, checkpoint, portal) => {
+  const { account, securityKeys, page } = visitor;
+  await visitor.signInByEmail();
+  const app = await visitor.enrolTotp();
+  const lost = await SecurityKey.plugIn(page);
+  await securityKeys.open();
+  await securityKeys.register("Lost key");
+  await lost.unplug();
+  await account.signOut();
+  await visitor.signInByEmail();
+  await visitor.at("/sign-in?with=totp").open();
+  await visitor.stepUp.type(app.next());
+  await SecurityKey.plugIn(page);
+  await securityKeys.open();
+  await securityKeys.register("New key");
+  const fingerprint = await page.locator("#factors code").innerText();
+  await checkpoint("account-unapproved-key");
+  await submit(visitor, "/forms/account/approve-key");
+  await expect(page).toHaveURL("/step-up");
+  await checkpoint("step-up-approved-key");
+  portal.accounts("approve-key", ADA, fingerprint);
+  await account.open();
+  await expect(page.locator("#factors code")).toHaveCount(0);
+};
+
+export const addressRestore: Scenario = async (visitor, checkpoint, portal) => {
+  await visitor.signInByEmail();
+  portal.clock.advance(COOLDOWN_SECONDS);
+  await visitor.changeAddress.open();
+  await visitor.changeAddress.requestCode("eve@example.org");
+  await visitor.changeAddress.type(await visitor.readCode("eve@example.org"));
+  await visitor.at(await reportLink(visitor, /also restore|E-Mail-Adresse wiederherstellen/)).open();
+  await checkpoint("not-me-address");
+  await submit(visitor, "/forms/not-me/restore");
+  await expect(visitor.page.locator(".note.done")).toBeVisible();
+  expect(portal.accounts("show", ADA).address).toBe(ADA);
+};
+
+export const recoveryScenarios: Record<string, Scenario> = {
+  "report and review": review,
+  "recovery link": recoveryLink,
+  "key approval": keyApproval,
+  "address restore": addressRestore,
+};
+
+/** Presses the button of a form with the keyboard. */
+function submit({ account, page }: Visitor, action: string) {
+  return account.navigate(() => page.locator(`form[action="${action}"] button`).press("Enter"));
+}
+
+/** Waits for a notification in the demo's outbox, and returns its link. */
+async function reportLink({ outbox, page }: Visitor, hasText: RegExp): Promise<string> {
+  const email = page.getByRole("article").filter({ hasText });
+  await expect(async () => {
+    await outbox.open();
+    expect(await email.count()).toBe(1);
+  }).toPass();
+  return (await email.textContent())?.match(/\/not-me\?ticket=[\w-]+/)?.[0] ?? "";
+}
