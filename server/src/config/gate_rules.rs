@@ -84,7 +84,8 @@ impl RulesReader<'_> {
         // Their positions are right only if no rule was left out.
         if rules.len() == places.len() {
             for (at, earlier) in Rules::new(rules.clone()).unreachable() {
-                let what = format!("never decides, because rule {} before it covers all of it", earlier + 1);
+                let what =
+                    format!("is shadowed: rule {} before it covers all of it or makes part of it public", earlier + 1);
                 let right = "Put special rules before general ones";
                 self.wrong(&format!("rule {}", at + 1), places[at], InvalidValue::new(what, right));
             }

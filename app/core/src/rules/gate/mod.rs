@@ -182,10 +182,11 @@ impl Rules {
         Err(if covered.is_empty() { Unmatched::NoRule } else { Unmatched::AmbiguousPath })
     }
 
-    /// Returns the positions of rules that never decide, each with that of the earlier rule that covers all of it.
+    /// Returns the positions of shadowed rules, each with that of the earlier rule that covers all of it or makes one of
+    /// its restricted hosts or paths public.
     pub fn unreachable(&self) -> Vec<(usize, usize)> {
         let covering = |(at, rule): (usize, &Rule)| {
-            let earlier = self.0[..at].iter().position(|earlier| earlier.covers_all_of(rule));
+            let earlier = self.0[..at].iter().position(|earlier| earlier.shadows(rule));
             earlier.map(|earlier| (at, earlier))
         };
         self.0.iter().enumerate().filter_map(covering).collect()
@@ -211,12 +212,17 @@ impl Rule {
             && (self.methods.is_empty() || self.methods.iter().any(|own| own.covers(method)))
     }
 
-    fn covers_all_of(&self, other: &Self) -> bool {
-        let covers_path = |path: &PathPrefix| self.paths.iter().any(|own| own.covers_all_of(path));
-        let covers_method = |method: &Method| self.methods.iter().any(|own| own.covers(method));
-        other.hosts.iter().all(|host| self.hosts.iter().any(|own| own.covers_all_of(host)))
-            && (self.paths.is_empty() || (!other.paths.is_empty() && other.paths.iter().all(covers_path)))
-            && (self.methods.is_empty() || (!other.methods.is_empty() && other.methods.iter().all(covers_method)))
+    fn shadows(&self, later: &Self) -> bool {
+        // One entry is enough if the mistake would open it.
+        let opens = self.requirement().is_none() && later.requirement().is_some();
+        let is_enough = |covered: usize, of: usize| covered > 0 && (opens || covered == of);
+        let hosts = later.hosts.iter().filter(|host| self.hosts.iter().any(|own| own.covers_all_of(host)));
+        let paths = later.paths.iter().filter(|path| self.paths.iter().any(|own| own.covers_all_of(path)));
+        let methods = later.methods.iter().filter(|method| self.methods.iter().any(|own| own.covers(method)));
+        let has_all_paths = self.paths.is_empty() || self.paths.iter().any(|path| path.depth() == 0);
+        is_enough(hosts.count(), later.hosts.len())
+            && (has_all_paths || is_enough(paths.count(), later.paths.len()))
+            && (self.methods.is_empty() || is_enough(methods.count(), later.methods.len()))
     }
 }
 

@@ -8,8 +8,9 @@ use std::borrow::Cow;
 
 use percent_encoding::percent_decode_str;
 
-/// Characters that can change the structure of a decoded path, then the Unicode compatibility forms of `.`, `/` and `\`.
-const DELIMITERS: &str = "%/\\;?#\u{2024}\u{2025}\u{fe30}\u{fe52}\u{ff0e}\u{ff0f}\u{fe68}\u{ff3c}";
+/// Characters that can change the structure of a decoded path, then Unicode compatibility forms of them and of `.`.
+const DELIMITERS: &str = "%/\\;?#\u{2024}\u{2025}\u{fe30}\u{fe52}\u{ff0e}\u{ff0f}\u{fe68}\u{ff3c}\
+                          \u{fe6a}\u{ff05}\u{37e}\u{fe54}\u{ff1b}\u{fe56}\u{ff1f}\u{fe5f}\u{ff03}";
 
 /// The beginning of a path, of whole segments: `/admin` covers `/admin` and `/admin/users`, not `/administrator`.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -215,6 +215,18 @@ fn rule_is_unreachable_only_if_its_hosts_paths_and_methods_are_all_covered() {
 }
 
 #[test]
+fn public_rule_shadows_a_restricted_rule_by_one_host_or_path() {
+    let is_shadowed = |public: &[&str], restricted_paths: &[&str]| {
+        let later = rule(&["a.example.org", "b.example.org"], restricted_paths, &[], restricted(2));
+        Rules::new(vec![rule(&["a.example.org"], public, &[], Access::Public), later]).unreachable() == [(1, 0)]
+    };
+    assert!(is_shadowed(&["/"], &[]));
+    assert!(is_shadowed(&["/api"], &["/admin", "/api/admin"]));
+    assert!(!is_shadowed(&["/api"], &[]));
+    assert!(!is_shadowed(&["/api/health"], &["/api"]));
+}
+
+#[test]
 fn rule_that_an_earlier_one_covers_is_found() {
     let all = || rule(&["*.example.org"], &[], &[], restricted(1));
     let admin = || rule(&["wiki.example.org"], &["/admin/users"], &["GET"], restricted(3));
