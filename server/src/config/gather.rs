@@ -69,7 +69,7 @@ pub fn gather(given: &ConfigSources, mistakes: &mut Vec<Mistake>) -> Values {
         let is_in_file = matches!(source, Source::File { .. });
         if !text.trim().is_empty() {
             values.insert(setting.name, (text.into(), source));
-        } else if setting.secrecy == Secrecy::Is || (is_in_file && !setting.is_list) {
+        } else if setting.secrecy == Secrecy::Is || setting.file_of.is_some() || (is_in_file && !setting.is_list) {
             empty.push((setting, source));
         } else if is_in_file {
             values.insert(setting.name, (String::new().into(), source));

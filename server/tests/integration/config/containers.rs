@@ -118,7 +118,9 @@ fn files_with_secrets_that_others_may_read_are_named() {
 
 #[test]
 fn empty_and_short_secrets_are_mistakes() {
-    for name in ["POSTERN_CLIENTS_GATEWAY_KEY", "POSTERN_MASTER_KEY", "POSTERN_ADMIN_PASSWORD_HASH"] {
+    for name in
+        ["POSTERN_CLIENTS_GATEWAY_KEY", "POSTERN_MASTER_KEY", "POSTERN_MASTER_KEY_FILE", "POSTERN_ADMIN_PASSWORD_HASH"]
+    {
         for empty in ["", " ", "\t\n"] {
             let said = mistake(&[(name, empty)]);
             assert!(said.contains("is empty") && said.contains(name), "{said}");
