@@ -415,8 +415,10 @@ impl Restorer {
         if let Some(account) = &mut holder.account {
             account.forget_devices();
             account.app_passwords.clear();
+            account.recovery_link = None;
         }
-        for record in &mut holder.factors {
+        let suspended = holder.account.iter_mut().flat_map(|account| &mut account.suspended);
+        for record in holder.factors.iter_mut().chain(suspended) {
             if let Some(factor) = self.factors.of(&record.kind) {
                 record.state = factor.after_restore(&record.state, self.now)?;
             }

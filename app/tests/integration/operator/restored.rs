@@ -99,6 +99,17 @@ async fn restored_account_has_its_factors_and_no_sessions() {
 }
 
 #[tokio::test]
+async fn recovery_link_in_a_backup_is_void_because_it_may_have_been_redeemed() {
+    let app = TestApp::open().await;
+    app.account(ADA).await.pairs_app().await;
+    let link = app.portal.issue_recovery_link(&address(ADA)).await.expect("a link");
+    let (_, ticket) = link.url.expose().split_once("ticket=").expect("a ticket");
+    assert!(app.portal.read_recovery_link(ticket).await.is_ok());
+    let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
+    assert!(restored.portal.read_recovery_link(ticket).await.is_err());
+}
+
+#[tokio::test]
 async fn account_whose_index_entry_the_backup_lacks_gets_it_back() {
     let app = TestApp::open().await;
     app.account(ADA).await;
