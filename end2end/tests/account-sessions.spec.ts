@@ -27,7 +27,7 @@ test("a session ended from another browser gets 401 at its next request", { tag:
   await account.expectAddress(ADA);
 });
 
-test("ending all other sessions keeps the current one", async ({ visitor, newVisitor }) => {
+test("ending all other sessions keeps the current one", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const others = [await newVisitor(), await newVisitor()];
   for (const one of [visitor, ...others]) await one.signInByEmail();
   const { account, endSessions } = visitor;
@@ -46,7 +46,7 @@ test("ending all other sessions keeps the current one", async ({ visitor, newVis
   await expect(endSessions.page.getByText("You are signed in only here.")).toBeVisible();
 });
 
-test("adding the first second factor ends other sessions and rejects their forms", async ({ visitor, newVisitor }) => {
+test("adding the first second factor ends other sessions and rejects their forms", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const other = await newVisitor();
   await visitor.signInByEmail();
   await other.signInByEmail();
@@ -82,7 +82,7 @@ test("reporting a change by its email link ends all sessions and suspends the fa
   await third.signIn.expectHeading("You need a recovery link");
 });
 
-test("reporting a change from the signed-in browser shows the result and signs out", async ({ visitor, mail }) => {
+test("reporting a change from the signed-in browser shows the result and signs out", { tag: "@slow" }, async ({ visitor, mail }) => {
   await visitor.signInByEmail();
   const email = await mail?.read(ADA, /: Your account was created$/);
   const link = new URL(email?.text?.match(/^http\S+ticket=\S+$/m)?.[0] ?? "");
@@ -94,7 +94,7 @@ test("reporting a change from the signed-in browser shows the result and signs o
   await visitor.signIn.expectHeading("Sign in");
 });
 
-test("a truncated report link shows an error", async ({ visitor }) => {
+test("a truncated report link shows an error", { tag: "@slow" }, async ({ visitor }) => {
   for (const path of ["/not-me", "/not-me?ticket=", "/not-me?ticket=abc"]) {
     await visitor.at(path).open();
     await visitor.at(path).expectHeading("This link no longer works");

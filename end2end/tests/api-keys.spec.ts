@@ -82,7 +82,7 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-test("an unsaved secret can be replaced from the list of keys", async ({ visitor }) => {
+test("an unsaved secret can be replaced from the list of keys", { tag: "@slow" }, async ({ visitor }) => {
   const { clients, clientSecret } = visitor;
   await visitor.signInByEmail();
   const first = await visitor.createApiKey();
@@ -95,7 +95,7 @@ test("an unsaved secret can be replaced from the list of keys", async ({ visitor
   await clients.expectState(first.key, "active");
 });
 
-test("the copy button puts the secret on the clipboard", async ({ visitor }) => {
+test("the copy button puts the secret on the clipboard", { tag: "@slow" }, async ({ visitor }) => {
   const { rotateClient, page } = visitor;
   await visitor.signInByEmail();
   const pair = await visitor.createApiKey();

@@ -6,7 +6,7 @@ import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 /** Returns a code that differs in the last digit. */
 const wrong = (code: string) => code.slice(0, -1) + ((Number(code.at(-1)) + 1) % 10);
 
-test("an invalid address is rejected and stays in the field", async ({ visitor: { emailCode } }) => {
+test("an invalid address is rejected and stays in the field", { tag: "@slow" }, async ({ visitor: { emailCode } }) => {
   await emailCode.open();
   for (const [typed, told] of [
     ["", "Enter your email address."],
@@ -39,7 +39,7 @@ test("a wrong code uses an attempt, a malformed one does not, and the correct on
   await emailCode.expectMessage(texts.accepted);
 });
 
-test("five wrong attempts invalidate the code, and changing the address does not skip the cooldown", async ({ visitor }) => {
+test("five wrong attempts invalidate the code, and changing the address does not skip the cooldown", { tag: "@slow" }, async ({ visitor }) => {
   const { emailCode } = visitor;
   const code = await visitor.requestEmailCode();
   for (const left of ["4 attempts", "3 attempts", "2 attempts", "1 attempt"]) {
@@ -58,7 +58,7 @@ test("five wrong attempts invalidate the code, and changing the address does not
   await emailCode.expectMessage(texts.sentAMomentAgo, /You can send a new code in \d+ seconds/);
 });
 
-test("resending after the cooldown invalidates the previous code", async ({ visitor, portal }) => {
+test("resending after the cooldown invalidates the previous code", { tag: "@slow" }, async ({ visitor, portal }) => {
   await visitor.page.clock.install();
   const { emailCode, outbox } = visitor;
   const old = await visitor.requestEmailCode();
@@ -80,7 +80,7 @@ test("resending after the cooldown invalidates the previous code", async ({ visi
   await expect(outbox.emails).toHaveCount(2);
 });
 
-test("changing the address before confirmation invalidates the first code", async ({ visitor, portal }) => {
+test("changing the address before confirmation invalidates the first code", { tag: "@slow" }, async ({ visitor, portal }) => {
   const { emailCode } = visitor;
   const code = await visitor.requestEmailCode("ada@example.org");
   await emailCode.useAnotherAddress();
@@ -96,7 +96,7 @@ test("changing the address before confirmation invalidates the first code", asyn
   await emailCode.expectMessage(texts.wrongCode);
 });
 
-test("a code is accepted only in the browser that requested it", async ({ visitor, newVisitor }) => {
+test("a code is accepted only in the browser that requested it", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const code = await visitor.requestEmailCode();
   const other = await newVisitor();
   await other.requestEmailCode("eve@example.org");

@@ -49,7 +49,7 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-test("a counter above 2^53 is shown exactly", async ({ visitor: { hotp } }) => {
+test("a counter above 2^53 is shown exactly", { tag: "@slow" }, async ({ visitor: { hotp } }) => {
   await hotp.open();
   await hotp.choose("9007199254740993");
   const key = await hotp.key();

@@ -65,7 +65,7 @@ function settings(algorithm: TotpSettings["algorithm"]): TotpSettings[] {
   return all;
 }
 
-test("the QR code scans in the dark theme on a phone and contains the confirmed address", async ({ visitor }) => {
+test("the QR code scans in the dark theme on a phone and contains the confirmed address", { tag: "@slow" }, async ({ visitor }) => {
   await visitor.page.emulateMedia({ colorScheme: "dark" });
   await visitor.page.setViewportSize({ width: 390, height: 844 });
   await visitor.confirmAddress("ada+keys@example.org");

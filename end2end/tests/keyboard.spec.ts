@@ -9,7 +9,7 @@ import { texts } from "../pages/texts.ts";
 
 test.use({ javaScriptEnabled: false });
 
-test("email and TOTP verification work by keyboard", async ({ visitor }) => {
+test("email and TOTP verification work by keyboard", { tag: "@slow" }, async ({ visitor }) => {
   const { overview, emailCode, outbox, phone, totp, page } = visitor;
   await overview.open();
   await enter(overview, link(texts.toEmailCode));
@@ -227,7 +227,7 @@ test("the first Tab focuses the skip link", async ({ visitor: { totp, page } }) 
   await expect(button(texts.showQr)(totp)).toBeFocused();
 });
 
-test("TOTP settings can be chosen by keyboard", async ({ visitor: { totp, page } }) => {
+test("TOTP settings can be chosen by keyboard", { tag: "@slow" }, async ({ visitor: { totp, page } }) => {
   await totp.open();
   await tabTo(totp, page.locator("summary").filter({ hasText: "Advanced" }));
   await page.keyboard.press("Enter");
@@ -243,7 +243,7 @@ test("TOTP settings can be chosen by keyboard", async ({ visitor: { totp, page }
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
-  test("the menu opens and navigates by keyboard", async ({ visitor: { overview, page } }) => {
+  test("the menu opens and navigates by keyboard", { tag: "@slow" }, async ({ visitor: { overview, page } }) => {
     await overview.open();
     const menu = page.locator("summary").filter({ hasText: "Menu" });
     await tabTo(overview, menu);

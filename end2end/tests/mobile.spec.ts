@@ -5,7 +5,7 @@ import { texts } from "../pages/texts.ts";
 test.describe("a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("the code page keeps working after suspension, reload and tab restore", async ({ visitor }) => {
+  test("the code page keeps working after suspension, reload and tab restore", { tag: "@slow" }, async ({ visitor }) => {
     const { emailCode, page } = visitor;
     const code = await visitor.requestEmailCode();
     await emailCode.code.fill(code.slice(0, 3));

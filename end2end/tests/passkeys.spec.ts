@@ -50,7 +50,7 @@ test.describe("an account with a passkey", () => {
     await account.expectHeading("Your account");
   });
 
-  test("removes the passkey from the password manager when the factor is removed", async ({ visitor }) => {
+  test("removes the passkey from the password manager when the factor is removed", { tag: "@slow" }, async ({ visitor }) => {
     const { account, removeFactor, securityKeys: keys, page } = visitor;
     await visitor.signInByEmail();
     const key = await SecurityKey.plugIn(page, KINDS["this device"]);

@@ -125,7 +125,7 @@ test("live updates keep a custodian's input, and an expired code is replaced", {
   await expect(async () => expect(await dealer.shownCode()).toBe(app.next())).toPass();
 });
 
-test("invalid input is rejected in the browser, and the key is sent only for encrypted shares", async ({ visitor }) => {
+test("invalid input is rejected in the browser, and the key is sent only for encrypted shares", { tag: "@slow" }, async ({ visitor }) => {
   const { quorum, page, monitor } = visitor;
   await quorum.open();
   await quorum.type({ key: "not a key", custodians: 2, needed: 3 });
@@ -154,7 +154,7 @@ test("invalid input is rejected in the browser, and the key is sent only for enc
   expect(monitor.posts()).toBe(1);
 });
 
-test("a double click creates the shares only once", async ({ visitor: { quorum, page } }) => {
+test("a double click creates the shares only once", { tag: "@slow" }, async ({ visitor: { quorum, page } }) => {
   await quorum.open();
   await quorum.type({ key: KEY, custodians: 3, needed: 2 });
   const replaced = await page.evaluateHandle(() => {
@@ -195,7 +195,7 @@ test("answering a drill sends a signature and not the share", async ({ visitor }
   expect(posted[0]).not.toContain((shares[1] ?? "").slice(90, 130));
 });
 
-test("a share can be copied, downloaded, printed and read from an image", async ({ visitor }) => {
+test("a share can be copied, downloaded, printed and read from an image", { tag: "@slow" }, async ({ visitor }) => {
   const { quorum, quorumRequest, page } = visitor;
   await quorum.open();
   await quorum.type({ key: KEY, custodians: 3, needed: 2, names: ["Ada"] });

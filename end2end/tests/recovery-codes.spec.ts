@@ -52,7 +52,7 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-test("recovery codes can be copied, downloaded and printed without the rest of the page", async ({ visitor }) => {
+test("recovery codes can be copied, downloaded and printed without the rest of the page", { tag: "@slow" }, async ({ visitor }) => {
   const { account, recoveryCodes, page } = visitor;
   await visitor.signInByEmail();
   await visitor.enrolTotp();
@@ -89,7 +89,7 @@ test("recovery codes can be copied, downloaded and printed without the rest of t
   expect((await field.inputValue()).replaceAll(/\s/g, "")).toBe(codes.join(""));
 });
 
-test("navigating back to the recovery codes creates no new ones", async ({ visitor }) => {
+test("navigating back to the recovery codes creates no new ones", { tag: "@slow" }, async ({ visitor }) => {
   const { account, recoveryCodes, page } = visitor;
   await visitor.signInByEmail();
   await visitor.enrolTotp();

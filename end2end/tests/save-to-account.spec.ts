@@ -43,7 +43,7 @@ test("saving a session creates an account with its factors, and its app signs in
   await account.expectLevel(2, "email and a code, or a trusted browser");
 });
 
-test("an unselected factor is not saved to the account", async ({ visitor }) => {
+test("an unselected factor is not saved to the account", { tag: "@slow" }, async ({ visitor }) => {
   const { keep, account, totp, overview } = visitor;
   await visitor.confirmAddress();
   await visitor.enrolTotp();
@@ -59,7 +59,7 @@ test("an unselected factor is not saved to the account", async ({ visitor }) => 
   await expect(overview.page.getByRole("link", { name: "Save to an account" })).toHaveCount(0);
 });
 
-test("saving to an address with an account is rejected and adds no factors", async ({ visitor, newVisitor }) => {
+test("saving to an address with an account is rejected and adds no factors", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   await visitor.signInByEmail();
   const other = await newVisitor();
   const { keep, signIn } = other;
@@ -84,7 +84,7 @@ test("saving without a confirmed address links to email confirmation", async ({ 
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("a saved HOTP token signs in to the new account", async ({ visitor }) => {
+  test("a saved HOTP token signs in to the new account", { tag: "@slow" }, async ({ visitor }) => {
     const { overview, keep, account, signIn } = visitor;
     await visitor.confirmAddress();
     await visitor.enrolTotp();

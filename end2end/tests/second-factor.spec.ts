@@ -189,7 +189,7 @@ test("a cloned or unregistered security key does not sign in", { tag: "@redis" }
 });
 
 test.describe("without scripts", () => {
-  test("the security key challenge explains that it needs JavaScript, and the app signs in", async ({ visitor, newVisitor }) => {
+  test("the security key challenge explains that it needs JavaScript, and the app signs in", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
     const { account, securityKeys: keys, page } = visitor;
     await SecurityKey.plugIn(page);
     await visitor.signInByEmail();

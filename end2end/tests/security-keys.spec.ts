@@ -40,7 +40,7 @@ test("verifying a key raises the session to level 3 and rotates its id", async (
   await thief.account.expectHeading(texts.sessionEnded);
 });
 
-test("failed user verification shows an error, and the next attempt succeeds", async ({ visitor: { securityKeys: keys, page } }) => {
+test("failed user verification shows an error, and the next attempt succeeds", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   const first = await SecurityKey.plugIn(page, KINDS["a USB key with a PIN"]);
   await keys.open();
   await keys.register();
@@ -55,7 +55,7 @@ test("failed user verification shows an error, and the next attempt succeeds", a
   await keys.expectMessage("works.");
 });
 
-test("registering the same key twice is rejected", async ({ visitor: { securityKeys: keys, page } }) => {
+test("registering the same key twice is rejected", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   await SecurityKey.plugIn(page);
   await keys.open();
   await keys.register();
@@ -64,7 +64,7 @@ test("registering the same key twice is rejected", async ({ visitor: { securityK
   await expect(keys.keys).toHaveCount(1);
 });
 
-test("a clone with a lower signature counter is rejected, and the original still works", async ({ visitor: { securityKeys: keys, page } }) => {
+test("a clone with a lower signature counter is rejected, and the original still works", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   const key = await SecurityKey.plugIn(page);
   await keys.open();
   await keys.register("Blue key");
@@ -109,7 +109,7 @@ test("keys can be renamed, removed and registered again", async ({ visitor: { se
   expect(await second.credentials()).toHaveLength(2);
 });
 
-test("concurrent ceremonies in two tabs both succeed", async ({ visitor }) => {
+test("concurrent ceremonies in two tabs both succeed", { tag: "@slow" }, async ({ visitor }) => {
   const other = await visitor.newTab();
   await SecurityKey.plugIn(visitor.page, KINDS["a USB key with a PIN"]);
   await SecurityKey.plugIn(other.page, { transport: "nfc" });
@@ -132,7 +132,7 @@ test("concurrent ceremonies in two tabs both succeed", async ({ visitor }) => {
   await here.expectMessage("Here works.");
 });
 
-test("a replayed assertion is rejected as expired", async ({ visitor: { securityKeys: keys, page } }) => {
+test("a replayed assertion is rejected as expired", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   await SecurityKey.plugIn(page, { transport: "internal" });
   await keys.open();
   await keys.register();
@@ -144,7 +144,7 @@ test("a replayed assertion is rejected as expired", async ({ visitor: { security
   await keys.expectMessage("That request to your security key has expired.");
 });
 
-test("a truncated options response shows an error, and the next attempt succeeds", async ({ visitor: { securityKeys: keys, page } }) => {
+test("a truncated options response shows an error, and the next attempt succeeds", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   await SecurityKey.plugIn(page);
   await keys.open();
   await page.route("**/api/v1/security-keys/*", async (route) => route.fulfill({ response: await route.fetch(), body: "{" }));

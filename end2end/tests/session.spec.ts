@@ -48,7 +48,7 @@ test("raising the level rotates the session id and invalidates the old one", asy
   await thief.account.expectHeading(texts.sessionEnded);
 });
 
-test("back, forward and reload do not resubmit a form", async ({ visitor }) => {
+test("back, forward and reload do not resubmit a form", { tag: "@slow" }, async ({ visitor }) => {
   const { emailCode, overview, page } = visitor;
   await overview.open();
   await overview.continueTo(texts.toEmailCode);
@@ -65,7 +65,7 @@ test("back, forward and reload do not resubmit a form", async ({ visitor }) => {
   expect(visitor.monitor.posts()).toBe(posts);
 });
 
-test("reloading keeps each page's heading and a pending enrolment", async ({ visitor }) => {
+test("reloading keeps each page's heading and a pending enrolment", { tag: "@slow" }, async ({ visitor }) => {
   const { overview, emailCode, totp, clients, rotateClient, disableBySecret, outbox, phone } = visitor;
   await visitor.confirmAddress();
   await totp.open();
@@ -83,7 +83,7 @@ test("reloading keeps each page's heading and a pending enrolment", async ({ vis
   await totp.expectEnrolled();
 });
 
-test("a code entered again in a second tab is reported as used, and the address stays confirmed", async ({ visitor }) => {
+test("a code entered again in a second tab is reported as used, and the address stays confirmed", { tag: "@slow" }, async ({ visitor }) => {
   const code = await visitor.requestEmailCode();
   const other = await visitor.newTab();
   await other.emailCode.open();

@@ -63,7 +63,7 @@ test("a wrong code and another browser's code are rejected, and the correct one 
   await account.expectAddress(ADA);
 });
 
-test("changing the address sends no code until the cooldown ends", async ({ visitor: { signIn, account }, mail, portal }) => {
+test("changing the address sends no code until the cooldown ends", { tag: "@slow" }, async ({ visitor: { signIn, account }, mail, portal }) => {
   await signIn.open();
   await signIn.requestCode("nobody@example.org");
   await signIn.useAnotherAddress();
@@ -79,7 +79,7 @@ test("changing the address sends no code until the cooldown ends", async ({ visi
   await account.expectAddress(ADA);
 });
 
-test("known and unknown addresses get the same pages before verification", async ({ visitor, newVisitor, mail }) => {
+test("known and unknown addresses get the same pages before verification", { tag: "@slow" }, async ({ visitor, newVisitor, mail }) => {
   await visitor.signInByEmail(ADA);
   await visitor.enrolTotp();
   const seen = [];
@@ -107,7 +107,7 @@ async function asSomebodyElse({ signIn, page }: Visitor, address: string, mail: 
   return shown;
 }
 
-test("account pages redirect to sign-in when signed out, and the reverse when signed in", async ({ visitor }) => {
+test("account pages redirect to sign-in when signed out, and the reverse when signed in", { tag: "@slow" }, async ({ visitor }) => {
   const { signIn, account, overview } = visitor;
   for (const path of ["/account", "/account/sessions", "/account/address", "/account/delete", "/step-up"]) {
     await visitor.at(path).open();

@@ -14,7 +14,7 @@ async function pairs({ totp }: Visitor): Promise<TotpApp> {
   return app;
 }
 
-test("during enrolment, a wrong code, clock drift and ignored settings get different errors", async ({ visitor: { totp } }) => {
+test("during enrolment, a wrong code, clock drift and ignored settings get different errors", { tag: "@slow" }, async ({ visitor: { totp } }) => {
   await totp.open();
   await totp.choose({ algorithm: "SHA256", digits: 6, period: 30 });
   const app = new TotpApp(await totp.key(), { algorithm: "SHA256", digits: 6, period: 30 });
@@ -52,7 +52,7 @@ test("after five wrong codes, the correct code is rejected until the lockout end
   await totp.expectEnrolled();
 });
 
-test("after enrolment, a replayed code is rejected and clock drift is not revealed", async ({ visitor }) => {
+test("after enrolment, a replayed code is rejected and clock drift is not revealed", { tag: "@slow" }, async ({ visitor }) => {
   const { totp } = visitor;
   await totp.open();
   await totp.choose();
@@ -68,7 +68,7 @@ test("after enrolment, a replayed code is rejected and clock drift is not reveal
   await totp.expectMessage(texts.wrongCode);
 });
 
-test("an enrolled app can be renamed, and its codes are rejected after removal", async ({ visitor }) => {
+test("an enrolled app can be renamed, and its codes are rejected after removal", { tag: "@slow" }, async ({ visitor }) => {
   const { totp, overview } = visitor;
   const app = await pairs(visitor);
   await totp.rename("<b>Ada's</b> \"phone\" & more");
@@ -90,7 +90,7 @@ test("an enrolled app can be renamed, and its codes are rejected after removal",
   await totp.expectMessage(texts.wrongCode);
 });
 
-test("restarting enrolment replaces the key", async ({ visitor: { totp } }) => {
+test("restarting enrolment replaces the key", { tag: "@slow" }, async ({ visitor: { totp } }) => {
   await totp.open();
   await totp.choose();
   const old = new TotpApp(await totp.key());
@@ -104,7 +104,7 @@ test("restarting enrolment replaces the key", async ({ visitor: { totp } }) => {
   await totp.expectEnrolled();
 });
 
-test("a period out of range is rejected and the form keeps its values", async ({ visitor: { totp } }) => {
+test("a period out of range is rejected and the form keeps its values", { tag: "@slow" }, async ({ visitor: { totp } }) => {
   await totp.open();
   for (const period of [29, 61, 0, 999]) {
     await totp.choose({ algorithm: "SHA512", digits: 8, period });
@@ -114,7 +114,7 @@ test("a period out of range is rejected and the form keeps its values", async ({
   }
 });
 
-test("a stale tab cannot replace an app that another tab enrolled", async ({ visitor }) => {
+test("a stale tab cannot replace an app that another tab enrolled", { tag: "@slow" }, async ({ visitor }) => {
   await visitor.totp.open();
   const late = await visitor.newTab();
   await late.totp.open();
@@ -125,7 +125,7 @@ test("a stale tab cannot replace an app that another tab enrolled", async ({ vis
   await late.totp.expectMessage(texts.accepted);
 });
 
-test("two tabs show the same key, and the second use of a code is rejected", async ({ visitor }) => {
+test("two tabs show the same key, and the second use of a code is rejected", { tag: "@slow" }, async ({ visitor }) => {
   await visitor.totp.open();
   await visitor.totp.choose();
   const other = await visitor.newTab();
@@ -139,7 +139,7 @@ test("two tabs show the same key, and the second use of a code is rejected", asy
   await other.totp.expectMessage(texts.usedCode);
 });
 
-test("copying the key removes its spaces", async ({ visitor: { totp, page } }) => {
+test("copying the key removes its spaces", { tag: "@slow" }, async ({ visitor: { totp, page } }) => {
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await totp.open();
   await totp.choose();

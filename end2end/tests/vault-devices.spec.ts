@@ -88,7 +88,7 @@ test("an offline copy shows codes without a network and is deleted at sign-out",
   await expect.poll(() => storage(page)).toEqual({ workers: 0, caches: 0, databases: 0 });
 });
 
-test("a security key opens the offline copy, and clearing the checkbox deletes the copy", async ({ visitor, monitor }) => {
+test("a security key opens the offline copy, and clearing the checkbox deletes the copy", { tag: "@slow" }, async ({ visitor, monitor }) => {
   const { vault, securityKeys: keys, page } = visitor;
   await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
   await visitor.signInByEmail();

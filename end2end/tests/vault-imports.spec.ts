@@ -39,7 +39,7 @@ test("an encrypted Aegis export imports with its password and skips unsupported 
   await expect(vault.dialog.getByLabel("Digits")).toBeHidden();
 });
 
-test("a Google Authenticator export imports once all its QR codes are read", async ({ visitor }) => {
+test("a Google Authenticator export imports once all its QR codes are read", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.make();
@@ -97,7 +97,7 @@ test("an encrypted export decrypts with age and can be imported again", async ({
   expect(await vault.exportLinks()).toEqual(exported);
 });
 
-test("each kind of unreadable file gets its own error", async ({ visitor }) => {
+test("each kind of unreadable file gets its own error", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.make();

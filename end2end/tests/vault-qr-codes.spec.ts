@@ -50,7 +50,7 @@ test("a QR code in a file, a screenshot or the clipboard fills the entry form", 
   await vault.expectStatus("No QR code was found.");
 });
 
-test("an entry's QR code can be shown and read without newer browser APIs", async ({ visitor }) => {
+test("an entry's QR code can be shown and read without newer browser APIs", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.addInitScript(() => {
     Reflect.deleteProperty(globalThis, "OffscreenCanvas");
@@ -81,7 +81,7 @@ test("an entry's QR code can be shown and read without newer browser APIs", asyn
   await vault.expectCode("GitHub", new TotpApp(KEY));
 });
 
-test("the QR codes of all entries print without the rest of the page and can be imported", async ({ visitor }) => {
+test("the QR codes of all entries print without the rest of the page and can be imported", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.make();

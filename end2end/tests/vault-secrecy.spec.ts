@@ -95,7 +95,7 @@ test("tampered entries are marked, and the others still work", async ({ visitor,
   await expect(elsewhere.vault.rows).toHaveCount(7);
 });
 
-test("with 1,000 entries, only visible rows update and searching creates no elements", async ({ visitor, request }) => {
+test("with 1,000 entries, only visible rows update and searching creates no elements", { tag: "@slow" }, async ({ visitor, request }) => {
   const id = newUuid();
   const { own } = await identify(id);
   await keep(request, own.id, await Promise.all([...Array(1000).keys()].map((n) => seal(own, entry(n)))));
@@ -188,7 +188,7 @@ async function changes(page: Page, act: () => Promise<unknown>): Promise<{ rows:
   return seen.evaluate(({ rows, hidden, made }) => ({ rows: rows.size, hidden, made }));
 }
 
-test("closing a vault during a deletion does not reveal the entry afterwards", async ({ visitor: { vault, page } }) => {
+test("closing a vault during a deletion does not reveal the entry afterwards", { tag: "@slow" }, async ({ visitor: { vault, page } }) => {
   await vault.open();
   await vault.make();
   await vault.add({ key: SECRET, issuer: ISSUER });

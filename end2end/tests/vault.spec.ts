@@ -66,7 +66,7 @@ test("the current code can be copied, and the next one appears shortly before it
   await expect(field).toHaveValue(hotpCode(KEY, step));
 });
 
-test("a wrong device clock shows a warning and correct codes", async ({ visitor }) => {
+test("a wrong device clock shows a warning and correct codes", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.addInitScript(() => {
     const now = Date.now.bind(Date);
@@ -80,7 +80,7 @@ test("a wrong device clock shows a warning and correct codes", async ({ visitor 
   await vault.expectCode("GitHub", github);
 });
 
-test("closing a vault clears the search filter", async ({ visitor }) => {
+test("closing a vault clears the search filter", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.make();
@@ -135,7 +135,7 @@ test("a conflicting edit from another device is reported, and a deletion can be 
   await expect(other.vault.row("Mine")).toBeVisible();
 });
 
-test("a change whose response is lost is reconciled, and a deletion can still be undone", async ({ visitor }) => {
+test("a change whose response is lost is reconciled, and a deletion can still be undone", { tag: "@slow" }, async ({ visitor }) => {
   const { vault } = visitor;
   await vault.open();
   await vault.make();
@@ -172,7 +172,7 @@ test("a change whose response is lost is reconciled, and a deletion can still be
   await expect(async () => expect(await vault.code("Token")).toBe(hotpCode(OTHER, 1))).toPass();
 });
 
-test("leaving the page with an unsaved vault ID asks for confirmation", async ({ visitor }) => {
+test("leaving the page with an unsaved vault ID asks for confirmation", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.do("Create a vault");
@@ -192,7 +192,7 @@ test("leaving the page with an unsaved vault ID asks for confirmation", async ({
   expect(asked).toHaveLength(1);
 });
 
-test("concurrent HOTP requests from two browsers never get the same code", async ({ visitor, newVisitor }) => {
+test("concurrent HOTP requests from two browsers never get the same code", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   await visitor.vault.open();
   const id = await visitor.vault.make();
   await visitor.vault.add({ key: OTHER, issuer: "Token", type: "hotp", counter: 0 });
@@ -216,7 +216,7 @@ test("concurrent HOTP requests from two browsers never get the same code", async
   expect(both.flat().sort()).toEqual(expected.sort());
 });
 
-test("importing links skips invalid ones, and the export matches the valid ones", async ({ visitor, newVisitor }) => {
+test("importing links skips invalid ones, and the export matches the valid ones", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const { vault, page } = visitor;
   await vault.open();
   await vault.make();
@@ -253,7 +253,7 @@ test("importing links skips invalid ones, and the export matches the valid ones"
   expect(await elsewhere.vault.exportLinks()).toEqual(lines);
 });
 
-test("a mistyped vault ID is rejected, and its field is marked and focused", async ({ visitor, newVisitor }) => {
+test("a mistyped vault ID is rejected, and its field is marked and focused", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const { vault } = visitor;
   await vault.open();
   const id = await vault.make();
@@ -276,7 +276,7 @@ test("a mistyped vault ID is rejected, and its field is marked and focused", asy
   await expect(other.vault.row("GitHub")).toBeVisible();
 });
 
-test("a long list keeps its controls at the top, and deleting an entry focuses its neighbour", async ({ visitor }) => {
+test("a long list keeps its controls at the top, and deleting an entry focuses its neighbour", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.setViewportSize({ width: 390, height: 780 });
   await vault.open();
@@ -299,7 +299,7 @@ test("a long list keeps its controls at the top, and deleting an entry focuses i
   await expect(vault.row("Service 38").locator("[data-code]")).toBeFocused();
 });
 
-test("invalid input shows an error and stays in the form", async ({ visitor }) => {
+test("invalid input shows an error and stays in the form", { tag: "@slow" }, async ({ visitor }) => {
   const { vault } = visitor;
   await vault.open();
   await vault.openWith("not an id");
@@ -395,7 +395,7 @@ test("entries synchronise with the open2fa program in both directions", { tag: "
   }
 });
 
-test("an entry in the open2fa format keeps its code when it is converted", async ({ visitor: { vault } }) => {
+test("an entry in the open2fa format keeps its code when it is converted", { tag: "@slow" }, async ({ visitor: { vault } }) => {
   await vault.open();
   await vault.make();
   await vault.add({ key: KEY, account: "Shop", old: true });
