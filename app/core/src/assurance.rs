@@ -152,9 +152,9 @@ pub fn add_factor(
     record_addition(holder, &[id], now);
     // A mailbox reader can provoke a notification during a recovery. Its link must not suspend the new factor.
     if is_recovering(holder, by, now)
-        && let Some(account) = &mut holder.account
+        && let (Some(account), Some(factor)) = (&holder.account, holder.factors.last_mut())
     {
-        account.changes.void_links(now);
+        factor.provenance.added_by = account.changes.last_unreportable();
     }
     grade
 }

@@ -74,6 +74,11 @@ impl ChangeHistory {
         link.since.max(self.links_valid_from)
     }
 
+    /// Returns the highest number that no link can report.
+    pub const fn last_unreportable(&self) -> ChangeNumber {
+        ChangeNumber(self.links_valid_from.0 - 1)
+    }
+
     /// Returns whether a link was voided.
     pub fn is_void(&self, link: ReportScope) -> bool {
         link.issued < self.links_valid_from

@@ -379,5 +379,5 @@ async fn link_provoked_during_a_recovery_cannot_suspend_the_new_factor() {
     let link = ticket(&app).await;
     app.portal.read_ticket(&reader.visit, &link).await.done();
     ada.enrols_hotp().await;
-    assert_eq!(app.portal.report_unauthorized(&reader.visit, &link).await.refusal(), Refusal::TicketOver);
+    assert!(app.portal.report_unauthorized(&reader.visit, &link).await.done().suspended.is_empty());
 }

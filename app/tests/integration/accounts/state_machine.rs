@@ -125,6 +125,8 @@ struct Model {
     revoked: (usize, usize),
     /// The session that began the last TOTP enrolment.
     enrolling: Option<SessionHandle>,
+    /// The session, time and step of the last recovery. The factors that it enrols belong to that step.
+    recovery: Option<(SessionHandle, Timestamp, usize)>,
     backup: Option<Snapshot>,
     /// Who added the first key since the owner last gave up all approved keys. It is trusted on first use.
     first_key: Option<Actor>,
@@ -158,6 +160,7 @@ impl Model {
             app_passwords: Vec::new(),
             revoked: (0, 0),
             enrolling: None,
+            recovery: None,
             backup: None,
             first_key: None,
             is_over: false,
@@ -439,11 +442,13 @@ impl Model {
         if action == Action::AddKey {
             self.first_key.get_or_insert(actor);
         }
+        let recovery =
+            self.recovery.filter(|(session, at, _)| *session == visit.session.handle && self.app.now() <= *at + FRESH);
         self.credentials.push(Credential {
             id,
             device,
             holder: actor,
-            step: self.step,
+            step: recovery.map_or(self.step, |(.., step)| step),
             status: Status::Usable,
             is_approved_key,
         });
@@ -530,6 +535,7 @@ impl Model {
                 self.revoke_access();
                 self.use_up_links(0);
                 self.open_session(Actor::Owner, &browser, signed_in);
+                self.recovery = Some((self.browsers[0].visit.session.handle, self.app.now(), self.step));
                 self.change(Actor::Owner, *index.get(&[Action::AddKey, Action::AddTotp]), index).await?;
             }
             Event::BackUp => self.backup = Some(back_up(&portal, self.app.now()).await),
