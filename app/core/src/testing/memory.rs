@@ -75,7 +75,7 @@ impl MemoryStore {
     }
 
     /// While `down`, every call fails, as with an unreachable server. Any call of this method also ends
-    /// [`fail_after`](Self::go_down_after).
+    /// [`fail_after`](Self::fail_after).
     pub fn set_down(&self, down: bool) {
         self.down.store(down, Ordering::SeqCst);
         self.last_call.store(0, Ordering::SeqCst);
