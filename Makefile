@@ -61,8 +61,9 @@ format:
 # Fails if the tests build a dependency with other features than the binary, because `cargo run` would compile it again.
 DEPENDENCIES = cargo tree --locked --target host-tuple --prefix none --format '{p} {f}' $(1) | sed '/^postern/d; s/ (\*)$$//' | sort -u
 features:
-	$(call step,features,binary=$$($(call DEPENDENCIES,--edges no-dev)); tests=$$($(call DEPENDENCIES,--workspace)); \
-	if grep -Fxvf <(echo "$$tests") <<<"$$binary"; then echo 'Tests add features to these: see server/Cargo.toml'; exit 1; fi)
+	$(call step,features,for edges in build no-proc-macro; do \
+	binary=$$($(call DEPENDENCIES,-e normal -e $$edges)); tests=$$($(call DEPENDENCIES,--workspace -e normal -e dev -e $$edges)); \
+	if grep -Fxvf <(echo "$$tests") <<<"$$binary"; then echo 'Tests add features to these: see server/Cargo.toml'; exit 1; fi; done)
 
 build:
 	$(call step,build and lint,$(CARGO) build --locked --workspace --bins --tests --examples)
