@@ -2,7 +2,7 @@
 //! in this crate opens a socket or a file, or reads a clock; it reaches the outside through the traits in
 //! [`postern_core::port`].
 //!
-//! A module imports only modules that stand above it in this list (a test checks it):
+//! A module imports only modules that stand above it in this list:
 //!
 //! | module | contents |
 //! |---|---|

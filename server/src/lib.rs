@@ -1,6 +1,6 @@
 //! The server process. All sockets, files and clocks are in this crate; [`postern_app`] has none.
 //!
-//! Modules import only modules above them in this list (a test checks it):
+//! Modules import only modules above them in this list:
 //!
 //! | module | contents |
 //! |---|---|

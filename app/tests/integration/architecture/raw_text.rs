@@ -1,6 +1,6 @@
 //! The renderer does not escape the children of some elements, so the sources have to.
 
-use super::{code, hand_written, read, sources};
+use super::{code, libraries, read, sources};
 
 /// Elements whose children the renderer does not escape.
 const RAW_TEXT: [&str; 3] = ["textarea", "style", "script"];
@@ -34,7 +34,7 @@ fn is_escaped(content: &str) -> bool {
 #[test]
 fn raw_text_elements_hold_only_escaped_text() {
     let mut seen = 0;
-    for folder in hand_written().into_iter().filter(|folder| folder.ends_with("src")) {
+    for folder in libraries().into_iter().filter(|folder| folder.ends_with("src")) {
         // Tests search pages for such tags.
         for file in sources(&folder).into_iter().filter(|file| !file.ends_with("tests.rs")) {
             for content in raw_text_contents(&code(&read(&folder.join(&file)))) {
