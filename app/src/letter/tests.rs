@@ -246,3 +246,17 @@ fn notification_says_when_and_from_where_and_how_to_report_it() {
         assert!(repeated.text.expose().contains(part), "{part}");
     }
 }
+
+#[test]
+fn emails_match_snapshots() {
+    let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/snapshots/emails");
+    let print = |Sample { name, letter, .. }| {
+        format!("=== {name}\nSubject: {}\n\n{}", letter.subject.expose(), letter.text.expose())
+    };
+    insta::with_settings!({ snapshot_path => directory, prepend_module_to_snapshot => false, omit_expression => true }, {
+        for (name, language) in [("en", Language::English), ("de", Language::German)] {
+            let emails: Vec<_> = write_in(language, samples).into_iter().map(print).collect();
+            insta::assert_snapshot!(name, emails.join("\n"));
+        }
+    });
+}

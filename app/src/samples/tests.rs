@@ -288,3 +288,22 @@ fn sheets_for_printing_say_where_and_when_they_were_created() {
         assert!(text_of(&html).contains("Created at http://localhost:3000 on 21 September 2026"), "{name}");
     }
 }
+
+/// Returns the `<main>` element of a page with one block element per line, without the contents of SVG images.
+fn main_element(html: &str) -> String {
+    let main = &html[html.find("<main").expect("<main>")..html.find("</main>").expect("</main>")];
+    let parts = main.split("<svg").map(|part| part.split_once("</svg>").map_or(part, |(_, rest)| rest));
+    let blocks = ["<p", "<h", "<div", "<li", "<form", "<input", "<button", "<section", "<label", "<dt", "<tr"];
+    let main = parts.collect::<Vec<_>>().join("<svg/>");
+    blocks.iter().fold(main, |html, tag| html.replace(tag, &format!("\n{tag}")))
+}
+
+#[test]
+fn pages_match_snapshots() {
+    let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/snapshots/pages");
+    insta::with_settings!({ snapshot_path => directory, prepend_module_to_snapshot => false, omit_expression => true }, {
+        for (name, html) in samples::all() {
+            insta::assert_snapshot!(name, main_element(&html));
+        }
+    });
+}

@@ -207,3 +207,13 @@ async fn it_names_version_licence_origin_and_cookie_and_needs_no_session() {
         }
     }
 }
+
+#[tokio::test]
+async fn openapi_document_matches_snapshot() {
+    let OpenApi(mut document) = description().await;
+    document["servers"].take();
+    document.sort_all_objects();
+    insta::with_settings!({ prepend_module_to_snapshot => false, omit_expression => true }, {
+        insta::assert_snapshot!("openapi", format!("{document:#}"));
+    });
+}
