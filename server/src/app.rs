@@ -23,7 +23,6 @@ use tokio::net::TcpListener;
 use tokio::sync::{Notify, watch};
 use tokio::task::JoinSet;
 
-use crate::acme::{CertificateOrders, HandshakeChallenges};
 use crate::api::admin::{AdminState, Operators};
 use crate::assets;
 use crate::backup::BackupSchedule;
@@ -34,15 +33,16 @@ use crate::health::{Health, StoreHealth};
 use crate::http;
 use crate::http::network::Proxies;
 use crate::http::shared::shared;
+use crate::listener::acme::{CertificateOrders, HandshakeChallenges};
+use crate::listener::metrics::{MetricsListener, Watched};
 use crate::mail::{self, Carrier, Outbox, PortalLetters, Queue, ReplaceableCarrier, Smtp};
-use crate::metrics_listener::{MetricsListener, Watched};
 use crate::operator::OperatorSocket;
 use crate::platform::{SystemClock, SystemEntropy};
 use crate::quorum::Streams;
 use crate::router::{self, RouterConfig};
-use crate::shared_log_filter;
 use crate::signals::{Draining, stopped};
 use crate::store::{self, OpenStore};
+use crate::telemetry::shared_log_filter;
 use crate::telemetry::{RateLimit, Telemetry, TelemetryError};
 use crate::vault_sweep::sweep_vaults;
 

@@ -42,40 +42,31 @@
 //! | [`cli`] | the command line |
 //! | [`password`] | `postern hash-password` |
 
-mod acme;
 pub mod api;
 pub mod app;
 pub mod assets;
 pub mod backup;
-pub mod check;
 pub mod cli;
 pub mod config;
-pub mod connections;
-pub mod custodian;
-pub mod dev_cert;
-pub mod doctor;
-pub mod figures;
 pub mod gate;
 pub mod health;
-pub mod health_check;
-pub mod http;
+pub mod listener;
 pub mod mail;
 pub mod media_type;
-pub mod metrics_listener;
+pub mod middleware;
 mod offline_vault;
 pub mod operator;
-pub mod password;
 pub mod platform;
 pub mod process;
 pub mod quorum;
-mod redirect;
 pub mod render;
 pub mod restore;
 pub mod router;
-pub mod serve;
-mod shared_log_filter;
 pub mod signals;
 pub mod store;
 pub mod telemetry;
 mod vault_sweep;
 pub mod workers;
+
+// Former paths, until all imports are updated.
+pub use {listener as connections, middleware as http, telemetry::metrics as figures};

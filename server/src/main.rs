@@ -3,19 +3,19 @@
 use std::process::ExitCode;
 
 use postern::app::{self, ServeError};
-use postern::check;
+use postern::cli::check;
+use postern::cli::dev_cert;
+use postern::cli::doctor;
+use postern::cli::health_check;
+use postern::cli::password;
+use postern::cli::quorum;
+use postern::cli::serve;
 use postern::cli::{self, ClientsAction, Command, Invocation};
 use postern::config::Config;
-use postern::custodian;
-use postern::dev_cert;
-use postern::doctor;
-use postern::health_check;
 use postern::operator::{self, OperatorCommand, Request};
-use postern::password;
 use postern::platform;
 use postern::process;
 use postern::restore;
-use postern::serve;
 use postern::telemetry::{Output, Telemetry};
 
 /// Requests allocate often, and mimalloc is faster at it than the system's allocator.
@@ -29,7 +29,7 @@ fn main() -> ExitCode {
     // These run without the configuration, which may be invalid precisely because the hash or the certificate is missing.
     // Custodians have none.
     match &invocation.command {
-        Command::Quorum(args) => return exit(custodian::run(args, &invocation.given)),
+        Command::Quorum(args) => return exit(quorum::run(args, &invocation.given)),
         Command::HashPassword => return exit(password::hash()),
         Command::DevCert(args) => return exit(dev_cert::prepare(args)),
         Command::Man { folder } => return exit(cli::write_manual(folder)),

@@ -6,9 +6,9 @@ use postern_app::portal::OpenError;
 use postern_core::factor::security_key::SelfTestError;
 use postern_core::port::StoreFault;
 
+use crate::cli::health_check::NotAlive;
 use crate::config::{DataDirError, MasterKeyError};
 use crate::connections::{BindError, TlsError};
-use crate::health_check::NotAlive;
 use crate::mail::{MailError, SmtpError};
 use crate::operator::CommandError;
 use crate::store;

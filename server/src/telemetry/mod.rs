@@ -1,8 +1,10 @@
 //! Logs: text on a terminal, JSON elsewhere. Debug lines of crates that may quote secrets are never written, whatever
 //! the filter allows. Logging never blocks on a slow reader.
 
+pub mod metrics;
 mod rate_limit;
 pub mod request_id;
+pub(crate) mod shared_log_filter;
 mod writer;
 
 use std::error::Error;

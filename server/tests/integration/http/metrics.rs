@@ -201,7 +201,8 @@ fn documents_alerts_and_dashboard_name_the_registered_metrics() {
             && !word.ends_with('_')
     };
     let sources =
-        [include_str!("../../../src/figures/mod.rs"), include_str!("../../../../app/core/src/figures.rs")].concat();
+        [include_str!("../../../src/telemetry/metrics/mod.rs"), include_str!("../../../../app/core/src/figures.rs")]
+            .concat();
     let registered: BTreeSet<&str> = sources.split('"').filter(is_metric).collect();
     let operations = include_str!("../../../../docs/operations.md");
     let rows = operations.lines().filter(|line| line.starts_with("| `p")).filter_map(|row| row.split('|').nth(1));

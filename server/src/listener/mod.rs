@@ -14,22 +14,25 @@
 //! | `acceptor` | The handshake of TLS. |
 //! | `early` | Responses to requests that the HTTP library refuses itself. |
 
+mod accept;
 mod acceptor;
+pub(crate) mod acme;
 mod activity;
 mod bind;
 mod early;
-mod listener;
+pub mod metrics;
 mod protocol;
 mod proxies;
+pub(crate) mod redirect;
 mod registry;
 mod requests;
 mod stream;
 mod tls;
 
+pub use accept::{Listener, Peers};
 pub use acceptor::{Acceptor, CHALLENGE, ChallengeSource};
 pub use activity::Activity;
 pub use bind::{BindError, bind};
-pub use listener::{Listener, Peers};
 pub use proxies::{AUTH_REQUEST, Client, FORWARD_AUTH, FORWARDED_FOR, OF_PROXIES, TrustedProxies, read_hop};
 pub use registry::Bounds;
 pub use tls::{Certificate, CurrentCertificate, Tls, TlsError, server_config_builder};

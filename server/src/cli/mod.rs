@@ -1,7 +1,14 @@
 //! The command line. A new command is a variant of [`Command`]; a new setting gets its flag from [`SETTINGS`].
 
+pub mod check;
+pub mod dev_cert;
+pub mod doctor;
+pub mod health_check;
 mod operator;
+pub mod password;
+pub mod quorum;
 mod reference;
+pub mod serve;
 
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -10,10 +17,10 @@ use clap::{Arg, ArgMatches, Args, FromArgMatches, Parser, Subcommand};
 use clap_complete::Shell;
 use postern_core::model::{Language, MailAddress};
 
+use crate::cli::dev_cert::DevCertArgs;
+use crate::cli::doctor::DoctorArgs;
+use crate::cli::quorum::QuorumArgs;
 use crate::config::{ConfigSources, DEFAULT_FILE, FILE_VARIABLE, SETTINGS, Secrecy, Setting, VERSION};
-use crate::custodian::QuorumArgs;
-use crate::dev_cert::DevCertArgs;
-use crate::doctor::DoctorArgs;
 use crate::restore::RestoreArgs;
 
 pub use operator::{AccountsArgs, ClientsAction, ClientsArgs};

@@ -24,8 +24,8 @@ use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
+use super::accept::Exchange;
 use super::activity::Activity;
-use super::listener::Exchange;
 use super::requests::RequestPlace;
 use super::stream::{GuardedStream, PROGRESS};
 

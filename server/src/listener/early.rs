@@ -6,7 +6,7 @@
 use axum::body::Bytes;
 use http::{HeaderMap, StatusCode};
 
-use super::listener::Exchange;
+use super::accept::Exchange;
 use crate::telemetry::request_id::{self, RequestId};
 
 /// Returns the response that replaces a bare one, and logs it as a request; `None` if `bare` is something else.

@@ -9,9 +9,9 @@ use axum::body::Bytes;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::{Instant, Sleep, sleep_until};
 
+use super::accept::Exchange;
 use super::activity::{Activity, Overdue};
 use super::early;
-use super::listener::Exchange;
 
 /// The number of bytes of a response that a peer must receive within `ConnectionLimits::write`. With the 30 seconds that it
 /// has, this is 17 KiB a second.

@@ -14,11 +14,12 @@ use serde::Serialize;
 
 use crate::app::ServeError;
 use crate::backup;
+use crate::cli::check;
+use crate::cli::health_check::waits_for_certificate;
 use crate::config::{CertificateFiles, CertificateSource, Config, MasterKeys, VERSION};
 use crate::connections::Certificate;
-use crate::health_check::waits_for_certificate;
 use crate::platform::SystemClock;
-use crate::{check, store};
+use crate::store;
 
 /// The difference between this machine's clock and an NTP server's from which on it is reported, in seconds.
 const CLOCK_DIFFERENCE: f64 = 2.0;
