@@ -11,7 +11,7 @@
 //! | [`backend`] | what all use cases share: store, clock, randomness, limits by network |
 //! | [`portal`] | use cases of visitors and accounts |
 //! | [`gate`] | use cases of the gate, which decides for other applications |
-//! | [`client`] | use cases of clients: services that verify second factors of their own users |
+//! | [`clients`] | use cases of clients: services that verify second factors of their own users |
 //! | [`quorum`] | use cases of quorums: several custodians who share one TOTP secret |
 //! | [`vault`] | use cases of vaults: entries that people encrypt in their browser |
 //! | [`web`] | between requests and use cases: request context, sessions, forms, flash messages, paths |
@@ -22,8 +22,11 @@
 // The type of a page contains the types of all its parts, in some pages nested deeper than the default limit.
 #![recursion_limit = "256"]
 
+pub mod account;
+pub mod admin;
+pub mod api;
 pub mod backend;
-pub mod client;
+pub mod clients;
 pub mod factors;
 pub mod gate;
 pub mod letter;
@@ -32,6 +35,7 @@ pub mod portal;
 pub mod quorum;
 #[cfg(test)]
 mod samples;
+pub mod sign_in;
 pub mod vault;
 pub mod web;
 pub mod words;

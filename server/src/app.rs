@@ -9,7 +9,8 @@ use std::time::Duration;
 
 use axum::Router;
 use axum::middleware::from_fn_with_state;
-use postern_app::client::Clients;
+use postern_app::admin::api::{AdminState, Operators, Process, StoreStatus};
+use postern_app::clients::Clients;
 use postern_app::factors::{FactorModule, FactorModules};
 use postern_app::gate::Gate;
 use postern_app::portal::Portal;
@@ -23,7 +24,6 @@ use tokio::net::TcpListener;
 use tokio::sync::{Notify, watch};
 use tokio::task::JoinSet;
 
-use crate::api::admin::{AdminState, Operators};
 use crate::assets;
 use crate::backup::BackupSchedule;
 use crate::config::{CertificateSource, Config, ConnectionLimits, FrontPage, Mail};
@@ -387,11 +387,33 @@ fn operators(
     let telemetry = platform.telemetry.clone().map_or_else(|| Telemetry::apart(&config.log), Ok)?;
     let reach = AdminState {
         admission: Admission::new(Arc::clone(portal), admin.clone()),
-        store: opened.clone(),
-        telemetry,
+        process: Box::new(RunningProcess { store: opened.clone(), telemetry }),
         portal: Arc::clone(portal),
         clock: Arc::clone(&platform.clock),
         started: platform.clock.now(),
     };
     Ok(Some(Operators(Arc::new(reach))))
+}
+
+struct RunningProcess {
+    store: OpenStore,
+    telemetry: Telemetry,
+}
+
+#[async_trait::async_trait]
+impl Process for RunningProcess {
+    async fn store_status(&self) -> StoreStatus {
+        let store::About { is_shared, version, is_up } = self.store.about().await;
+        StoreStatus { is_shared, version, is_up }
+    }
+
+    fn log_filter(&self) -> String {
+        self.telemetry.filter()
+    }
+
+    fn set_log_filter(&self, filter: &str) -> Result<String, String> {
+        let filter = crate::config::log_filter(filter).map_err(|error| error.right)?;
+        self.telemetry.set_filter(&filter).map_err(|error| error.to_string())?;
+        Ok(filter)
+    }
 }

@@ -9,6 +9,9 @@ use axum::Json;
 use axum::extract::State;
 use axum::routing::options;
 use http::{HeaderName, StatusCode, header};
+use postern_app::api::refusals::{ErrorResponses, MonitoringRoute};
+use postern_app::api::schemas::ServiceStatus;
+use postern_app::api::tag;
 use postern_app::portal::{NotReady, Portal};
 use serde::Serialize;
 use tokio::sync::{Mutex, Notify};
@@ -16,9 +19,6 @@ use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::api::refusals::{ErrorResponses, MonitoringRoute};
-use crate::api::service_status::ServiceStatus;
-use crate::api::tag;
 use crate::mail::MailHealth;
 use crate::signals::Draining;
 

@@ -14,9 +14,7 @@
 //! | [`mail`] | SMTP, the mail queue, the demo's outbox |
 //! | [`signals`] | stopping, draining, and reloading the configuration |
 //! | [`connections`] | the listener, and the limits of a connection |
-//! | [`media_type`] | the media type of a request's body |
 //! | [`assets`] | stylesheet, icons and scripts, embedded in the binary |
-//! | [`api`] | JSON routes and their OpenAPI description |
 //! | [`health`] | `/healthz` and `/readyz` |
 //! | [`http`] | middleware, in the order in which a request meets it |
 //! | [`render`] | handlers for pages and forms |
@@ -42,7 +40,6 @@
 //! | [`cli`] | the command line |
 //! | [`password`] | `postern hash-password` |
 
-pub mod api;
 pub mod app;
 pub mod assets;
 pub mod backup;
@@ -52,7 +49,6 @@ pub mod gate;
 pub mod health;
 pub mod listener;
 pub mod mail;
-pub mod media_type;
 pub mod middleware;
 mod offline_vault;
 pub mod operator;

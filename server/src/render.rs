@@ -12,6 +12,7 @@ use http::{HeaderValue, StatusCode, header};
 use leptos::prelude::{IntoView, Owner, RenderHtml as _, ScopedFuture, provide_context};
 use leptos_axum::handle_response_inner;
 use leptos_integration_utils::{BoxedFnOnce, PinnedFuture, PinnedStream};
+use postern_app::api::media_type;
 use postern_app::web::context::{AppState, RequestContext};
 use postern_app::web::form::{FormContent, FormReply, FormRoute};
 use postern_app::web::refusal_mark;
@@ -19,7 +20,6 @@ use postern_app::web::submission::provide_token;
 use postern_core::model::Secret;
 
 use crate::http::outcome;
-use crate::media_type;
 
 /// Returns the route of a page.
 pub fn page<V: IntoView + 'static>(view: fn() -> V) -> MethodRouter<AppState> {

@@ -8,13 +8,14 @@ use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::{get, post};
 use axum::{Extension, Form, Json, Router};
 use http::{Method, StatusCode};
-use postern_app::factors::{FactorModule, FactorModules};
-use postern_app::pages;
+use postern_app::admin::api::Operators;
+use postern_app::factors::{FactorModule, FactorModules, email, hotp, totp, webauthn};
 use postern_app::pages::views::message::Message;
 use postern_app::portal::Answer;
 use postern_app::web::context::AppState;
 use postern_app::web::path::{BEGIN_SESSION, CHOOSE_LANGUAGE, Page};
 use postern_app::web::session::CookieChange;
+use postern_app::{account, admin, api, clients, pages, sign_in, vault};
 use postern_core::model::{Network, Visit};
 use serde::Deserialize;
 use serde_json::json;
@@ -22,7 +23,6 @@ use tower::ServiceBuilder;
 use tower_http::catch_panic::CatchPanicLayer;
 use tower_sessions::{Session as StoredSession, SessionStore};
 
-use crate::api::admin::Operators;
 use crate::config::PublicOrigin;
 use crate::gate::{self, Gatekeeper};
 use crate::http::body::BodyLimit;
@@ -38,7 +38,7 @@ use crate::http::{
 };
 use crate::quorum::{self, Streams};
 use crate::render::{form, page};
-use crate::{api, health, offline_vault};
+use crate::{health, offline_vault};
 
 /// What a request body may weigh.
 const BODY: usize = 64 * 1024;
@@ -71,14 +71,16 @@ pub fn router<S: SessionStore + Clone>(wiring: RouterConfig<S>) -> Router {
     let RouterConfig { proxies, health, streams, operators, factors, .. } = wiring;
     let https = origin.is_https();
     let of_sessions = |of_sessions| Submissions { app: app.clone(), sessions: sessions.clone(), of_sessions };
-    let mut described = api::Description::new(&origin, app.quorum.max_shares());
+    let mut described = api::Description::new(origin.as_str(), app.quorum.max_shares());
     let visits = |begins| shared(from_fn_with_state(Visits { app: app.clone(), begins }, visit::layer));
     let is_read = |method: &Method| matches!(*method, Method::GET | Method::HEAD);
+    let factor_api =
+        email::api::routes().merge(totp::api::routes()).merge(hotp::api::routes()).merge(webauthn::api::routes());
     let visited = pages(&factors, app.demo)
-        .merge(described.of(api::session_start_routes()))
+        .merge(described.of(account::api::routes()))
         .layer(visits(is_read))
-        .merge(described.of(api::passkey_routes()).layer(visits(|method| *method == Method::POST)))
-        .merge(forms(&factors, app.demo).merge(described.of(api::session_routes())).layer(visits(|_| false)));
+        .merge(described.of(sign_in::api::routes()).layer(visits(|method| *method == Method::POST)))
+        .merge(forms(&factors, app.demo).merge(described.of(factor_api)).layer(visits(|_| false)));
     let with_session = visited
         .route(BEGIN_SESSION, post(begin_session))
         .route(CHOOSE_LANGUAGE, post(language::choose))
@@ -90,10 +92,14 @@ pub fn router<S: SessionStore + Clone>(wiring: RouterConfig<S>) -> Router {
                 .layer(shared(cookie::sessions(sessions.clone(), https))),
         );
     let quorums = quorum::routes(streams).layer(shared(from_fn_with_state(of_sessions(false), submission::layer)));
-    let vaults = described.of(api::vault::routes()).layer(DefaultBodyLimit::max(VAULT)).layer(shared(
-        from_fn_with_state(LargeBodyLimiter::new(BodyLimit(VAULT as u64), BodyLimit(BODY as u64)), large::layer),
-    ));
-    let for_operators = operators.map(|operators| described.of(api::admin::routes(operators)));
+    let vaults = described
+        .of(vault::api::routes().with_state(app.vaults.clone()))
+        .layer(DefaultBodyLimit::max(VAULT))
+        .layer(shared(from_fn_with_state(
+            LargeBodyLimiter::new(BodyLimit(VAULT as u64), BodyLimit(BODY as u64)),
+            large::layer,
+        )));
+    let for_operators = operators.map(|operators| described.of(admin::api::routes(operators)));
     let arrivals = (app.clone(), proxies.trusted());
     let gatekeeper = Gatekeeper::new(app.clone(), proxies.clone());
     // One service for all of them: each call of `Router::layer` would box what is below it for every request.
@@ -113,8 +119,8 @@ pub fn router<S: SessionStore + Clone>(wiring: RouterConfig<S>) -> Router {
     let gate = described.of(gate::routes()).layer(body_limit.clone()).layer(middleware.clone()).layer(let_through);
     Router::new()
         .merge(with_session)
-        .merge(described.of(api::mfa::routes()))
-        .merge(described.of(api::quorum::routes()))
+        .merge(described.of(clients::api::routes().with_state(app.clients.clone())))
+        .merge(described.of(postern_app::quorum::api::routes().with_state(app.quorum.clone())))
         .merge(for_operators.unwrap_or_default())
         .merge(quorums)
         .merge(assets)
@@ -192,7 +198,7 @@ async fn ended(State(app): State<AppState>) -> Response {
 async fn key_options(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> Response {
     match app.portal.begin_sign_in_authentication(&visit).await {
         Ok(options) => Json(options).into_response(),
-        Err(error) => api::Problem::of(&error, app.portal.now()).into_response(),
+        Err(error) => api::Problem::from(error).into_response(),
     }
 }
 

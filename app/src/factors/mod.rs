@@ -6,11 +6,12 @@
 
 #![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
 
+pub mod email;
 pub mod hotp;
 pub mod oath;
-pub mod recovery_codes;
-pub mod security_key;
+pub mod recovery;
 pub mod totp;
+pub mod webauthn;
 
 use std::sync::Arc;
 

@@ -15,6 +15,7 @@
 //! | `shamir`, `search` | secret sharing, and finding forged shares |
 //! | `share`, `shared_secret`, `pasted` | the formats of shares and secrets, also as people paste them |
 
+pub mod api;
 mod deal;
 mod drill;
 mod drill_key;

@@ -2,7 +2,7 @@
 
 use super::sign_in::{NOT_AN_ADDRESS, address_form, sent, too_many_sends, wrong_code};
 use super::{at, document, label};
-use crate::factors::recovery_codes::{self, RecoveryCodesView};
+use crate::factors::recovery::{self, RecoveryCodesView};
 use crate::pages::views::change_address::{self, ChangeAddressView};
 use crate::pages::views::delete_account::{self, DeleteAccountView};
 use crate::pages::views::email_code_cards::Actions;
@@ -87,7 +87,7 @@ pub fn recovery_codes(pages: &mut Vec<(String, String)>) {
             account: "/account",
         };
         let here = "/account/recovery-codes";
-        let html = document("Recovery codes", here, move || recovery_codes::recovery_codes(page));
+        let html = document("Recovery codes", here, move || recovery::recovery_codes(page));
         pages.push((name.to_owned(), html));
     }
 }

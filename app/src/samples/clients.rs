@@ -2,7 +2,7 @@
 
 use super::sign_in::{NOT_AN_ADDRESS, address_form, sent, void, wrong_code};
 use super::{at, document};
-use crate::client::ClientRefusal;
+use crate::clients::ClientRefusal;
 use crate::pages::parts::NoteView;
 use crate::pages::views::clients::{
     self as view, Actions, BySecretView, ClientsView, DisableStage, DisableView, KeyField, KeyRow, KeyState, OwnView,

@@ -4,7 +4,7 @@ use leptos::prelude::*;
 
 use super::cards::{next_of, session, walk};
 use super::{at, document};
-use crate::factors::security_key::{self as view, Actions, BadName, KeyView, KeyWording, SecurityKeysView, words};
+use crate::factors::webauthn::{self as view, Actions, BadName, KeyView, KeyWording, SecurityKeysView, words};
 use crate::pages::parts::{Beside, FactorCardState, NoteView};
 use crate::words::refusals::describe;
 use postern_core::model::{FactorId, Refusal};

@@ -16,6 +16,7 @@
 //! | `backup` | vaults in a backup |
 //! | `layout_1` | conversion of the records of earlier versions |
 
+pub mod api;
 mod backup;
 mod entries;
 mod entry;

@@ -15,7 +15,7 @@ use super::factor::FactorCatalog;
 use super::flash::FlashMessage;
 use super::path::Page;
 use super::session::{self, CookieChange};
-use crate::client::Clients;
+use crate::clients::Clients;
 use crate::gate::Gate;
 use crate::portal::{Answer, InternalError, Passed, Portal, SignedIn, VisitState};
 use crate::quorum::Quorum;

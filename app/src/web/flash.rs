@@ -5,7 +5,7 @@ use std::borrow::Cow;
 
 use serde::{Deserialize, Serialize};
 
-use crate::client::ClientRefusal;
+use crate::clients::ClientRefusal;
 use postern_core::model::Refusal;
 
 pub use crate::words::outcome::Outcome;

@@ -19,11 +19,14 @@ use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http::uri::Authority;
 use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
+use postern_app::api::ToProblem as _;
+use postern_app::api::refusals::{ErrorResponses, GateRoute, ProgramLimit};
+use postern_app::api::{Problem, problem_kind, tag};
 use postern_app::gate::{
     COOKIE, GateRefusal, GateRequest, HAND_OVER, Identity, PassState, ProgramRefusal, START_COOKIE, UseCaseError,
 };
 use postern_app::pages;
-use postern_app::portal::{self, InternalError};
+use postern_app::portal::{self};
 use postern_app::web::context::AppState;
 use postern_app::web::cookies;
 use postern_app::web::path::Page;
@@ -31,8 +34,6 @@ use postern_core::rules::gate::{Method, Target};
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
-use crate::api::refusals::{ErrorResponses, GateRoute, ProgramLimit};
-use crate::api::{Problem, problem_kind, tag};
 use crate::connections::{AUTH_REQUEST, FORWARD_AUTH};
 use crate::http::network::Proxies;
 use crate::http::outcome;
@@ -253,8 +254,8 @@ impl Family {
             Decision::Closed(detail) => closed(detail).into_response(),
             Decision::HandOver(target) => self.hand_over(app, headers, target).await,
             Decision::Refused { target, method, refusal } => self.refuse(app, headers, target, method, *refusal),
-            Decision::RefusedToProgram(target, refusal) => program::refused(self, target, *refusal, app.portal.now()),
-            Decision::Failed(error) => Problem::of(error, app.portal.now()).into_response(),
+            Decision::RefusedToProgram(target, refusal) => program::refused(self, target, *refusal),
+            Decision::Failed(error) => error.to_problem().into_response(),
         }
     }
 
@@ -263,7 +264,7 @@ impl Family {
         match app.gate.redeem(target, starts(headers)).await {
             Ok(Some((pass, address))) => self.send_to(address.to_string(), cookies::of_pass(&pass)),
             Ok(None) => self.send_to(target.clone().at("/").to_string(), None),
-            Err(fault) => failed(app, fault),
+            Err(fault) => fault.to_problem().into_response(),
         }
     }
 
@@ -293,14 +294,9 @@ impl Family {
         let cookie = start.as_deref().and_then(cookies::of_start);
         match app.gate.issue_ticket(target, refusal.pass_state(), start) {
             Ok(ticket) => self.send_to(format!("{}{}?ticket={ticket}", app.origin, Page::Gate), cookie),
-            Err(fault) => failed(app, fault),
+            Err(fault) => fault.to_problem().into_response(),
         }
     }
-}
-
-fn failed(app: &AppState, fault: InternalError) -> Response {
-    let error: portal::UseCaseError = fault.into();
-    Problem::of(&error, app.portal.now()).into_response()
 }
 
 fn starts(headers: &HeaderMap) -> impl Iterator<Item = String> {

@@ -2,19 +2,18 @@
 
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderValue, header};
+use postern_app::api::{Problem, header::basic_credentials, problem_kind};
 use postern_app::gate::{GateRefusal, ProgramRefusal};
-use postern_app::portal::operator::Login;
-use postern_core::model::{AppPasswordValue, Secret, Timestamp};
+use postern_core::model::{AppPasswordValue, Secret};
 use postern_core::rules::gate::{Shortfall, Target};
 
 use super::{Family, closed};
-use crate::api::{Problem, admin, problem_kind};
 
 /// Returns the app password of a request: the password of HTTP Basic (RFC 7617), with any user name, or a bearer token
 /// (RFC 6750). With `https://postern_…@host`, programs send it as the user name, which applications write to their logs.
 pub fn app_password(headers: &HeaderMap) -> Option<Secret<String>> {
-    let only = |login: Login| if login.password.expose().is_empty() { login.user } else { login.password };
-    let password = admin::login(headers).map(only).or_else(|| bearer_token(headers))?;
+    let only = |(user, password): (_, Secret<String>)| if password.expose().is_empty() { user } else { password };
+    let password = basic_credentials(headers).map(only).or_else(|| bearer_token(headers))?;
     password.expose().starts_with(AppPasswordValue::PREFIX).then_some(password)
 }
 
@@ -48,7 +47,7 @@ pub fn ask_for_password(mut response: Response, target: &Target) -> Response {
 }
 
 /// Answers a program whose app password does not open what it asks for. It is never sent anywhere else.
-pub fn refused(family: Family, target: &Target, refusal: ProgramRefusal, now: Timestamp) -> Response {
+pub fn refused(family: Family, target: &Target, refusal: ProgramRefusal) -> Response {
     let gate = match refusal {
         ProgramRefusal::Wrong => {
             let detail = "The app password is wrong, has expired or was removed, or is not for this host.";
@@ -57,7 +56,7 @@ pub fn refused(family: Family, target: &Target, refusal: ProgramRefusal, now: Ti
         ProgramRefusal::TooMany { until } => {
             let detail = "There were too many requests with a wrong app password from this network.";
             let problem = match family {
-                Family::Forwarded => Problem::new(problem_kind::TOO_MANY_REFUSALS, detail).after_wait(now, until),
+                Family::Forwarded => Problem::new(problem_kind::TOO_MANY_REFUSALS, detail).retry_at(until),
                 // nginx passes on no other status than 401 and 403.
                 Family::Original => closed(detail),
             };
@@ -127,8 +126,7 @@ mod tests {
             (GateRefusal::SecondFactorNeeded, "needs a second factor"),
             (GateRefusal::Session(Shortfall::Account), "No rule allows"),
         ] {
-            let now = Timestamp::from_secs(0);
-            let response = refused(Family::Original, &target, ProgramRefusal::Gate(refusal), now);
+            let response = refused(Family::Original, &target, ProgramRefusal::Gate(refusal));
             assert_eq!((response.status(), response.headers().get("www-authenticate")), (StatusCode::FORBIDDEN, None));
             let body = to_bytes(response.into_body(), 10_000).await.expect("a body");
             assert!(String::from_utf8_lossy(&body).contains(part), "{refusal:?}");

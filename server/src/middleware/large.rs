@@ -10,12 +10,12 @@ use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http::{Method, StatusCode};
+use postern_app::api::{Problem, problem_kind};
 use postern_core::model::Network;
 use tokio::sync::Semaphore;
 
 use super::body::{BodyLimit, collect};
 use super::byte_budget::{ByteBudget, Share};
-use crate::api::{Problem, problem_kind};
 use crate::config::ConnectionLimits;
 
 /// The maximum size, in bytes, of all request bodies together, and of those of one network: two of the largest.

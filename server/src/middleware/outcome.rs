@@ -9,6 +9,7 @@ use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{Html, IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
+use postern_app::api::{Problem, set_retry_after};
 use postern_app::pages::views::message::Message;
 use postern_app::pages::{self, StyledPage};
 use postern_app::portal::UseCaseError;
@@ -20,7 +21,6 @@ use tracing::Instrument as _;
 use super::audience::Audience;
 use super::figures::{known, route_of};
 use super::headers;
-use crate::api::Problem;
 use crate::store::sessions::{SessionStoreError, watched};
 use crate::telemetry::request_id::{self, RequestId};
 
@@ -41,6 +41,7 @@ pub async fn layer(
         let (response, trouble) = watched(next.run(request)).await;
         let store_failed = trouble == Some(SessionStoreError::StoreFailed);
         let mut response = explain_error(response, store_failed, &app, &path, audience);
+        set_retry_after(&mut response, app.portal.now());
         response.headers_mut().insert(request_id::HEADER, id.header());
         let (status, duration_ms) = (response.status().as_u16(), milliseconds(begun.elapsed()));
         tracing::info!(target: "postern::http", method, route, status, %network, duration_ms, "request");

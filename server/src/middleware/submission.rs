@@ -13,6 +13,7 @@ use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
+use postern_app::api::media_type;
 use postern_app::pages::views::message::Message;
 use postern_app::portal::{
     Answer, Begun, InternalError, LARGEST_OUTCOME, Lease, Submission, SubmissionToken, Submitter,
@@ -26,7 +27,6 @@ use tower_sessions::SessionStore;
 use tower_sessions::session::Id;
 
 use super::{cookie, outcome};
-use crate::media_type;
 
 /// The maximum size of a form, in bytes. The layer for bodies refuses larger ones first.
 const LARGEST_FORM: usize = 64 * 1024;

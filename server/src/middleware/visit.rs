@@ -7,6 +7,8 @@ use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http::{Method, StatusCode};
+use postern_app::api::Problem;
+use postern_app::api::ToProblem as _;
 use postern_app::pages::views::message::Message;
 use postern_app::portal::{Answer, UseCaseError, VisitState};
 use postern_app::web::browser;
@@ -21,7 +23,6 @@ use tower_sessions::Session as StoredSession;
 use super::audience::Audience;
 use super::cookie::has_session_cookie;
 use super::outcome;
-use crate::api::Problem;
 
 /// The forms that a link authorises, whatever has become of the session since their page was loaded.
 const LINK_FORMS: [&str; 3] = [REPORT_CHANGE, RESTORE_ADDRESS, RECOVER];
@@ -84,7 +85,7 @@ fn needs_account(path: &str) -> bool {
 
 fn error_response(audience: Audience, error: &UseCaseError, app: &AppState, path: &str) -> Response {
     match audience {
-        Audience::Program => Problem::of(error, app.portal.now()).into_response(),
+        Audience::Program => error.to_problem().into_response(),
         Audience::Person => outcome::error_page(error, app, path),
     }
 }

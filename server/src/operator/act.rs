@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use data_encoding::BASE64;
 use futures::TryStreamExt as _;
-use postern_app::client::{Answer, ClientRefusal, Clients, Pair, UseCaseError};
+use postern_app::clients::{Answer, ClientRefusal, Clients, Pair, UseCaseError};
 use postern_app::portal::{OLDER_KEYS_LAST, Portal, Resealed};
 use postern_core::model::Refusal;
 use tokio::sync::mpsc;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
-use postern_app::client::{ClientLine, Imported, PortableClient, PortableUser};
+use postern_app::clients::{ClientLine, Imported, PortableClient, PortableUser};
 use postern_app::portal::Resealed;
 use postern_app::portal::operator::{AccountLine, AccountView, Invited, IssuedRecoveryLink, Why};
 use postern_core::model::{ApiKey, FactorId, GroupName, Language, MailAddress, Secret};

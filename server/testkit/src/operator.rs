@@ -8,7 +8,7 @@ use std::time::Duration;
 
 use data_encoding::{BASE32_NOPAD, BASE64};
 use postern::platform::{SystemClock, SystemEntropy};
-use postern_app::client::Clients;
+use postern_app::clients::Clients;
 use postern_app::factors::FactorModules;
 use postern_app::letter::CodeForm;
 use postern_app::portal::{Portal, PortalServices, Settings, SignIn};

@@ -1,6 +1,7 @@
 //! Counter tokens: codes that change with each press (HOTP, RFC 4226). [`postern_core::factor::hotp`] verifies the
 //! codes.
 
+pub mod api;
 mod page;
 mod use_cases;
 mod view;

@@ -1,5 +1,6 @@
 //! The parts that authenticator apps (TOTP) and counter tokens (HOTP) share: enrolment of a secret, page and texts.
 
+pub(crate) mod api;
 pub mod challenge;
 pub mod page;
 mod use_cases;

@@ -4,7 +4,7 @@ use leptos::prelude::AnyView;
 
 use super::use_cases::only;
 use super::view::Actions;
-use crate::factors::recovery_codes::after_setup;
+use crate::factors::recovery::after_setup;
 use crate::pages::confirmations::to_removal;
 use crate::pages::document::{beside, next_step};
 use crate::pages::parts::{Link, NoteView};

@@ -1,5 +1,6 @@
 //! Authenticator apps: codes that change with time (TOTP, RFC 6238). [`postern_core::factor::totp`] verifies the codes.
 
+pub mod api;
 mod page;
 mod use_cases;
 pub mod words;

@@ -8,7 +8,7 @@ use super::super::parts::NoteView;
 use super::super::views::clients::{self as views, BySecretView, DisableStage, DisableView, SCRIPTS, Typed};
 use super::super::views::email_code_cards::{Sent, SentActions};
 use super::owner;
-use crate::client::{self, ClientRefusal, UseCaseError};
+use crate::clients::{self, ClientRefusal, UseCaseError};
 use crate::letter::CodeForm;
 use crate::portal::{Answer, VisitState};
 use crate::web::context::{RequestContext, query};
@@ -105,15 +105,15 @@ fn said(note: &FlashMessage, state: &VisitState) -> Option<NoteView> {
 /// If the API key does not exist, leaves a message on the page that lists the keys.
 async fn report_missing_key(
     context: &RequestContext,
-    outcome: client::Answer<(Outcome, Page)>,
-) -> client::Answer<(Outcome, Page)> {
+    outcome: clients::Answer<(Outcome, Page)>,
+) -> clients::Answer<(Outcome, Page)> {
     let Err(UseCaseError::Refused(ClientRefusal::NoApiKey)) = outcome else { return outcome };
     let note = FlashMessage::new(FlashContent::Done(Outcome::ClientGone), EchoedFields::new());
     context.leave_message(Page::Clients, &note).await?;
     Ok((Outcome::NoMessage, Page::Clients))
 }
 
-async fn disable(context: RequestContext, fields: FormFields) -> client::Answer<(Outcome, Page)> {
+async fn disable(context: RequestContext, fields: FormFields) -> clients::Answer<(Outcome, Page)> {
     let disabled = async {
         let id: ClientId = fields.text("client").parse().map_err(|_| ClientRefusal::NoApiKey)?;
         context.app.clients.disable_own(&context.visit, id).await?;
@@ -124,7 +124,7 @@ async fn disable(context: RequestContext, fields: FormFields) -> client::Answer<
 }
 
 /// Sends a code to the session's address, which has to be verified again.
-async fn send(context: RequestContext, fields: FormFields) -> client::Answer<(Outcome, Page)> {
+async fn send(context: RequestContext, fields: FormFields) -> clients::Answer<(Outcome, Page)> {
     let owner = context.app.clients.owner(&*context.state().await?).await?;
     let id: ClientId = fields.text("client").parse().map_err(|_| ClientRefusal::NoApiKey)?;
     context.portal().leave_note(&context.visit, WHICH, &id.to_string()).await?;
@@ -149,7 +149,7 @@ async fn load_by_secret(context: RequestContext) -> Answer<AnyView> {
     Ok(views::by_secret(view).into_any())
 }
 
-async fn disable_by_secret(context: RequestContext, fields: FormFields) -> client::Answer<(Outcome, Page)> {
+async fn disable_by_secret(context: RequestContext, fields: FormFields) -> clients::Answer<(Outcome, Page)> {
     let (key, secret) = (fields.required("key")?, fields.required("secret")?);
     context.app.clients.disable_by_secret(context.visit.network, key, secret).await?;
     Ok((Outcome::ClientDisabled, Page::Clients))

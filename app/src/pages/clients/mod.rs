@@ -14,7 +14,7 @@ use super::views::clients::{
     Actions, ClientsView, KeyField, KeyRow, KeyState, OwnView, SCRIPTS, Stage, Typed, clients, concerns_fields, refused,
 };
 use super::views::email_code_cards::{self, AddressForm, Sent};
-use crate::client::{self, ClientRefusal, OwnClient, has_unsaved_secret};
+use crate::clients::{self, ClientRefusal, OwnClient, has_unsaved_secret};
 use crate::letter::CodeForm;
 use crate::portal::{Answer, InternalError, VisitState};
 use crate::web::context::RequestContext;
@@ -104,8 +104,8 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
 async fn owner(context: &RequestContext, state: &VisitState) -> Result<Option<MailAddress>, InternalError> {
     match context.app.clients.owner(state).await {
         Ok(owner) => Ok(Some(owner)),
-        Err(client::UseCaseError::Refused(_)) => Ok(None),
-        Err(client::UseCaseError::InternalError(error)) => Err(error),
+        Err(clients::UseCaseError::Refused(_)) => Ok(None),
+        Err(clients::UseCaseError::InternalError(error)) => Err(error),
     }
 }
 
@@ -193,7 +193,7 @@ fn said(note: &FlashMessage, state: &VisitState) -> Option<NoteView> {
     }
 }
 
-async fn ask(context: RequestContext, _: FormFields) -> client::Answer<(Outcome, Page)> {
+async fn ask(context: RequestContext, _: FormFields) -> clients::Answer<(Outcome, Page)> {
     let (clients, visit) = (&context.app.clients, &context.visit);
     let owner = clients.owner(&*context.state().await?).await?;
     clients.check_gateway_secret("")?;
@@ -202,7 +202,7 @@ async fn ask(context: RequestContext, _: FormFields) -> client::Answer<(Outcome,
 }
 
 /// Sets the status of refused codes.
-async fn change_options(context: RequestContext, fields: FormFields) -> client::Answer<(Outcome, Page)> {
+async fn change_options(context: RequestContext, fields: FormFields) -> clients::Answer<(Outcome, Page)> {
     let clients = &context.app.clients;
     let owner = clients.owner(&*context.state().await?).await?;
     let id = fields.text("client").parse().map_err(|_| ClientRefusal::NoApiKey)?;
@@ -212,7 +212,7 @@ async fn change_options(context: RequestContext, fields: FormFields) -> client::
     Ok((Outcome::NoMessage, HERE))
 }
 
-async fn saved(context: RequestContext, fields: FormFields) -> client::Answer<(Outcome, Page)> {
+async fn saved(context: RequestContext, fields: FormFields) -> clients::Answer<(Outcome, Page)> {
     let clients = &context.app.clients;
     let owner = clients.owner(&*context.state().await?).await?;
     clients.confirm_saved(&owner, fields.required("key")?, fields.required("fingerprint")?).await?;

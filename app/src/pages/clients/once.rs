@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::super::document::render_form_page;
 use super::super::views::clients::{self as views, RotatedView, SCRIPTS, SECRET_SCRIPTS, SecretView};
 use super::{ACTIVATE, ROTATE, SAVED};
-use crate::client::{Answer, Pair, ShownSecret};
+use crate::clients::{Answer, Pair, ShownSecret};
 use crate::web::context::RequestContext;
 use crate::web::form::{FormFields, FormResponse};
 use crate::web::path::Page;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::factors::recovery_codes::NewRecoveryCodes;
+use postern_app::factors::recovery::NewRecoveryCodes;
 use postern_app::letter::CodeForm;
 use postern_app::portal::{Answer, FactorAnswer, Sent, SignIn, SignedIn};
 use postern_core::factor::security_key::RegistrationAnswer;

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use futures::future::join_all;
-use postern_app::client::ClientRefusal;
+use postern_app::clients::ClientRefusal;
 use postern_core::model::Refusal;
 
 use crate::clients::app::{ADA, ExpectAnswer, MINUTE, TestApp, network};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::client::{
+use postern_app::clients::{
     Answer, Caller, ClientRefusal, ClientTotp, Clients, KeyPassed, Pair, RelyingUser, Rotation, UseCaseError, Wish,
 };
 use postern_app::factors::FactorModules;

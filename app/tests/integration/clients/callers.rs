@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::client::ClientRefusal;
+use postern_app::clients::ClientRefusal;
 
 use crate::clients::app::{ADA, ExpectAnswer, Service, TestApp, network};
 

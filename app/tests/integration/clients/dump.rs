@@ -58,6 +58,6 @@ async fn another_clients_secret_opens_none_of_them_either() {
     let before = service.app.store.records().len();
     let other = service.app.service(crate::clients::app::ADA).await;
     let rotation = other.rotates_to(&service).await.done();
-    assert_eq!(rotation, postern_app::client::Rotation::default());
+    assert_eq!(rotation, postern_app::clients::Rotation::default());
     assert!(service.app.store.records().len() >= before);
 }

@@ -1,6 +1,6 @@
 //! Clients that are exported from one portal and imported into another, where their services notice no difference.
 
-use postern_app::client::{Answer, ClientRefusal, Imported, PortableClient, PortableUser};
+use postern_app::clients::{Answer, ClientRefusal, Imported, PortableClient, PortableUser};
 use postern_core::model::{Refusal, SubjectId};
 use postern_core::testing::{Authenticator, U2fToken};
 use serde_json::json;
@@ -111,7 +111,7 @@ async fn client_is_added_only_with_its_own_secret() {
     app.clients.delete_for_operator(&moving.service.key).await.done();
     let other = app.service(ADA).await;
     let import = async |key: &str, secret: &str, client: Option<&PortableClient>| {
-        let pair = postern_app::client::Pair { key, secret };
+        let pair = postern_app::clients::Pair { key, secret };
         app.clients.import(pair, client, moving.users.clone(), false).await
     };
     let Service { key, secret, .. } = &moving.service;

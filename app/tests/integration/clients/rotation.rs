@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use postern_app::client::{ClientRefusal, Rotation, UseCaseError};
+use postern_app::clients::{ClientRefusal, Rotation, UseCaseError};
 use postern_core::model::{Refusal, SubjectId};
 use postern_core::testing::Authenticator;
 

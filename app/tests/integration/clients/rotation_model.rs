@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use futures::future::join_all;
-use postern_app::client::{Answer, ClientRefusal, Rotation, UseCaseError};
+use postern_app::clients::{Answer, ClientRefusal, Rotation, UseCaseError};
 use postern_core::model::{Refusal, SubjectId};
 use postern_core::testing::SeededEntropy;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use postern_app::client::{Answer, ClientRefusal, Rotation, UseCaseError};
+use postern_app::clients::{Answer, ClientRefusal, Rotation, UseCaseError};
 use postern_core::model::{NextTry, Refusal};
 
 use crate::clients::app::{ADA, ExpectAnswer, MINUTE, Phone, SHOP, Service, TestApp, network};

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use futures::future::join_all;
-use postern_app::client::UseCaseError;
+use postern_app::clients::UseCaseError;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{NextTry, Refusal, SubjectId};
 

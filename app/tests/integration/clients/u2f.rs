@@ -1,6 +1,6 @@
 //! Raw U2F of clients' users, and such a key in WebAuthn.
 
-use postern_app::client::{Answer, U2fChallenge, U2fSignChallenge};
+use postern_app::clients::{Answer, U2fChallenge, U2fSignChallenge};
 use postern_core::factor::security_key::u2f::{RegisterAnswer, SignAnswer};
 use postern_core::model::{KeyFlaw, Refusal, SubjectId};
 use postern_core::testing::{Authenticator, U2fToken};

@@ -1,7 +1,7 @@
 //! Security keys of clients' users, for whichever relying parties the client names.
 
 use futures::future::join;
-use postern_app::client::{RelyingUser, Wish};
+use postern_app::clients::{RelyingUser, Wish};
 use postern_core::model::{KeyFlaw, Refusal, SubjectId};
 use postern_core::testing::Authenticator;
 use tokio::task::yield_now;

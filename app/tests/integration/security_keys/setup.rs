@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_app::factors::FactorModules;
-use postern_app::factors::security_key::{Key, KeyAdded};
+use postern_app::factors::webauthn::{Key, KeyAdded};
 use postern_app::portal::{Answer, Passed, Portal, PortalServices, Settings, UseCaseError};
 use postern_core::factor::security_key::{AnswerError, AssertionAnswer, RegistrationAnswer};
 use postern_core::model::{Browser, FactorId, KeyFlaw, Network, Refusal, Secret, Visit};

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::Args;
-use postern_app::client::PortableUser;
+use postern_app::clients::PortableUser;
 use postern_app::portal::Portal;
 
 use self::source::Source;

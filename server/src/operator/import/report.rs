@@ -1,6 +1,6 @@
 //! What an import did, and what it left out.
 
-use postern_app::client::{Imported, LeftOut};
+use postern_app::clients::{Imported, LeftOut};
 use serde::Serialize;
 use serde_json::{Value, json};
 

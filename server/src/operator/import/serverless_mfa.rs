@@ -6,7 +6,7 @@ use aes::{Aes192, Aes256};
 use ctr::Ctr128BE;
 use ctr::cipher::{KeyIvInit as _, StreamCipher as _};
 use data_encoding::{BASE64, BASE64URL_NOPAD};
-use postern_app::client::{PortableClient, PortableKeys, PortableTotp, PortableUser};
+use postern_app::clients::{PortableClient, PortableKeys, PortableTotp, PortableUser};
 use postern_core::factor::security_key::u2f::AppIdError;
 use postern_core::factor::security_key::{Bytes, PortableKey, RelyingParty};
 use postern_core::model::{ApiKey, ClientOptions, Secret, SubjectId};

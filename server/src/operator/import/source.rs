@@ -6,7 +6,7 @@ use std::io::{self, BufRead, BufReader, Read};
 use std::path::{Path, PathBuf};
 
 use flate2::bufread::MultiGzDecoder;
-use postern_app::client::{PortableClient, PortableUser};
+use postern_app::clients::{PortableClient, PortableUser};
 use postern_core::model::{ApiKey, Secret};
 use serde_json::{Deserializer, Value};
 

@@ -1,6 +1,6 @@
 //! Steps that journeys to accounts have in common.
 
-use postern_app::factors::recovery_codes::words as recovery_codes;
+use postern_app::factors::recovery::words as recovery_codes;
 use postern_app::words::account;
 use postern_app::words::email_code;
 use serde_json::{Value, json};

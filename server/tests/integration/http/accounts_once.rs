@@ -1,7 +1,7 @@
 //! What is shown once: new recovery codes and the export are the answer to the form itself, and stand nowhere else.
 
 use postern::platform::SystemClock;
-use postern_app::factors::recovery_codes::words as recovery_codes;
+use postern_app::factors::recovery::words as recovery_codes;
 use postern_app::words::account;
 use postern_app::words::message;
 use postern_core::port::Clock as _;

@@ -1,6 +1,6 @@
 //! `/api/v1/mfa/api-key`: keys by mail, activated once; who is let in with one, and who is not any more.
 
-use postern_app::client::Clients;
+use postern_app::clients::Clients;
 use postern_app::words::overview;
 use reqwest::Method;
 use serde_json::{Value, json};

@@ -16,7 +16,7 @@ use postern::quorum::Streams;
 use postern::router::{self, RouterConfig};
 use postern::signals::Draining;
 use postern::store::Sessions;
-use postern_app::client::Clients;
+use postern_app::clients::Clients;
 use postern_app::factors::FactorModules;
 use postern_app::gate::{Gate, GateSettings};
 use postern_app::portal::{Portal, PortalServices, Settings};

@@ -9,7 +9,7 @@ use std::time::Instant;
 use fastrand::Rng;
 use postern::app;
 use postern::platform::SystemClock;
-use postern_app::client::Clients;
+use postern_app::clients::Clients;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{Network, SubjectId};
 use postern_core::port::{Clock as _, Key, Store};

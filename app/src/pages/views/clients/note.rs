@@ -1,7 +1,7 @@
 //! The messages for refusals on pages about API keys.
 #![warn(clippy::wildcard_enum_match_arm)]
 
-use crate::client::ClientRefusal;
+use crate::clients::ClientRefusal;
 use crate::pages::parts::NoteView;
 use crate::words::clients::words;
 use crate::words::refusals::{Wording, describe};

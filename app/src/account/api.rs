@@ -1,0 +1,105 @@
+//! `/api/v1/session`: the browser session, which programs share with the pages of the portal.
+
+use postern_core::model::{Timestamp, Visit};
+use tower_sessions::Session as StoredSession;
+
+use crate::api::prelude::*;
+use crate::api::schemas::FactorKind;
+use crate::web::context::AppState;
+use crate::web::session::{self, CookieChange};
+
+pub fn routes() -> OpenApiRouter<AppState> {
+    OpenApiRouter::new().routes(routes!(show, end))
+}
+
+/// The state of a session.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Session)]
+struct SessionShown {
+    #[schema(format = DateTime, example = "2026-11-22T05:00:00Z")]
+    created_at: String,
+    /// Sessions without an account last 60 minutes. Account sessions last up to 12 hours, and end after 60 minutes without use.
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    expires_at: String,
+    /// The level of the verified factors: 0 none, 1 email, 2 email and a code, or email in a trusted browser, 3 email and a security key, or a passkey.
+    #[schema(minimum = 0, maximum = 3, example = 2)]
+    level: u8,
+    /// All confirmed factors, oldest first.
+    factors: Vec<FactorShown>,
+}
+
+/// A factor of the session's owner.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Factor)]
+struct FactorShown {
+    #[schema(value_type = FactorKind)]
+    kind: String,
+    /// 128 random bits in unpadded base64url.
+    #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
+    id: String,
+    /// The name given by its owner, or the email address.
+    #[schema(example = "Authenticator app")]
+    name: String,
+    #[schema(format = DateTime, example = "2026-11-22T05:01:10Z")]
+    created_at: String,
+    #[schema(format = DateTime, example = "2026-11-22T05:01:40Z")]
+    last_used_at: Option<String>,
+}
+
+/// Get the session
+///
+/// A request without a cookie starts a session and gets its cookie. If the cookie is unknown or its session has ended, the
+/// response is 401.
+#[utoipa::path(
+    get,
+    path = "/api/v1/session",
+    operation_id = "showSession",
+    tag = tag::SESSION,
+    security((), ("session" = [])),
+    responses(
+        (status = OK, description = "The session.", body = SessionShown,
+            headers(("Set-Cookie" = String, description = "The cookie of a new session."))),
+        ErrorResponses<(SessionRoute, SessionStart)>,
+    ),
+)]
+async fn show(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> ApiResult<impl IntoResponse> {
+    let state = app.portal.load_visit_state(&visit).await?;
+    let factors = state.enrolled().map(|factor| FactorShown {
+        kind: factor.kind.to_string(),
+        id: factor.id.to_string(),
+        name: factor.name.clone(),
+        created_at: factor.added_at.rfc3339(),
+        last_used_at: factor.last_used_at.map(Timestamp::rfc3339),
+    });
+    Ok(Json(SessionShown {
+        created_at: visit.session.begun_at.rfc3339(),
+        expires_at: visit.session.ends_at.rfc3339(),
+        level: state.level.number(),
+        factors: factors.collect(),
+    }))
+}
+
+/// End the session
+///
+/// Signs out of an account. In a session without an account, all factors are deleted.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/session",
+    operation_id = "endSession",
+    tag = tag::SESSION,
+    security(("session" = [])),
+    responses(
+        (status = NO_CONTENT, description = "The session has ended and the cookie is deleted."),
+        ErrorResponses<(SessionRoute, StateChange)>,
+    ),
+)]
+async fn end(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Extension(change): Extension<CookieChange>,
+    stored: StoredSession,
+) -> ApiResult<StatusCode> {
+    app.portal.leave(&visit).await?;
+    session::end(&stored, &change).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

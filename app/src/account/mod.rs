@@ -1,0 +1,3 @@
+//! Accounts and their sessions.
+
+pub mod api;

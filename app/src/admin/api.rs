@@ -1,0 +1,237 @@
+//! `/api/v1/admin`: the status of the process and its store, and the log level. Operators authenticate with a name and
+//! a password; without configured credentials these routes do not exist. They use neither sessions nor cookies.
+
+use std::sync::Arc;
+
+use axum::extract::Request;
+use axum::middleware::Next;
+use axum::middleware::from_fn_with_state;
+use http::{HeaderValue, header};
+use postern_core::model::Network;
+use postern_core::model::Timestamp;
+use postern_core::port::Clock;
+use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
+use utoipa::openapi::tag::TagBuilder;
+use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder};
+
+use crate::api::header::basic_credentials;
+use crate::api::prelude::*;
+use crate::api::schemas::ServiceStatus;
+use crate::portal::Portal;
+use crate::portal::operator::Admission;
+use crate::portal::operator::Login;
+
+/// The maximum length of a log filter, in bytes.
+const LONGEST: usize = 1_000;
+
+/// The state of the operator routes. Cheap to clone.
+#[derive(Clone)]
+pub struct Operators(pub Arc<AdminState>);
+
+pub struct AdminState {
+    pub admission: Admission,
+    pub process: Box<dyn Process>,
+    pub portal: Arc<Portal>,
+    pub clock: Arc<dyn Clock>,
+    pub started: Timestamp,
+}
+
+/// What operators can inspect and change in the running process.
+#[async_trait::async_trait]
+pub trait Process: Send + Sync {
+    async fn store_status(&self) -> StoreStatus;
+
+    fn log_filter(&self) -> String;
+
+    /// Applies a log filter and returns it in its normalized form.
+    ///
+    /// # Errors
+    ///
+    /// Returns a hint for the operator if the filter is invalid.
+    fn set_log_filter(&self, filter: &str) -> Result<String, String>;
+}
+
+pub struct StoreStatus {
+    /// Whether several processes can use the store at the same time, as with Redis.
+    pub is_shared: bool,
+    /// The version of redb or Redis, if it responds.
+    pub version: Option<String>,
+    pub is_up: bool,
+}
+
+pub fn routes<S: Clone + Send + Sync + 'static>(operators: Operators) -> OpenApiRouter<S> {
+    let routes = OpenApiRouter::new()
+        .routes(routes!(server))
+        .routes(routes!(database))
+        .routes(routes!(logging, set_log_filter))
+        .route_layer(from_fn_with_state(operators.clone(), authenticate))
+        .with_state(operators);
+    OpenApiRouter::with_openapi(description()).nest("/api/v1/admin", routes)
+}
+
+/// The status of the server.
+#[derive(Serialize, ToSchema)]
+struct Server {
+    /// Always `up`.
+    status: ServiceStatus,
+    /// The version of Postern.
+    #[schema(example = "0.1.0")]
+    version: &'static str,
+    /// The time on the server.
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    datetime: String,
+    /// Seconds since the start of the process.
+    #[schema(minimum = 0, example = 86_400)]
+    uptime: u64,
+}
+
+/// Get the status of the server
+#[utoipa::path(
+    get,
+    path = "/server",
+    operation_id = "aboutServer",
+    tag = tag::OPERATORS.0,
+    security(("operator" = [])),
+    responses((status = OK, description = "The server is running.", body = Server), ErrorResponses<AdminRoute>),
+)]
+async fn server(State(Operators(reach)): State<Operators>) -> Json<Server> {
+    let now = reach.clock.now();
+    Json(Server {
+        status: ServiceStatus::Up,
+        version: env!("CARGO_PKG_VERSION"),
+        datetime: now.rfc3339(),
+        uptime: reach.started.secs_until(now),
+    })
+}
+
+/// The status of the database.
+#[derive(Serialize, ToSchema)]
+struct Database {
+    /// Whether the database responds.
+    status: ServiceStatus,
+    kind: Kind,
+    /// The version of the embedded database or of Redis, or null if Redis does not respond.
+    #[schema(example = "7.0.15")]
+    version: Option<String>,
+    /// The time on the server.
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    datetime: String,
+}
+
+/// Where data is stored: `embedded` is a file of the process.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+#[schema(as = StoreKind)]
+enum Kind {
+    Embedded,
+    Redis,
+}
+
+/// Get the status of the database
+///
+/// While the database is down, each process counts attempts with a wrong password on its own, for all callers together.
+#[utoipa::path(
+    get,
+    path = "/database",
+    operation_id = "aboutDatabase",
+    tag = tag::OPERATORS.0,
+    security(("operator" = [])),
+    responses((status = OK, description = "The status.", body = Database), ErrorResponses<AdminRoute>),
+)]
+async fn database(State(Operators(reach)): State<Operators>) -> Json<Database> {
+    let StoreStatus { is_shared, version, is_up } = reach.process.store_status().await;
+    let kind = if is_shared { Kind::Redis } else { Kind::Embedded };
+    Json(Database { status: is_up.into(), kind, version, datetime: reach.clock.now().rfc3339() })
+}
+
+/// The log level.
+#[derive(Serialize, Deserialize, ToSchema)]
+struct Logging {
+    /// `error`, `warn`, `info`, `debug`, `trace` or `off`, or a comma-separated list of `target=level`. `CRITICAL`, `ERROR`,
+    /// `WARNING`, `INFO` and `DEBUG` are accepted too.
+    #[schema(max_length = 1_000, example = "info,postern=debug")]
+    level: String,
+}
+
+/// Get the log level
+#[utoipa::path(
+    get,
+    path = "/logging",
+    operation_id = "logging",
+    tag = tag::OPERATORS.0,
+    security(("operator" = [])),
+    responses((status = OK, description = "The log level.", body = Logging), ErrorResponses<AdminRoute>),
+)]
+async fn logging(State(Operators(reach)): State<Operators>) -> Json<Logging> {
+    Json(Logging { level: reach.process.log_filter() })
+}
+
+/// Change the log level
+///
+/// Applies to all instances, within seconds, until they restart.
+#[utoipa::path(
+    put,
+    path = "/logging",
+    operation_id = "setLogging",
+    tag = tag::OPERATORS.0,
+    security(("operator" = [])),
+    request_body(content = Logging, description = "The new log level."),
+    responses(
+        (status = OK, description = "The new log level.", body = Logging),
+        ErrorResponses<(AdminRoute, StateChange, JsonBody, BoundedInput)>,
+    ),
+)]
+async fn set_log_filter(
+    State(Operators(reach)): State<Operators>,
+    Json(Logging { level }): Json<Logging>,
+) -> Result<Json<Logging>, Problem> {
+    let no_filter = |right: &str| Problem::new(problem_kind::BAD_SETTING, format!("level is no log filter. {right}."));
+    if level.len() > LONGEST {
+        return Err(no_filter("It is too long"));
+    }
+    let level = reach.process.set_log_filter(&level).map_err(|hint| no_filter(&hint))?;
+    tracing::warn!(filter = level, "an operator changed the log filter");
+    if let Err(error) = reach.portal.save_log_filter(&level).await {
+        tracing::error!(?error, "other instances do not get the log filter");
+    }
+    Ok(Json(Logging { level }))
+}
+
+/// The name of the security scheme in the OpenAPI document.
+const SCHEME: &str = "operator";
+
+const ABOUT: &str = "The operators' name and password, as configured. After five wrong ones in a row a network waits.";
+
+const CHALLENGE: &str = "Basic realm=\"Postern operators\", charset=\"UTF-8\"";
+
+async fn authenticate(
+    State(operators): State<Operators>,
+    Extension(network): Extension<Network>,
+    request: Request,
+    next: Next,
+) -> Response {
+    // A request without credentials is not an attempt and is not counted.
+    let Some((user, password)) = basic_credentials(request.headers()) else { return not_admitted() };
+    let Operators(reach) = &operators;
+    match reach.admission.admits(network, Login { user, password }).await {
+        Ok(true) => next.run(request).await,
+        Ok(false) => not_admitted(),
+        Err(error) => error.to_problem().into_response(),
+    }
+}
+
+fn not_admitted() -> Response {
+    let problem = Problem::new(problem_kind::NOT_ADMITTED, "The operators' name or password is missing or wrong.");
+    let mut response = problem.into_response();
+    response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(CHALLENGE));
+    response
+}
+
+/// Describes the authentication of operators for the OpenAPI document.
+fn description() -> OpenApi {
+    let (name, about) = tag::OPERATORS;
+    let basic = HttpBuilder::new().scheme(HttpAuthScheme::Basic).description(Some(ABOUT)).build();
+    let components = ComponentsBuilder::new().security_scheme(SCHEME, SecurityScheme::Http(basic)).build();
+    let tag = TagBuilder::new().name(name).description(Some(about)).build();
+    OpenApiBuilder::new().tags(Some([tag])).components(Some(components)).build()
+}

@@ -1,0 +1,3 @@
+//! Operator use cases.
+
+pub mod api;

@@ -1,0 +1,182 @@
+//! The OpenAPI 3.1 document of the API, collected from the routers that serve the routes.
+
+use std::collections::BTreeMap;
+use std::fmt::Write as _;
+
+use crate::web::cookies;
+use axum::Router;
+use utoipa::openapi::info::{InfoBuilder, LicenseBuilder};
+use utoipa::openapi::path::{Operation, PathItem};
+use utoipa::openapi::request_body::RequestBody;
+use utoipa::openapi::schema::{Object, Schema, SchemaType, Type};
+use utoipa::openapi::security::{ApiKey, ApiKeyValue, SecurityScheme};
+use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder, RefOr, Required, ServerBuilder, tag::TagBuilder};
+use utoipa_axum::router::OpenApiRouter;
+
+use super::problem::Body;
+use super::{problem_kind, tag};
+
+/// The licence of the workspace, as in `Cargo.toml`.
+const LICENCE: &str = "MIT OR Apache-2.0";
+
+const ABOUT: &str = "\
+Requests and responses are JSON in UTF-8. Unknown members are ignored, and an optional member can be `null`. Times are \
+in UTC (RFC 3339), durations in whole seconds. Request bodies can have up to 64 KiB, unless a route says otherwise.
+
+Errors are problem documents (`application/problem+json`, RFC 9457). `type` identifies the error and never changes. \
+`detail` describes what happened. `message` has the same text for older clients. Each route lists the errors that it can \
+return. In addition, any path can return 404 or 405, and 500 if an internal error occurs.
+
+Requests that change something are accepted from pages of this origin and from programs, which send neither \
+`Sec-Fetch-Site` nor `Origin`.";
+
+const API_SECRET: &str = "The API secret that was returned when the key was activated: 44 characters in base64.";
+
+const GATEWAY: &str = "\
+The key of the gateway through which API keys are requested. Needed only if the operator has configured one \
+(`clients.gateway_key`).";
+
+/// The OpenAPI document while routers are added to it.
+pub struct Description {
+    document: OpenApi,
+    /// The maximum number of shares of a group of custodians on this portal.
+    max_shares: u8,
+}
+
+impl Description {
+    pub fn new(origin: &str, max_shares: u8) -> Self {
+        let licence = LicenseBuilder::new().name(LICENCE).identifier(Some(LICENCE)).build();
+        let info = InfoBuilder::new()
+            .title("Postern")
+            .version(env!("CARGO_PKG_VERSION"))
+            .description(Some(format!("{ABOUT}\n\n{}", problems())))
+            .license(Some(licence));
+        let here = ServerBuilder::new().url(origin).description(Some("This portal"));
+        let tags = tag::ALL.iter().map(|(name, about)| TagBuilder::new().name(*name).description(Some(*about)).build());
+        let components = ComponentsBuilder::new()
+            .schema_from::<Body<'_>>()
+            .security_scheme("session", session(cookies::session_name(origin.starts_with("https:"))))
+            .security_scheme("apiKey", header("x-mfa-apikey", "The API key from the email: 40 hexadecimal digits."))
+            .security_scheme("apiSecret", header("x-mfa-apisecret", API_SECRET))
+            .security_scheme("gateway", header("x-api-key", GATEWAY));
+        let document = OpenApiBuilder::new()
+            .info(info.build())
+            .servers(Some([here.build()]))
+            .tags(Some(tags))
+            .components(Some(components.build()))
+            .build();
+        Self { document, max_shares }
+    }
+
+    /// Adds the description of a router, and returns the router itself.
+    pub fn of<S: Clone + Send + Sync + 'static>(&mut self, router: OpenApiRouter<S>) -> Router<S> {
+        let (routes, described) = router.split_for_parts();
+        debug_assert_eq!(conflicting_schema(&self.document, &described), None, "two schemas have one name");
+        self.document.merge(described);
+        routes
+    }
+
+    /// Returns the complete document. Call it after all routers were added.
+    pub fn finish(self) -> OpenApi {
+        let Self { document: mut whole, max_shares } = self;
+        if let Some(components) = &mut whole.components {
+            bound_groups(&mut components.schemas, max_shares);
+        }
+        let schemas = whole.components.as_ref().map(|all| all.schemas.clone()).unwrap_or_default();
+        for operation in whole.paths.paths.values_mut().flat_map(operations) {
+            if let Some(RefOr::T(body)) = &mut operation.request_body {
+                body.required = Some(if may_be_empty(body, &schemas) { Required::False } else { Required::True });
+                describe_form(body, &schemas);
+            }
+        }
+        whole
+    }
+}
+
+/// Limits the numbers of shares and recipients in the schemas to what this portal allows.
+fn bound_groups(schemas: &mut BTreeMap<String, RefOr<Schema>>, max_shares: u8) {
+    for name in ["DealShares", "AskTogether"] {
+        let Some(RefOr::T(Schema::Object(body))) = schemas.get_mut(name) else { continue };
+        for member in ["shares", "threshold"] {
+            if let Some(RefOr::T(Schema::Object(number))) = body.properties.get_mut(member) {
+                number.maximum = Some(f64::from(max_shares).into());
+            }
+        }
+        if let Some(RefOr::T(Schema::Array(recipients))) = body.properties.get_mut("recipients") {
+            recipients.max_items = Some(max_shares.into());
+        }
+    }
+}
+
+/// Returns all kinds of problem as a Markdown table.
+fn problems() -> String {
+    let mut table = "| `type` | Status | Meaning |\n|---|---|---|\n".to_owned();
+    for kind in problem_kind::ALL {
+        // Writing to a string cannot fail.
+        let _ = writeln!(table, "| `{}` | {} | {} |", kind.urn(), kind.status.as_u16(), kind.meaning);
+    }
+    table
+}
+
+fn session(cookie: &str) -> SecurityScheme {
+    let about = "Set by `GET /api/v1/session` or by any page of the portal. Browsers send it automatically.";
+    SecurityScheme::ApiKey(ApiKey::Cookie(ApiKeyValue::with_description(cookie, about)))
+}
+
+fn header(name: &str, about: &str) -> SecurityScheme {
+    SecurityScheme::ApiKey(ApiKey::Header(ApiKeyValue::with_description(name, about)))
+}
+
+/// Returns the name of the first schema in `there` that differs from the schema of the same name in `here`. Merging
+/// would drop it.
+fn conflicting_schema(here: &OpenApi, there: &OpenApi) -> Option<String> {
+    let (here, there) = (here.components.as_ref()?, there.components.as_ref()?);
+    let other = |(name, schema): &(&String, &RefOr<Schema>)| here.schemas.get(*name).is_some_and(|it| it != *schema);
+    there.schemas.iter().find(other).map(|(name, _)| name.clone())
+}
+
+pub fn operations(path: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
+    let PathItem { get, put, post, delete, patch, .. } = path;
+    [get, put, post, delete, patch].into_iter().flatten()
+}
+
+/// Gives a form the schema of the JSON body, without `null`: forms have only text, and omit members without a value.
+fn describe_form(body: &mut RequestBody, schemas: &BTreeMap<String, RefOr<Schema>>) {
+    let Some(RefOr::T(form)) = body.content.get_mut("application/x-www-form-urlencoded") else { return };
+    let Some(RefOr::Ref(named)) = &form.schema else { return };
+    let name = named.ref_location.rsplit('/').next().unwrap_or_default();
+    let Some(RefOr::T(Schema::Object(object))) = schemas.get(name) else { return };
+    let mut object: Object = object.clone();
+    for property in object.properties.values_mut() {
+        match property {
+            RefOr::T(Schema::Object(member)) => without_null(&mut member.schema_type),
+            RefOr::T(Schema::Array(member)) => without_null(&mut member.schema_type),
+            _ => {}
+        }
+    }
+    form.schema = Some(RefOr::T(Schema::Object(object)));
+}
+
+fn without_null(schema_type: &mut SchemaType) {
+    if let SchemaType::Array(types) = schema_type {
+        types.retain(|one| *one != Type::Null);
+        if let [only] = types.as_slice() {
+            *schema_type = SchemaType::Type(only.clone());
+        }
+    }
+}
+
+/// Returns whether all members are optional. The body may then be empty, as [`super::Json`] reads it as an empty
+/// object.
+fn may_be_empty(body: &RequestBody, schemas: &BTreeMap<String, RefOr<Schema>>) -> bool {
+    let needs_nothing = |schema: &RefOr<Schema>| match schema {
+        RefOr::Ref(named) => {
+            let name = named.ref_location.rsplit('/').next().unwrap_or_default();
+            matches!(schemas.get(name), Some(RefOr::T(Schema::Object(object))) if object.required.is_empty())
+        }
+        RefOr::T(schema) => matches!(schema, Schema::Object(object) if object.required.is_empty()),
+    };
+    body.content
+        .values()
+        .all(|content| matches!(content, RefOr::T(content) if content.schema.as_ref().is_some_and(needs_nothing)))
+}

@@ -1,0 +1,67 @@
+//! Strict parsing of request headers.
+
+use data_encoding::BASE64;
+use http::HeaderMap;
+use postern_core::model::Secret;
+
+/// Returns the text of a header, or an empty string, which is never a valid key or secret, if the header is missing,
+/// repeated or not UTF-8.
+pub fn text<'h>(headers: &'h HeaderMap, name: &str) -> &'h str {
+    let mut values = headers.get_all(name).iter();
+    match (values.next(), values.next()) {
+        (Some(value), None) => str::from_utf8(value.as_bytes()).unwrap_or_default(),
+        _ => "",
+    }
+}
+
+/// Returns the user name and password of HTTP Basic authentication (RFC 7617), or `None` if the `Authorization` header
+/// is missing, repeated or malformed.
+pub fn basic_credentials(headers: &HeaderMap) -> Option<(Secret<String>, Secret<String>)> {
+    let (scheme, encoded) = text(headers, "authorization").split_once(' ')?;
+    if !scheme.eq_ignore_ascii_case("basic") {
+        return None;
+    }
+    let decoded = Secret::new(BASE64.decode(encoded.trim_start_matches(' ').as_bytes()).ok()?);
+    let (user, password) = str::from_utf8(decoded.expose()).ok()?.split_once(':')?;
+    Some((user.to_owned().into(), password.to_owned().into()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn read(lines: &[&str]) -> Option<(String, String)> {
+        let mut headers = HeaderMap::new();
+        for line in lines {
+            headers.append(http::header::AUTHORIZATION, line.parse().expect("a header"));
+        }
+        basic_credentials(&headers).map(|(user, password)| (user.expose().clone(), password.expose().clone()))
+    }
+
+    fn pair(user: &str, password: &str) -> (String, String) {
+        (user.to_owned(), password.to_owned())
+    }
+
+    /// The examples of RFC 7617 §2 and §2.1.
+    #[test]
+    fn the_published_examples_are_read() {
+        assert_eq!(read(&["Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ=="]), Some(pair("Aladdin", "open sesame")));
+        assert_eq!(read(&["Basic dGVzdDoxMjPCow=="]), Some(pair("test", "123\u{a3}")));
+    }
+
+    #[test]
+    fn first_colon_ends_the_name_and_malformed_credentials_are_none() {
+        assert_eq!(read(&["basic OmE6Yg=="]), Some(pair("", "a:b")));
+        for lines in [
+            &[][..],
+            &["Basic"],
+            &["Basic QWxhZGRpbg=="],
+            &["Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ"],
+            &["Basic dGVzdDoxMjOj"],
+            &["Bearer QWxhZGRpbjpvcGVuIHNlc2FtZQ=="],
+            &["Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ==", "Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ=="],
+        ] {
+            assert_eq!(read(lines), None, "{lines:?}");
+        }
+    }
+}

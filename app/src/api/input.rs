@@ -1,0 +1,139 @@
+//! Extracts JSON bodies, and whole numbers in them. Other bodies are refused with a problem document.
+
+use std::fmt;
+use std::marker::PhantomData;
+
+use axum::body::Bytes;
+use axum::extract::{FromRequest, Request};
+use http::{HeaderValue, StatusCode, header};
+use serde::Deserializer;
+use serde::de::{DeserializeOwned, Error, Visitor};
+
+use super::Problem;
+use crate::api::media_type;
+
+/// A JSON body. An empty one is an empty object, for routes where every member is optional.
+pub struct Json<T>(pub T);
+
+impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Json<T> {
+    type Rejection = Problem;
+
+    async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
+        let is_json = media_type::is(request.headers(), media_type::JSON);
+        let body = Bytes::from_request(request, state).await.map_err(|rejection| {
+            let status = axum::response::IntoResponse::into_response(rejection).status();
+            Problem::of_status(status)
+        })?;
+        if body.is_empty() {
+            return read("{}").map_err(|problem| *problem);
+        }
+        if !is_json {
+            return Err(Problem::of_status(StatusCode::UNSUPPORTED_MEDIA_TYPE));
+        }
+        // serde_json does not check the encoding of members that it ignores, so the whole body is checked (RFC 8259
+        // §8.1).
+        let body = str::from_utf8(&body).map_err(|_| Problem::no_text())?;
+        // serde would also read a struct from an array, by the order of its members.
+        if body.trim_ascii_start().starts_with('[') {
+            return Err(Problem::no_object());
+        }
+        read(body).map_err(|problem| *problem)
+    }
+}
+
+impl<T: serde::Serialize> axum::response::IntoResponse for Json<T> {
+    fn into_response(self) -> axum::response::Response {
+        axum::Json(self.0).into_response()
+    }
+}
+
+/// As [`Json`], also if the body is declared as text: a browser does that for every string. Only for routes that
+/// authenticate by headers, which pages of other origins cannot send.
+pub struct JsonOrText<T>(pub T);
+
+impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrText<T> {
+    type Rejection = Problem;
+
+    async fn from_request(mut request: Request, state: &S) -> Result<Self, Problem> {
+        if media_type::is(request.headers(), media_type::TEXT) {
+            request.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static(media_type::JSON));
+        }
+        Json::from_request(request, state).await.map(|Json(body)| Self(body))
+    }
+}
+
+fn read<T: DeserializeOwned>(body: &str) -> Result<Json<T>, Box<Problem>> {
+    let mut reader = serde_json::Deserializer::from_str(body);
+    let read = serde_path_to_error::deserialize(&mut reader).map_err(|why| Box::new(Problem::malformed(&why)))?;
+    // Fails if anything but white space follows the value.
+    reader.end().map_err(|why| Box::new(Problem::unparsed(&why)))?;
+    Ok(Json(read))
+}
+
+/// 2^53. A double represents every whole number below it exactly (RFC 8259 §6).
+const EXACT: f64 = 9_007_199_254_740_992.0;
+
+/// Deserializes an optional whole number. Any notation is accepted: `8.0` equals `8`, as for integers in JSON Schema.
+/// Members that may be missing also need `#[serde(default)]`.
+pub fn whole<'de, D: Deserializer<'de>, T: TryFrom<u64>>(from: D) -> Result<Option<T>, D::Error> {
+    struct Number<T>(PhantomData<T>);
+
+    impl<T: TryFrom<u64>> Visitor<'_> for Number<T> {
+        type Value = Option<T>;
+
+        fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+            f.write_str("a whole number")
+        }
+
+        fn visit_u64<E: Error>(self, number: u64) -> Result<Option<T>, E> {
+            T::try_from(number).map(Some).map_err(|_| E::custom("too large"))
+        }
+
+        fn visit_f64<E: Error>(self, number: f64) -> Result<Option<T>, E> {
+            if number.fract() != 0.0 || !(0.0..EXACT).contains(&number) {
+                return Err(E::custom("no whole number"));
+            }
+            // Whole numbers below 2^53 are formatted exactly. `abs` turns -0.0 into 0.
+            self.visit_u64(format!("{}", number.abs()).parse().map_err(E::custom)?)
+        }
+
+        fn visit_unit<E: Error>(self) -> Result<Option<T>, E> {
+            Ok(None)
+        }
+    }
+
+    from.deserialize_any(Number(PhantomData))
+}
+
+/// Like [`whole`], for a required member: fails if the value is `null`.
+pub fn needed<'de, D: Deserializer<'de>, T: TryFrom<u64>>(from: D) -> Result<T, D::Error> {
+    whole(from)?.ok_or_else(|| D::Error::custom("a whole number"))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde::Deserialize;
+
+    #[derive(Deserialize)]
+    struct Digits {
+        #[serde(default, deserialize_with = "super::whole")]
+        digits: Option<u8>,
+    }
+
+    fn read(json: &str) -> Result<Option<u8>, String> {
+        serde_json::from_str::<Digits>(json).map(|it| it.digits).map_err(|why| why.to_string())
+    }
+
+    #[test]
+    fn a_whole_number_is_one_however_it_is_written() {
+        for whole in ["8", "8.0", "8e0", "0.8e1", "80E-1"] {
+            assert_eq!(read(&format!("{{\"digits\":{whole}}}")), Ok(Some(8)), "{whole}");
+        }
+        assert_eq!(read("{\"digits\":-0.0}"), Ok(Some(0)));
+        assert_eq!(read("{}"), Ok(None));
+        assert_eq!(read("{\"digits\":null}"), Ok(None));
+        for other in ["8.5", "-8", "-8.0", "256", "256.0", "1e99", "\"8\"", "[8]", "{}", "true"] {
+            assert!(read(&format!("{{\"digits\":{other}}}")).is_err(), "{other}");
+        }
+    }
+}

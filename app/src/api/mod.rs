@@ -1,0 +1,35 @@
+//! What the JSON routes of all features share: problem documents, extractors and the OpenAPI document. A handler parses
+//! the request, calls one use case and responds. Every route is registered together with its description.
+
+mod description;
+pub mod header;
+mod input;
+pub mod media_type;
+mod problem;
+pub mod problem_kind;
+pub mod reference;
+pub mod refusals;
+pub mod schemas;
+pub mod tag;
+
+pub use description::Description;
+pub use input::Json;
+pub(crate) use problem::refused_answer;
+pub use problem::{Problem, ToProblem, set_retry_after};
+
+/// What every file with handlers needs.
+pub mod prelude {
+    pub use axum::extract::{Extension, Path, State};
+    pub use axum::response::{IntoResponse, Response};
+    pub use http::StatusCode;
+    pub use serde::{Deserialize, Serialize};
+    pub use utoipa::{IntoParams, ToSchema};
+    pub use utoipa_axum::router::OpenApiRouter;
+    pub use utoipa_axum::routes;
+
+    pub(crate) use super::input::{JsonOrText, needed, whole};
+    pub use super::refusals::*;
+    pub use super::{Json, Problem, ToProblem, problem_kind, tag};
+
+    pub type ApiResult<T> = Result<T, Problem>;
+}

@@ -1,0 +1,71 @@
+//! Tests that every refusal has the same name in responses and in the log.
+
+use postern_core::model::{FactorKind, NextTry, SendLimit};
+
+use super::*;
+
+#[test]
+fn refusal_has_the_code_of_its_problem_type() {
+    let until = Timestamp::from_secs(20);
+    for refusal in [
+        Refusal::NoSession,
+        Refusal::Missing,
+        Refusal::NotACode,
+        Refusal::BadSetting("digits".to_owned()),
+        Refusal::Wrong { next: NextTry::Never, hint: None },
+        Refusal::Replayed { fresh_at: None, next: NextTry::Never },
+        Refusal::Throttled { until },
+        Refusal::Blocked,
+        Refusal::NotEnrolled,
+        Refusal::AlreadyEnrolled,
+        Refusal::NoCodeAsked,
+        Refusal::CodeVoid { resend_at: until },
+        Refusal::SendTooSoon { until },
+        Refusal::TooManySends { until, limit: SendLimit::Portal },
+        Refusal::BadRegistration(KeyFlaw::Malformed),
+        Refusal::BadAssertion(KeyFlaw::Malformed),
+        Refusal::TooManyKeys,
+        Refusal::TooManyAppPasswords,
+        Refusal::TooManyChallenges { until },
+        Refusal::TooManyRenewals { until },
+        Refusal::StepUp { with: vec![FactorKind::new("totp")] },
+        Refusal::SecondFactorNeeded,
+        Refusal::ApprovedKeyNeeded,
+        Refusal::Suspended,
+        Refusal::LastUsableFactor,
+        Refusal::AddressReserved,
+        Refusal::AddressNotReserved,
+        Refusal::AddressOfAccount,
+        Refusal::AddressTaken,
+        Refusal::FixedName,
+        Refusal::TicketUsed,
+        Refusal::AddressReplaced { until },
+        Refusal::SignUpClosed,
+        Refusal::NoSignIn,
+        Refusal::TicketOver,
+        Refusal::NotPassedLately,
+        Refusal::NotARecoveryCode,
+        Refusal::NotConfirmed,
+        Refusal::TooManySessions { until },
+    ] {
+        let (code, problem) = (refusal.code(), refusal.to_problem());
+        assert_eq!(code, problem.kind.code);
+    }
+}
+
+#[test]
+fn locked_factor_is_403_with_what_unlocks_it_and_without_a_time() {
+    let problem = Refusal::Blocked.to_problem();
+    assert!(problem.retry_at.is_none());
+    assert_eq!((problem.status, problem.retry_after), (StatusCode::FORBIDDEN, None));
+    assert!(
+        problem.detail.contains("recovery code") && problem.detail.contains("another factor"),
+        "{}",
+        problem.detail
+    );
+}
+
+#[test]
+fn message_of_an_error_is_told_as_a_sentence() {
+    assert_eq!(Problem::about(problem_kind::QUORUM_OVER, &"this session is over").detail, "This session is over.");
+}

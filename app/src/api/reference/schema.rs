@@ -1,0 +1,181 @@
+//! Describes the JSON schemas of an OpenAPI document in words, and creates examples for them.
+
+use crate::pages::views::reference::MemberView;
+use serde_json::{Map, Value};
+
+/// The maximum depth of nested schemas. Deeper ones are left out.
+const DEEPEST: usize = 6;
+
+/// An OpenAPI document, with methods that resolve the references in its schemas.
+#[derive(Clone, Copy)]
+pub(super) struct Document<'a>(pub &'a Value);
+
+impl<'a> Document<'a> {
+    /// Returns the schema that `$ref` refers to, or the schema itself if it has no reference.
+    fn resolve(self, schema: &'a Value) -> &'a Value {
+        let to = schema["$ref"].as_str().and_then(|to| to.strip_prefix('#'));
+        to.and_then(|to| self.0.pointer(to)).unwrap_or(schema)
+    }
+
+    /// Returns the schemas that a schema consists of: itself, all of `allOf`, and the first of `oneOf` that is not
+    /// `null`.
+    fn parts(self, schema: &'a Value) -> Vec<&'a Value> {
+        let schema = self.resolve(schema);
+        let one = list(&schema["oneOf"]).find(|one| one["type"] != "null");
+        let inner = list(&schema["allOf"]).chain(one).flat_map(|inner| self.parts(inner));
+        std::iter::once(schema).chain(inner).collect()
+    }
+
+    /// Returns the first value of a keyword in the parts of a schema, or `null`.
+    fn find(self, schema: &'a Value, name: &str) -> &'a Value {
+        self.parts(schema).into_iter().map(|part| &part[name]).find(|value| !value.is_null()).unwrap_or(&Value::Null)
+    }
+
+    pub fn members(self, schema: &'a Value) -> Vec<MemberView> {
+        self.members_at(schema, 0)
+    }
+
+    fn members_at(self, schema: &'a Value, depth: usize) -> Vec<MemberView> {
+        let parts = self.parts(schema);
+        let items = parts.iter().map(|part| &part["items"]).find(|items| items.is_object());
+        if depth >= DEEPEST {
+            return Vec::new();
+        }
+        if let Some(items) = items {
+            return self.members_at(items, depth + 1);
+        }
+        let required: Vec<_> = parts.iter().flat_map(|part| list(&part["required"])).collect();
+        let each = parts.iter().filter_map(|part| part["properties"].as_object()).flatten();
+        each.map(|(name, member)| MemberView {
+            name: name.clone(),
+            kind: self.kind(member),
+            is_required: required.iter().any(|one| *one == name),
+            about: text(if member["description"].is_string() {
+                &member["description"]
+            } else {
+                self.find(member, "description")
+            }),
+            members: self.members_at(member, depth + 1),
+        })
+        .collect()
+    }
+
+    /// Returns type and limits of a schema, such as `integer, 6 to 8` or `array of string`.
+    pub fn kind(self, schema: &'a Value) -> String {
+        let find = |name| self.find(schema, name);
+        let items = find("items");
+        let kind = if items.is_object() { format!("array of {}", self.kind(items)) } else { type_name(find("type")) };
+        let choices: Vec<_> = list(find("enum")).map(Value::to_string).collect();
+        let limits = [
+            (!choices.is_empty()).then(|| choices.join(" or ")),
+            find("format").as_str().filter(|format| !format.starts_with("int")).map(str::to_owned),
+            range(find("minimum"), find("maximum"), ""),
+            range(find("minLength"), find("maxLength"), " characters"),
+            range(find("minItems"), find("maxItems"), " items"),
+        ];
+        std::iter::once(kind).chain(limits.into_iter().flatten()).collect::<Vec<_>>().join(", ")
+    }
+
+    /// Returns an example for a schema: its own, or one made of the examples of its members.
+    pub fn example(self, schema: &'a Value) -> Value {
+        self.example_at(schema, 0)
+    }
+
+    fn example_at(self, schema: &'a Value, depth: usize) -> Value {
+        let given = [self.find(schema, "example"), &self.find(schema, "enum")[0]];
+        if let Some(given) = given.into_iter().find(|given| !given.is_null()) {
+            return given.clone();
+        }
+        let parts = self.parts(schema);
+        let members: Map<_, _> = parts
+            .iter()
+            .filter_map(|part| part["properties"].as_object())
+            .flatten()
+            .filter(|_| depth < DEEPEST)
+            .map(|(name, member)| (name.clone(), self.example_at(member, depth + 1)))
+            .collect();
+        let items = self.find(schema, "items");
+        match type_name(self.find(schema, "type")).split(' ').next() {
+            _ if !members.is_empty() => members.into(),
+            Some("object") => Map::new().into(),
+            Some("array") if items.is_object() => vec![self.example_at(items, depth + 1)].into(),
+            Some("integer" | "number") => match self.find(schema, "minimum") {
+                Value::Null => 0.into(),
+                least => least.clone(),
+            },
+            Some("boolean") => true.into(),
+            _ => "".into(),
+        }
+    }
+}
+
+pub(super) fn list(value: &Value) -> impl Iterator<Item = &Value> {
+    value.as_array().into_iter().flatten()
+}
+
+pub(super) fn text(value: &Value) -> String {
+    value.as_str().unwrap_or_default().to_owned()
+}
+
+/// Returns the name of a type, such as `string` or `string or null`.
+fn type_name(kind: &Value) -> String {
+    match kind {
+        Value::Array(kinds) => kinds.iter().filter_map(Value::as_str).collect::<Vec<_>>().join(" or "),
+        kind => kind.as_str().unwrap_or("any value").to_owned(),
+    }
+}
+
+fn range(least: &Value, most: &Value, unit: &str) -> Option<String> {
+    match (least.as_f64(), most.as_f64()) {
+        (Some(least), Some(most)) if least < most => Some(format!("{least} to {most}{unit}")),
+        (Some(exactly), Some(_)) => Some(format!("{exactly}{unit}")),
+        (Some(least), None) => Some(format!("at least {least}{unit}")),
+        (None, Some(most)) => Some(format!("at most {most}{unit}")),
+        (None, None) => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    fn document() -> Value {
+        json!({ "components": { "schemas": {
+            "Algorithm": { "type": "string", "enum": ["SHA1", "SHA256"] },
+            "Body": {
+                "type": "object",
+                "required": ["digits"],
+                "properties": {
+                    "algorithm": { "oneOf": [{ "type": "null" }, { "$ref": "#/components/schemas/Algorithm" }] },
+                    "digits": { "type": "integer", "format": "int32", "minimum": 6, "maximum": 8, "description": "Of a code." },
+                    "names": { "type": ["array", "null"], "items": { "type": "string", "example": "Ada" }, "maxItems": 3 },
+                },
+            },
+        } } })
+    }
+
+    #[test]
+    fn members_have_type_limits_and_whether_they_are_required() {
+        let (document, body) = (document(), json!({ "$ref": "#/components/schemas/Body" }));
+        let members = Document(&document).members(&body);
+        let told: Vec<_> = members.iter().map(|one| (one.name.as_str(), one.kind.as_str(), one.is_required)).collect();
+        assert_eq!(
+            told,
+            [
+                ("algorithm", "string, \"SHA1\" or \"SHA256\"", false),
+                ("digits", "integer, 6 to 8", true),
+                ("names", "array of string, at most 3 items", false),
+            ]
+        );
+        assert_eq!(members[1].about, "Of a code.");
+    }
+
+    #[test]
+    fn example_is_made_of_the_examples_of_members() {
+        let document = document();
+        let body = &document["components"]["schemas"]["Body"];
+        assert_eq!(Document(&document).example(body), json!({ "algorithm": "SHA1", "digits": 6, "names": ["Ada"] }));
+    }
+}

@@ -1,0 +1,40 @@
+//! Schemas that several features share.
+
+use std::borrow::Cow;
+
+use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
+use serde::Serialize;
+use utoipa::openapi::schema::{ObjectBuilder, Schema, Type};
+use utoipa::{PartialSchema, ToSchema};
+
+/// A kind of factor.
+pub struct FactorKind;
+
+impl PartialSchema for FactorKind {
+    fn schema() -> utoipa::openapi::RefOr<Schema> {
+        let kinds = [email_code::KIND, totp::KIND, hotp::KIND, security_key::KIND, recovery_codes::KIND];
+        let names = kinds.map(|kind| kind.to_string());
+        let schema = ObjectBuilder::new().schema_type(Type::String).enum_values(Some(names));
+        schema.description(Some("A kind of factor.")).build().into()
+    }
+}
+
+impl ToSchema for FactorKind {
+    fn name() -> Cow<'static, str> {
+        "FactorKind".into()
+    }
+}
+
+/// The status of a component.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "lowercase")]
+pub enum ServiceStatus {
+    Up,
+    Down,
+}
+
+impl From<bool> for ServiceStatus {
+    fn from(up: bool) -> Self {
+        if up { Self::Up } else { Self::Down }
+    }
+}

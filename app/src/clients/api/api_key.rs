@@ -1,0 +1,271 @@
+//! API keys: request by email, activation, rotation. Version 3 of serverless-mfa-api-go sends the key and secret of a client
+//! with each of these requests, and expects other members in the responses.
+
+use axum::extract::FromRequestParts;
+use http::HeaderMap;
+use http::request::Parts;
+use postern_core::model::{Network, Timestamp};
+
+use super::{API_KEY, API_SECRET, KnownClient, text};
+use crate::api::prelude::*;
+use crate::clients::Clients;
+use crate::clients::{Pair, Rotation};
+
+pub fn routes() -> OpenApiRouter<Clients> {
+    OpenApiRouter::new().routes(routes!(ask)).routes(routes!(activate)).routes(routes!(rotate))
+}
+
+/// Admits requests from the gateway, or all requests if no gateway is configured. Runs before the body is read.
+struct GatewayRequest;
+
+impl FromRequestParts<Clients> for GatewayRequest {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, clients: &Clients) -> Result<Self, Problem> {
+        let asked = clients.check_gateway_secret(text(&parts.headers, "x-api-key"));
+        asked.map(|()| Self).map_err(|refusal| refusal.to_problem())
+    }
+}
+
+/// The address for a new API key.
+#[derive(Deserialize, ToSchema)]
+struct AskApiKey {
+    /// The key is sent to this address, which owns it.
+    #[schema(format = "email", max_length = 254, example = "ops@shop.example")]
+    email: String,
+}
+
+/// An API key for a client that is authenticated.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct MadeApiKey {
+    /// The address of the client.
+    #[schema(format = "email", example = "ops@shop.example")]
+    email: String,
+    /// The new key. It has to be activated.
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
+    api_key_value: String,
+    /// When it was made.
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    created_at: String,
+}
+
+/// Request an API key
+///
+/// The key is sent to the address by email. It has to be activated within 24 hours, or it is deleted. Emails are
+/// limited: one every 30 seconds from one network to one address, 5 an hour for both, 20 an hour for an address and for
+/// a network. The response does not depend on the address.
+#[utoipa::path(
+    post,
+    path = "/api-key",
+    operation_id = "askApiKey",
+    tag = tag::API_KEYS,
+    security((), ("gateway" = [])),
+    request_body(content = AskApiKey, description = "The address for the key."),
+    responses(
+        (status = OK, description = "The key, for a client that requests another one for its own address.", body = MadeApiKey),
+        (status = NO_CONTENT, description = "The email is on its way."),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, ApiKeyRequest)>,
+    ),
+)]
+async fn ask(
+    State(clients): State<Clients>,
+    Extension(network): Extension<Network>,
+    _: GatewayRequest,
+    KnownClient(caller): KnownClient,
+    Json(AskApiKey { email }): Json<AskApiKey>,
+) -> ApiResult<Response> {
+    // The client has proved this address already. A key for another one goes there by email.
+    if let Some(caller) = caller.filter(|caller| caller.has_address(&email)) {
+        let client = clients.make_another_key(&caller).await?;
+        let (api_key_value, created_at) = (client.key.to_string(), client.asked_at.rfc3339());
+        return Ok(Json(MadeApiKey { email, api_key_value, created_at }).into_response());
+    }
+    clients.ask_key(network, &email, None).await?;
+    Ok(StatusCode::NO_CONTENT.into_response())
+}
+
+/// The API key, and the address that it was sent to.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct ActivateApiKey {
+    /// The address of the request. Case does not matter.
+    #[schema(format = "email", max_length = 254, example = "ops@shop.example")]
+    email: String,
+    /// The key from the email: 20 bytes in hexadecimal, in either case. `apiKeyValue` is an alias of this member.
+    #[serde(alias = "apiKeyValue")]
+    #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
+    api_key: String,
+}
+
+/// The API secret, with which the client authenticates from now on.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = ApiSecret)]
+struct Activated {
+    /// 32 random bytes as base64 (RFC 4648, 4). It is shown only once: the server stores a verifier and not the secret,
+    /// without which nobody can decrypt the client's records.
+    #[schema(pattern = "^[A-Za-z0-9+/]{43}=$", example = "n4bQgYhMfWWaL+qgxVrQFaO/TxsrC4Is0V1sFbDwCgg=")]
+    api_secret: String,
+    /// Only for clients that send `x-mfa-apikey`.
+    #[serde(flatten, skip_serializing_if = "Option::is_none")]
+    #[schema(inline, required = false)]
+    about: Option<AboutApiKey>,
+}
+
+/// The key that was activated, and when.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct AboutApiKey {
+    #[schema(required = false, example = "ops@shop.example")]
+    email: String,
+    #[schema(required = false, example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
+    api_key_value: String,
+    #[schema(required = false, format = DateTime, example = "2026-11-22T07:00:00Z")]
+    activated_at: String,
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    created_at: Option<String>,
+}
+
+/// Activate an API key
+///
+/// A key can be activated once. From then on the client sends key and secret with every request.
+#[utoipa::path(
+    post,
+    path = "/api-key/activate",
+    operation_id = "activateApiKey",
+    tag = tag::API_KEYS,
+    security((), ("gateway" = [])),
+    request_body(content = ActivateApiKey, description = "The API key, and the address that it was sent to."),
+    responses(
+        (status = OK, description = "The key is activated.", body = Activated),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, ApiKeyActivation)>,
+    ),
+)]
+async fn activate(
+    State(clients): State<Clients>,
+    Extension(network): Extension<Network>,
+    _: GatewayRequest,
+    KnownClient(caller): KnownClient,
+    Json(ActivateApiKey { email, api_key }): Json<ActivateApiKey>,
+) -> ApiResult<Json<Activated>> {
+    let secret = clients.activate(network, &email, &api_key).await?;
+    let about = match caller {
+        Some(_) => {
+            // The secret is shown only once, so a fault must not keep it back.
+            let created_at = clients.asked_at(&api_key).await.ok().flatten().map(Timestamp::rfc3339);
+            let activated_at = clients.portal.now().rfc3339();
+            Some(AboutApiKey { email, api_key_value: api_key, activated_at, created_at })
+        }
+        None => None,
+    };
+    Ok(Json(Activated { api_secret: secret.to_text().expose().clone(), about }))
+}
+
+/// Two activated API keys with their secrets.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct RotateApiKey {
+    /// The key whose records move. Clients that send the old pair as `x-mfa-apikey` and `x-mfa-apisecret` can leave it out.
+    #[schema(required = true, value_type = String, example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
+    old_key_id: Option<String>,
+    #[schema(required = true, value_type = String, example = "n4bQgYhMfWWaL+qgxVrQFaO/TxsrC4Is0V1sFbDwCgg=")]
+    old_key_secret: Option<String>,
+    /// The key that they move to.
+    #[schema(example = "3a7bd3e2360a3d29eea436fcfb7e44c735d117c4")]
+    new_key_id: String,
+    #[schema(example = "OnvT4jYKPSnupDb8+35Ex104PR6AOV8FtqbqKkHUmjk=")]
+    new_key_secret: String,
+}
+
+/// How many records this call moved, and how many are left. The rotation is done when none is left.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = RotatedApiKey)]
+struct Rotated {
+    #[schema(example = 1200)]
+    totp_complete: u64,
+    #[schema(example = 0)]
+    totp_incomplete: u64,
+    /// Users with security keys, of WebAuthn and U2F.
+    #[schema(example = 340)]
+    webauthn_complete: u64,
+    #[schema(example = 0)]
+    webauthn_incomplete: u64,
+}
+
+/// The same for clients whose old pair is in the headers.
+#[derive(Serialize, ToSchema)]
+struct RotatedByKind {
+    totp: Progress,
+    webauthn: Progress,
+}
+
+/// How many records were moved, and how many are left.
+#[derive(Serialize, ToSchema)]
+#[schema(as = RotationProgress)]
+struct Progress {
+    #[schema(example = 1200)]
+    complete: u64,
+    #[schema(example = 0)]
+    incomplete: u64,
+}
+
+/// The counts in the form that fits the request.
+#[derive(Serialize, ToSchema)]
+#[serde(untagged)]
+enum RotationCounts {
+    Flat(Rotated),
+    ByKind(RotatedByKind),
+}
+
+/// Move all records to another API key
+///
+/// Encrypts every record of the old key again with the new secret. The uuids of users do not change. Request and
+/// activate the new key first. From the first call on the old key is accepted for this route only; all other routes
+/// respond 401. The new key works for all users, moved or not. A call takes 50 seconds at most: repeat it while records
+/// are left, or after a call was interrupted. Until then the new key cannot be rotated itself (409). If it is disabled
+/// before that, the old key can be rotated to another one, with its users and those of the disabled key.
+#[utoipa::path(
+    post,
+    path = "/api-key/rotate",
+    operation_id = "rotateApiKey",
+    tag = tag::API_KEYS,
+    security(()),
+    request_body(content = RotateApiKey, description = "The old and the new API key with their secrets."),
+    responses(
+        (status = OK, description = "How many records were moved, and how many are left.", body = RotationCounts),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, ApiKeyRotation)>,
+    ),
+)]
+async fn rotate(
+    State(clients): State<Clients>,
+    Extension(network): Extension<Network>,
+    headers: HeaderMap,
+    Json(asked): Json<RotateApiKey>,
+) -> ApiResult<Json<RotationCounts>> {
+    let in_headers = asked.old_key_id.is_none() && headers.contains_key(API_KEY);
+    let missing = |name: &str| Problem::new(problem_kind::MALFORMED, format!("The member {name} is missing."));
+    let old = if in_headers {
+        Pair { key: text(&headers, API_KEY), secret: text(&headers, API_SECRET) }
+    } else {
+        let key = asked.old_key_id.as_deref().ok_or_else(|| missing("oldKeyId"))?;
+        Pair { key, secret: asked.old_key_secret.as_deref().ok_or_else(|| missing("oldKeySecret"))? }
+    };
+    let new = Pair { key: &asked.new_key_id, secret: &asked.new_key_secret };
+    let rotated = clients.rotate(network, old, new).await?;
+    let Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete } = rotated;
+    Ok(Json(if in_headers {
+        RotationCounts::ByKind(RotatedByKind {
+            totp: Progress { complete: totp_complete, incomplete: totp_incomplete },
+            webauthn: Progress { complete: keys_complete, incomplete: keys_incomplete },
+        })
+    } else {
+        RotationCounts::Flat(Rotated {
+            totp_complete,
+            totp_incomplete,
+            webauthn_complete: keys_complete,
+            webauthn_incomplete: keys_incomplete,
+        })
+    }))
+}

@@ -1,0 +1,237 @@
+//! TOTP for the users of clients.
+
+use data_encoding::BASE64;
+use postern_core::factor::totp::Setting;
+
+use super::{AuthenticatedClient, VALID, Valid, subject};
+use crate::api::prelude::*;
+use crate::clients::Clients;
+use crate::clients::{ClientTotp, WaitingUser};
+use crate::factors::oath::api::{Algorithm, code};
+
+pub fn routes() -> OpenApiRouter<Clients> {
+    let begun = OpenApiRouter::new().routes(routes!(begin)).routes(routes!(remove));
+    begun.routes(routes!(validate)).routes(routes!(waiting)).routes(routes!(unblock))
+}
+
+/// The settings of the codes (RFC 6238), and the names that the user's app shows. Some apps ignore the settings and use
+/// the defaults.
+#[derive(Deserialize, ToSchema)]
+struct BeginClientTotp {
+    /// The issuer: 1 to 128 characters, none of them a colon, a control character or a change of direction. The default
+    /// is the name of the portal.
+    #[schema(
+        pattern = r"^\s*[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^:\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,126}[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "Shop"
+    )]
+    issuer: Option<String>,
+    /// The account: 1 to 128 characters, none of them a colon, a control character or a change of direction. The
+    /// default is `user`.
+    #[schema(
+        pattern = r"^\s*[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^:\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,126}[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "ada@shop.example"
+    )]
+    label: Option<String>,
+    /// The hash function of the HMAC. The default is SHA1.
+    #[schema(value_type = Option<Algorithm>)]
+    algorithm: Option<String>,
+    /// The digits of a code, 6 or 8. The default is 6.
+    #[serde(default, deserialize_with = "whole")]
+    #[schema(minimum = 6, maximum = 8, multiple_of = 2, example = 6)]
+    digits: Option<u8>,
+    /// The seconds of a time step. The default is 30.
+    #[serde(default, deserialize_with = "whole")]
+    #[schema(minimum = 30, maximum = 60, example = 30)]
+    period: Option<u64>,
+}
+
+/// A new secret that is not confirmed yet, as a key, a link and an image.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = ClientTotp)]
+struct Begun {
+    /// Identifies the user in all further requests.
+    #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    uuid: String,
+    /// The key as base32 without padding (RFC 4648, 6): 20, 32 or 64 random bytes for SHA1, SHA256, SHA512.
+    #[schema(pattern = "^[A-Z2-7]+$", example = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP")]
+    totp_key: String,
+    /// The link as a QR code: a PNG picture as a `data:` URL.
+    #[schema(pattern = "^data:image/png;base64,", example = "data:image/png;base64,iVBORw0KGgo…")]
+    image_url: String,
+    /// An `otpauth:` link, as authenticator apps read it.
+    #[schema(
+        format = "uri",
+        example = "otpauth://totp/Shop:ada%40shop.example?secret=JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP&issuer=Shop"
+    )]
+    otp_auth_url: String,
+}
+
+/// Create a TOTP secret for a user
+///
+/// Adds a user with a new secret. It has to be confirmed with a correct code within 24 hours. Show the secret to the user
+/// now: it can't be requested again.
+#[utoipa::path(
+    post,
+    path = "/totp",
+    operation_id = "beginClientTotp",
+    tag = tag::CLIENT_TOTP,
+    security(("apiKey" = [], "apiSecret" = [])),
+    request_body(content = BeginClientTotp, description = "The settings. All members are optional."),
+    responses(
+        (status = OK, description = "The secret, for the user to scan or type.", body = Begun),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput)>,
+    ),
+)]
+async fn begin(
+    State(clients): State<Clients>,
+    AuthenticatedClient(caller): AuthenticatedClient,
+    Json(BeginClientTotp { issuer, label, algorithm, digits, period }): Json<BeginClientTotp>,
+) -> ApiResult<Json<Begun>> {
+    let setting = Setting::choose_with(algorithm.as_deref(), digits, ("period", period))?;
+    let ClientTotp { id, provisioning } =
+        clients.begin_totp(&caller, setting, issuer.as_deref(), label.as_deref()).await?;
+    let picture = BASE64.encode(provisioning.qr_png().expose());
+    Ok(Json(Begun {
+        uuid: id.to_string(),
+        totp_key: provisioning.key.expose().clone(),
+        image_url: format!("data:image/png;base64,{picture}"),
+        otp_auth_url: provisioning.uri.expose().clone(),
+    }))
+}
+
+/// A code as the user entered it.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = ClientCode)]
+struct Code {
+    /// 6 or 8 digits. White space, dashes and invisible characters (Unicode category Cf) are ignored, and decimal digits of
+    /// all scripts are accepted.
+    #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "482 913")]
+    code: String,
+}
+
+/// Verify a code of a user
+///
+/// The first correct code confirms the secret. Each code is accepted once, also one time step early or late (RFC 6238,
+/// 5.2). After 5 wrong codes in a row the next attempt has to wait 30 seconds. The wait doubles with each further wrong
+/// code, up to 15 minutes, and after 50 wrong codes up to 24 hours. A correct code and `unblock` reset the count.
+#[utoipa::path(
+    post,
+    path = "/totp/{uuid}/validate",
+    operation_id = "validateClientTotp",
+    tag = tag::CLIENT_TOTP,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    request_body(content = Code, description = "The code that the user's app shows."),
+    responses(
+        (status = OK, description = "The code was correct.", body = Valid),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, CodeInput, CodeVerdict, EnrolledFactor, ClientAttempt)>,
+    ),
+)]
+async fn validate(
+    State(clients): State<Clients>,
+    AuthenticatedClient(caller): AuthenticatedClient,
+    Path(uuid): Path<String>,
+    Json(Code { code: typed }): Json<Code>,
+) -> ApiResult<Json<Valid>> {
+    let verified = async { clients.answer_totp(&caller, &subject(&uuid)?, &code(&typed)?).await };
+    verified
+        .await
+        .map_err(Problem::from)
+        .map_err(|problem| if caller.options().refuses_with_401 { problem.as_unauthorized() } else { problem })?;
+    Ok(Json(VALID))
+}
+
+/// Users who have to wait after many wrong codes.
+#[derive(Serialize, ToSchema)]
+struct Waiting {
+    #[schema(max_items = 100)]
+    users: Vec<Wait>,
+}
+
+/// A user who has to wait.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = ClientWait)]
+struct Wait {
+    #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    uuid: String,
+    /// The wrong codes since the last correct one.
+    #[schema(minimum = 50, example = 52)]
+    wrong_codes: u32,
+    /// Codes before this time are refused.
+    #[schema(format = "date-time", example = "2026-12-24T18:30:00.000Z")]
+    waits_until: String,
+}
+
+impl From<WaitingUser> for Wait {
+    fn from(WaitingUser { id, wrong_codes, until }: WaitingUser) -> Self {
+        Self { uuid: id.to_string(), wrong_codes, waits_until: until.rfc3339() }
+    }
+}
+
+/// List the users who have to wait
+///
+/// Returns the users who have to wait after 50 wrong codes or more, 100 at most. Somebody may be guessing their codes.
+/// `unblock` ends a wait.
+#[utoipa::path(
+    get,
+    path = "/totp/waiting",
+    operation_id = "waitingClientTotps",
+    tag = tag::CLIENT_TOTP,
+    security(("apiKey" = [], "apiSecret" = [])),
+    responses((status = OK, description = "The users.", body = Waiting), ErrorResponses<ClientRoute>),
+)]
+async fn waiting(
+    State(clients): State<Clients>,
+    AuthenticatedClient(caller): AuthenticatedClient,
+) -> ApiResult<Json<Waiting>> {
+    let users = clients.waiting_users(&caller).await?;
+    Ok(Json(Waiting { users: users.into_iter().map(Wait::from).collect() }))
+}
+
+/// Reset a user's wrong codes
+///
+/// Resets the count of wrong codes and ends the wait. For a service that has verified its user by other means.
+/// Repeating the call has no further effect.
+#[utoipa::path(
+    post,
+    path = "/totp/{uuid}/unblock",
+    operation_id = "unblockClientTotp",
+    tag = tag::CLIENT_TOTP,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    responses((status = NO_CONTENT, description = "The count is reset."), ErrorResponses<(ClientRoute, StateChange, EnrolledFactor)>),
+)]
+async fn unblock(
+    State(clients): State<Clients>,
+    AuthenticatedClient(caller): AuthenticatedClient,
+    Path(uuid): Path<String>,
+) -> ApiResult<StatusCode> {
+    clients.unblock_totp(&caller, &subject(&uuid)?).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Remove a user's TOTP secret
+///
+/// Removes it whether or not it is confirmed.
+#[utoipa::path(
+    delete,
+    path = "/totp/{uuid}",
+    operation_id = "removeClientTotp",
+    tag = tag::CLIENT_TOTP,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    responses((status = NO_CONTENT, description = "The secret was removed."), ErrorResponses<(ClientRoute, StateChange, EnrolledFactor)>),
+)]
+async fn remove(
+    State(clients): State<Clients>,
+    AuthenticatedClient(caller): AuthenticatedClient,
+    Path(uuid): Path<String>,
+) -> ApiResult<StatusCode> {
+    clients.remove_totp(&caller, &subject(&uuid)?).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

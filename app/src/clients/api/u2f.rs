@@ -1,0 +1,215 @@
+//! Raw FIDO U2F for the users of clients.
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::factor::security_key::u2f::{AppId, RegisterAnswer, SignAnswer, VERSION};
+use postern_core::model::Refusal;
+
+use super::errors;
+use super::messages::{U2fRegistration, U2fSignature};
+use super::{AuthenticatedClient, VALID, Valid, subject};
+use crate::api::prelude::*;
+use crate::clients::Clients;
+use crate::clients::{U2fChallenge, U2fSignChallenge};
+
+pub fn routes() -> OpenApiRouter<Clients> {
+    OpenApiRouter::new().routes(routes!(begin)).routes(routes!(finish, remove)).routes(routes!(begin_auth, finish_auth))
+}
+
+/// The application of a new key.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct BeginU2f {
+    /// An `https:` URL, or `http://localhost`, of at most 512 ASCII characters (FIDO AppID and Facet Specification,
+    /// 3.1). The page that uses the key has to be of this origin; lists of facets are not fetched.
+    #[schema(
+        pattern = "^(https://([A-Za-z0-9_]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?\\.){0,4}[A-Za-z]([A-Za-z0-9_-]{0,61}[A-Za-z0-9_])?|http://localhost)\
+            (:([0-9]{1,4}|[1-5][0-9]{4}|6[0-4][0-9]{3}))?(/[!-~]{0,150})?$",
+        example = "https://shop.example"
+    )]
+    app_id: String,
+}
+
+/// The request for the browser, and the new user.
+#[derive(Serialize, ToSchema)]
+#[schema(as = U2fChallenge)]
+struct Begun {
+    /// The uuid of the new user.
+    #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    uuid: String,
+    challenge: ToRegister,
+}
+
+/// RegisterRequest of the FIDO U2F JavaScript API, with its application.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = RegisterRequest)]
+struct ToRegister {
+    #[schema(pattern = "^U2F_V2$", example = "U2F_V2")]
+    version: &'static str,
+    #[schema(example = "https://shop.example")]
+    app_id: String,
+    /// 32 random bytes, as unpadded websafe base64. Valid once, for 5 minutes.
+    #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "3q2-796tvu_erb7v3q2-796tvu_erb7v3q2-796tvu8")]
+    challenge: String,
+}
+
+/// Begin the registration of a U2F key
+///
+/// Adds a user, who is removed after 24 hours without a key.
+#[utoipa::path(
+    post,
+    path = "/u2f",
+    operation_id = "beginU2f",
+    tag = tag::U2F,
+    security(("apiKey" = [], "apiSecret" = [])),
+    request_body(content = BeginU2f, description = "The application of the key."),
+    responses(
+        (status = OK, description = "The request for the browser.", body = Begun),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput)>,
+    ),
+)]
+async fn begin(
+    State(clients): State<Clients>,
+    AuthenticatedClient(caller): AuthenticatedClient,
+    Json(BeginU2f { app_id }): Json<BeginU2f>,
+) -> ApiResult<Json<Begun>> {
+    let app_id: AppId = app_id.parse().map_err(|_| Refusal::BadSetting("appId".to_owned()))?;
+    let U2fChallenge { id, app_id, challenge } = clients.begin_u2f(&caller, app_id).await?;
+    let challenge = ToRegister { version: VERSION, app_id: app_id.as_str().to_owned(), challenge };
+    Ok(Json(Begun { uuid: id.to_string(), challenge }))
+}
+
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct Signed<T> {
+    sign_result: T,
+}
+
+/// Register the U2F key
+///
+/// Applies every check of FIDO U2F Raw Message Formats, 4.3 and 7: type, challenge and origin of the client data, the
+/// point on P-256, and the signature by the certificate's key. The issuer of the certificate is not checked.
+#[utoipa::path(
+    put,
+    path = "/u2f/{uuid}",
+    operation_id = "finishU2f",
+    tag = tag::U2F,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    request_body(content = U2fRegistration, description = "The answer of the browser."),
+    responses(
+        (status = NO_CONTENT, description = "The key is registered."),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, EnrolledFactor, U2fKeyRegistration)>,
+    ),
+)]
+async fn finish(
+    State(clients): State<Clients>,
+    AuthenticatedClient(caller): AuthenticatedClient,
+    Path(uuid): Path<String>,
+    Json(Signed { sign_result }): Json<Signed<RegisterAnswer>>,
+) -> ApiResult<StatusCode> {
+    clients.finish_u2f(&caller, &subject(&uuid)?, &sign_result).await.map_err(|error| errors::of_u2f(&error))?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// SignRequest of the FIDO U2F JavaScript API, with its user.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = SignRequest)]
+struct ToSign {
+    #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    uuid: String,
+    #[schema(pattern = "^U2F_V2$", example = "U2F_V2")]
+    version: &'static str,
+    #[schema(example = "https://shop.example")]
+    app_id: String,
+    /// 32 random bytes, as unpadded websafe base64. Valid once, for 5 minutes.
+    #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "3q2-796tvu_erb7v3q2-796tvu_erb7v3q2-796tvu8")]
+    challenge: String,
+    /// The key handle: 1 to 255 bytes, as unpadded websafe base64.
+    #[schema(pattern = "^[A-Za-z0-9_-]{2,340}$", example = "a2V5IGhhbmRsZQ")]
+    key_handle: String,
+}
+
+/// Begin the authentication by a U2F key
+#[utoipa::path(
+    post,
+    path = "/u2f/{uuid}/auth",
+    operation_id = "beginU2fSigning",
+    tag = tag::U2F,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    responses(
+        (status = OK, description = "The request for the browser.", body = ToSign),
+        ErrorResponses<(ClientRoute, StateChange, EnrolledFactor, ChallengeRequest)>,
+    ),
+)]
+async fn begin_auth(
+    State(clients): State<Clients>,
+    AuthenticatedClient(caller): AuthenticatedClient,
+    Path(uuid): Path<String>,
+) -> ApiResult<Json<ToSign>> {
+    let id = subject(&uuid)?;
+    let (id, U2fSignChallenge { app_id, challenge, key_handle }) =
+        clients.begin_u2f_sign(&caller, &id).await.map(|challenge| (id, challenge))?;
+    Ok(Json(ToSign {
+        uuid: id.to_string(),
+        version: VERSION,
+        app_id: app_id.as_str().to_owned(),
+        challenge,
+        key_handle: BASE64URL_NOPAD.encode(&key_handle),
+    }))
+}
+
+/// Verify the answer of a U2F key
+///
+/// Applies every check of FIDO U2F Raw Message Formats, 5.4 and 7: user presence, signature and counter. Refused
+/// answers are counted for each user: after 5 in a row the next one has to wait 30 seconds, doubling up to 15 minutes;
+/// from 50 in a row on the wait doubles further, up to 24 hours.
+#[utoipa::path(
+    put,
+    path = "/u2f/{uuid}/auth",
+    operation_id = "finishU2fSigning",
+    tag = tag::U2F,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    request_body(content = U2fSignature, description = "The answer of the browser."),
+    responses(
+        (status = OK, description = "The answer was right.", body = Valid),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, EnrolledFactor, ClientAttempt, U2fKeyAssertion)>,
+    ),
+)]
+async fn finish_auth(
+    State(clients): State<Clients>,
+    AuthenticatedClient(caller): AuthenticatedClient,
+    Path(uuid): Path<String>,
+    Json(Signed { sign_result }): Json<Signed<SignAnswer>>,
+) -> ApiResult<Json<Valid>> {
+    clients.finish_u2f_sign(&caller, &subject(&uuid)?, &sign_result).await.map_err(|error| errors::of_u2f(&error))?;
+    Ok(Json(VALID))
+}
+
+/// Remove a user with a U2F key
+///
+/// Removes all keys that were registered for this uuid.
+#[utoipa::path(
+    delete,
+    path = "/u2f/{uuid}",
+    operation_id = "removeU2f",
+    tag = tag::U2F,
+    security(("apiKey" = [], "apiSecret" = [])),
+    params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
+    responses((status = NO_CONTENT, description = "The user was removed."), ErrorResponses<(ClientRoute, StateChange, EnrolledFactor)>),
+)]
+async fn remove(
+    State(clients): State<Clients>,
+    AuthenticatedClient(caller): AuthenticatedClient,
+    Path(uuid): Path<String>,
+) -> ApiResult<StatusCode> {
+    clients.remove_u2f(&caller, &subject(&uuid)?).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

@@ -1,0 +1,99 @@
+//! `/api/v1/otp`: email codes.
+
+use postern_core::model::{Refusal, Visit};
+use tower_sessions::Session as StoredSession;
+
+use crate::api::prelude::*;
+use crate::factors::oath::api::{Otp, Status, status_of};
+use crate::letter::CodeForm;
+use crate::portal::{Sent, UseCaseError};
+use crate::web::context::AppState;
+use crate::web::session::CookieChange;
+
+pub fn routes() -> OpenApiRouter<AppState> {
+    OpenApiRouter::new().routes(routes!(send)).routes(routes!(verify))
+}
+
+/// The email address to verify.
+#[derive(Deserialize, ToSchema)]
+struct SendOtp {
+    /// An email address with an ASCII local part (RFC 5321, 4.1.2), without quoted strings.
+    #[schema(format = Email, max_length = 254, example = "ada@example.org")]
+    email: String,
+}
+
+/// The email was queued.
+#[derive(Serialize, ToSchema)]
+struct OtpSent {
+    /// The masked address: its first letter and its domain.
+    #[schema(example = "a…@example.org")]
+    sent_to: String,
+    /// Seconds until the code expires.
+    #[schema(minimum = 0, maximum = 300, example = 300)]
+    expires_in: u64,
+    /// Seconds until another code can be requested.
+    #[schema(minimum = 0, maximum = 30, example = 30)]
+    retry_after: u64,
+}
+
+/// Send a code by email
+///
+/// The code has 6 digits and is valid for 5 minutes and 5 attempts. It replaces the previous code. The response does not
+/// depend on whether there is an account for the address.
+#[utoipa::path(
+    post,
+    path = "/api/v1/otp",
+    operation_id = "sendEmailCode",
+    tag = tag::EMAIL_CODE,
+    security(("session" = [])),
+    request_body(content = SendOtp, description = "The email address."),
+    responses(
+        (status = ACCEPTED, description = "The email was queued.", body = OtpSent),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, EmailRequest)>,
+    ),
+)]
+async fn send(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Json(SendOtp { email }): Json<SendOtp>,
+) -> ApiResult<impl IntoResponse> {
+    let sent = app.portal.send_email_code(&visit, CodeForm::ConfirmAddress, &email).await?;
+    let now = app.portal.now();
+    let Sent { to, ends, resend_at } = sent;
+    let body =
+        OtpSent { sent_to: to.masked(), expires_in: now.secs_until(ends), retry_after: now.secs_until(resend_at) };
+    Ok((StatusCode::ACCEPTED, Json(body)))
+}
+
+/// Verify a code from an email
+///
+/// A code is accepted once. If the level of the session rises, the session gets a new cookie and the old one stops
+/// working.
+#[utoipa::path(
+    post,
+    path = "/api/v1/otp/verify",
+    operation_id = "verifyEmailCode",
+    tag = tag::EMAIL_CODE,
+    security(("session" = [])),
+    request_body(content = Otp, description = "The code from the email."),
+    responses(
+        (status = OK, description = "Whether the code was correct.", body = Status,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, CodeInput, EmailCodeAttempt)>,
+    ),
+)]
+async fn verify(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Extension(change): Extension<CookieChange>,
+    stored: StoredSession,
+    Json(otp): Json<Otp>,
+) -> ApiResult<Json<Status>> {
+    let verified = app.portal.answer_email_code(&visit, &otp.code()?).await;
+    // Once a new code can be requested, an exhausted one is reported as missing.
+    if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= app.portal.now())
+    {
+        return Err(Refusal::NoCodeAsked.into());
+    }
+    Ok(Json(Status { status: status_of(verified, &stored, &change).await? }))
+}

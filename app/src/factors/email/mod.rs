@@ -1,0 +1,3 @@
+//! One-time codes sent by email.
+
+pub mod api;

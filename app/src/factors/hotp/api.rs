@@ -1,0 +1,189 @@
+//! `/api/v1/hotp`: counter tokens.
+
+use postern_core::factor::hotp::Setting;
+use postern_core::model::Visit;
+use tower_sessions::Session as StoredSession;
+
+use crate::api::prelude::*;
+use crate::factors::oath::api::{Algorithm, Begun, Otp, code, status_of};
+use crate::portal::{Answer, Passed};
+use crate::web::context::AppState;
+use crate::web::session::CookieChange;
+
+pub fn routes() -> OpenApiRouter<AppState> {
+    OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify)).routes(routes!(resync))
+}
+
+/// Settings of the codes (RFC 4226). Some apps ignore all of them except the counter.
+#[derive(Deserialize, ToSchema)]
+struct BeginHotp {
+    /// The hash function of the HMAC. The default is SHA1.
+    #[schema(value_type = Option<Algorithm>)]
+    algorithm: Option<String>,
+    /// The digits of a code, 6 or 8. The default is 6.
+    #[schema(minimum = 6, maximum = 8, multiple_of = 2, example = 6)]
+    #[serde(default, deserialize_with = "whole")]
+    digits: Option<u8>,
+    /// The first counter. The default is 0.
+    #[schema(minimum = 0, maximum = 9_223_372_036_854_775_807_i64, example = 0)]
+    #[serde(default, deserialize_with = "whole")]
+    initial_count: Option<u64>,
+    /// How many codes can be skipped (RFC 4226, 7.4). The default is 5.
+    #[schema(minimum = 5, maximum = 10, example = 5)]
+    #[serde(default, deserialize_with = "whole")]
+    resync_threshold: Option<u64>,
+    /// The account name that the app shows: 1 to 128 characters, without control characters or changes of direction. The
+    /// default is the verified email address.
+    #[schema(
+        pattern = r"^\s*[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^:\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,126}[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "ada@example.org"
+    )]
+    account: Option<String>,
+}
+
+/// A new secret that is not confirmed yet, and its first counter.
+#[derive(Serialize, ToSchema)]
+#[schema(as = HotpEnrolment)]
+struct HotpBegun {
+    #[serde(flatten)]
+    begun: Begun,
+    /// The counter of the first code.
+    #[schema(minimum = 0, example = 0)]
+    counter: u64,
+}
+
+/// Set up a counter token
+///
+/// Creates a secret. It has to be confirmed with a correct code within 10 minutes. A previous secret that was not
+/// confirmed is replaced.
+#[utoipa::path(
+    post,
+    path = "/api/v1/hotp",
+    operation_id = "beginHotp",
+    tag = tag::HOTP,
+    security(("session" = [])),
+    request_body(content = BeginHotp, description = "All members are optional, and so is the body."),
+    responses(
+        (status = CREATED, description = "The secret, to scan or type into an app.", body = HotpBegun),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorCreation, UniqueFactor)>,
+    ),
+)]
+async fn begin(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Json(asked): Json<BeginHotp>,
+) -> ApiResult<impl IntoResponse> {
+    let BeginHotp { algorithm, digits, initial_count, resync_threshold, account } = asked;
+    let setting = Setting::choose(algorithm.as_deref(), digits, initial_count, resync_threshold)?;
+    let begun = app.portal.begin_hotp(&visit, setting, account.as_deref()).await?;
+    let body = HotpBegun { begun: Begun::of(&begun.provisioning), counter: begun.setting.initial_count };
+    Ok((StatusCode::CREATED, Json(body)))
+}
+
+/// Verify a code of the counter token
+///
+/// The first correct code confirms the secret. Each code is accepted once, and skipped codes are no longer accepted. If
+/// the level of the session rises, the session gets a new cookie and the old one stops working.
+#[utoipa::path(
+    post,
+    path = "/api/v1/hotp/verify",
+    operation_id = "verifyHotp",
+    tag = tag::HOTP,
+    security(("session" = [])),
+    request_body(content = Otp, description = "The code that the token shows."),
+    responses(
+        (status = OK, description = "Whether the code was correct, and the next counter.", body = Status,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, CodeInput, FactorCreation, FactorAttempt, EnrolledFactor)>,
+    ),
+)]
+async fn verify(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Extension(change): Extension<CookieChange>,
+    stored: StoredSession,
+    Json(otp): Json<Otp>,
+) -> HotpResult {
+    hotp_result(app.portal.answer_hotp(&visit, &otp.code()?).await, &app, &visit, &stored, &change).await
+}
+
+/// Two consecutive codes.
+#[derive(Deserialize, ToSchema)]
+struct TwoOtps {
+    /// 6 or 8 digits. Spaces and dashes are ignored.
+    #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "755 224")]
+    otp: String,
+    /// The next code of the token.
+    #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "287 082")]
+    next_otp: String,
+}
+
+/// Synchronize a counter token
+///
+/// Finds the counter from two consecutive codes among the next 100 (RFC 4226, 7.4). This is one attempt, and it verifies
+/// the token.
+#[utoipa::path(
+    post,
+    path = "/api/v1/hotp/resync",
+    operation_id = "resyncHotp",
+    tag = tag::HOTP,
+    security(("session" = [])),
+    request_body(content = TwoOtps, description = "Two consecutive codes."),
+    responses(
+        (status = OK, description = "Whether the codes were correct, and the next counter.", body = Status,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, CodeInput, FactorCreation, FactorAttempt, EnrolledFactor)>,
+    ),
+)]
+async fn resync(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Extension(change): Extension<CookieChange>,
+    stored: StoredSession,
+    Json(TwoOtps { otp, next_otp }): Json<TwoOtps>,
+) -> HotpResult {
+    hotp_result(app.portal.resync_hotp(&visit, &code(&otp)?, &code(&next_otp)?).await, &app, &visit, &stored, &change)
+        .await
+}
+
+/// The result of a verification, and the counter.
+#[derive(Serialize, ToSchema)]
+#[schema(as = HotpStatus)]
+struct Status {
+    /// Whether the code was correct and was not used before.
+    #[schema(example = true)]
+    status: bool,
+    /// The next counter.
+    #[schema(minimum = 0, example = 1)]
+    counter: u64,
+}
+
+type HotpResult = ApiResult<Json<Status>>;
+
+/// Responds with 200 for correct and wrong codes alike, with the next expected counter.
+async fn hotp_result(
+    verified: Answer<Passed>,
+    app: &AppState,
+    visit: &Visit,
+    stored: &StoredSession,
+    change: &CookieChange,
+) -> HotpResult {
+    let status = status_of(verified, stored, change).await?;
+    Ok(Json(Status { status, counter: app.portal.hotp_counter(visit).await? }))
+}
+
+/// Remove the counter token
+///
+/// Removes it whether or not it is confirmed.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/hotp",
+    operation_id = "removeHotp",
+    tag = tag::HOTP,
+    security(("session" = [])),
+    responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
+)]
+async fn remove(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> ApiResult<StatusCode> {
+    app.portal.remove_hotp(&visit).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

@@ -1,0 +1,90 @@
+//! Types and functions shared by the routes that verify one-time codes.
+
+use postern_core::factor::otpauth::Provisioning;
+use postern_core::model::{Code, Refusal};
+use tower_sessions::Session as StoredSession;
+
+use crate::api::prelude::*;
+use crate::portal::{Answer, Passed, UseCaseError};
+use crate::web::session::{self, CookieChange};
+
+/// A one-time code.
+#[derive(Deserialize, ToSchema)]
+pub struct Otp {
+    /// 6 or 8 digits. White space, dashes and invisible characters (Unicode category Cf) are ignored, and decimal digits of
+    /// all scripts are accepted.
+    #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "482 913")]
+    otp: String,
+}
+
+impl Otp {
+    pub fn code(&self) -> Answer<Code> {
+        code(&self.otp)
+    }
+}
+
+pub fn code(typed: &str) -> Answer<Code> {
+    typed.parse().map_err(|_| Refusal::NotACode.into())
+}
+
+/// A new secret that is not confirmed yet, as a link, a key and an image.
+#[derive(Serialize, ToSchema)]
+#[schema(as = Enrolment)]
+pub struct Begun {
+    /// An `otpauth:` link, as authenticator apps read it.
+    #[schema(
+        format = "uri",
+        example = "otpauth://totp/Postern:ada%40example.org?secret=JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP&issuer=Postern"
+    )]
+    uri: String,
+    /// The key as base32 without padding (RFC 4648, 6).
+    #[schema(pattern = "^[A-Z2-7]+$", example = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP")]
+    secret: String,
+    /// The link as a QR code (SVG).
+    #[schema(example = "<svg xmlns=\"http://www.w3.org/2000/svg\">…</svg>")]
+    qr_svg: String,
+    /// Always false: the secret has to be confirmed with a code.
+    #[schema(example = false)]
+    confirmed: bool,
+}
+
+/// The hash function of the HMAC (RFC 6238, 1.2).
+#[derive(ToSchema)]
+#[expect(dead_code, reason = "described here; the factor reads it")]
+pub enum Algorithm {
+    SHA1,
+    SHA256,
+    SHA512,
+}
+
+/// The result of a verification.
+#[derive(Serialize, ToSchema)]
+#[schema(as = OtpStatus)]
+pub struct Status {
+    /// Whether the code was correct and was not used before.
+    #[schema(example = true)]
+    pub status: bool,
+}
+
+impl Begun {
+    pub fn of(made: &Provisioning) -> Self {
+        Self {
+            uri: made.uri.expose().clone(),
+            secret: made.key.expose().clone(),
+            qr_svg: made.qr_svg().expose().clone(),
+            confirmed: false,
+        }
+    }
+}
+
+/// Returns whether the code was correct. Gives the session a new id if its level rose.
+pub async fn status_of(verified: Answer<Passed>, stored: &StoredSession, change: &CookieChange) -> Answer<bool> {
+    match verified {
+        Ok(Passed { rose, .. }) => {
+            session::rotate_after_rise(rose, stored, change).await?;
+            Ok(true)
+        }
+        Err(UseCaseError::Refused(Refusal::Wrong { .. } | Refusal::Replayed { .. })) => Ok(false),
+        Err(error) => Err(error),
+    }
+}

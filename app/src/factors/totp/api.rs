@@ -1,0 +1,114 @@
+//! `/api/v1/totp`: authenticator apps.
+
+use postern_core::factor::totp::Setting;
+use postern_core::model::Visit;
+use tower_sessions::Session as StoredSession;
+
+use crate::api::prelude::*;
+use crate::factors::oath::api::{Algorithm, Begun, Otp, Status, status_of};
+use crate::web::context::AppState;
+use crate::web::session::CookieChange;
+
+pub fn routes() -> OpenApiRouter<AppState> {
+    OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify))
+}
+
+/// Settings of the codes (RFC 6238). Some apps ignore them and use the defaults.
+#[derive(Deserialize, ToSchema)]
+struct BeginTotp {
+    /// The hash function of the HMAC. The default is SHA1.
+    #[schema(value_type = Option<Algorithm>)]
+    algorithm: Option<String>,
+    /// The digits of a code, 6 or 8. The default is 6.
+    #[schema(minimum = 6, maximum = 8, multiple_of = 2, example = 6)]
+    #[serde(default, deserialize_with = "whole")]
+    digits: Option<u8>,
+    /// The seconds of a time step. The default is 30.
+    #[schema(minimum = 30, maximum = 60, example = 30)]
+    #[serde(default, deserialize_with = "whole")]
+    interval: Option<u64>,
+    /// The account name that the app shows: 1 to 128 characters, without control characters or changes of direction. The
+    /// default is the verified email address.
+    #[schema(
+        pattern = r"^\s*[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^:\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,126}[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "ada@example.org"
+    )]
+    account: Option<String>,
+    /// The name of a further authenticator app, 1 to 40 characters. Without a name, an account that has one gets 409; with a
+    /// name it can have 5.
+    #[schema(
+        pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,38}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "Spare phone"
+    )]
+    name: Option<String>,
+}
+
+/// Set up an authenticator app
+///
+/// Creates a secret. It has to be confirmed with a correct code within 10 minutes. A previous secret that was not
+/// confirmed is replaced.
+#[utoipa::path(
+    post,
+    path = "/api/v1/totp",
+    operation_id = "beginTotp",
+    tag = tag::TOTP,
+    security(("session" = [])),
+    request_body(content = BeginTotp, description = "All members are optional, and so is the body."),
+    responses(
+        (status = CREATED, description = "The secret, to scan or type into an app.", body = Begun),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorCreation, UniqueFactor)>,
+    ),
+)]
+async fn begin(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Json(asked): Json<BeginTotp>,
+) -> ApiResult<impl IntoResponse> {
+    let setting = Setting::choose(asked.algorithm.as_deref(), asked.digits, asked.interval)?;
+    let begun = app.portal.begin_named_totp(&visit, setting, asked.account.as_deref(), asked.name.as_deref()).await?;
+    Ok((StatusCode::CREATED, Json(Begun::of(&begun.provisioning))))
+}
+
+/// Verify a code of an authenticator app
+///
+/// The first correct code confirms the secret. Each code is accepted once, also one time step early or late. If the level
+/// of the session rises, the session gets a new cookie and the old one stops working.
+#[utoipa::path(
+    post,
+    path = "/api/v1/totp/verify",
+    operation_id = "verifyTotp",
+    tag = tag::TOTP,
+    security(("session" = [])),
+    request_body(content = Otp, description = "The code that the app shows."),
+    responses(
+        (status = OK, description = "Whether the code was correct.", body = Status,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, CodeInput, FactorCreation, FactorAttempt, EnrolledFactor)>,
+    ),
+)]
+async fn verify(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Extension(change): Extension<CookieChange>,
+    stored: StoredSession,
+    Json(otp): Json<Otp>,
+) -> ApiResult<Json<Status>> {
+    let verified = app.portal.answer_totp(&visit, &otp.code()?).await;
+    Ok(Json(Status { status: status_of(verified, &stored, &change).await? }))
+}
+
+/// Remove the authenticator app
+///
+/// Removes it whether or not it is confirmed; of several, the one that was added last.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/totp",
+    operation_id = "removeTotp",
+    tag = tag::TOTP,
+    security(("session" = [])),
+    responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
+)]
+async fn remove(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> ApiResult<StatusCode> {
+    app.portal.remove_totp(&visit).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

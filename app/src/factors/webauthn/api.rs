@@ -1,0 +1,309 @@
+//! `/api/v1/security-keys`: the security keys of a session.
+
+use postern_core::factor::security_key::{self, Bytes};
+use postern_core::factor::security_key::{AssertionAnswer, RegistrationAnswer};
+use postern_core::model::{FactorId, Refusal, Visit};
+use tower_sessions::Session as StoredSession;
+
+use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationResponseJSON, RequestOptions};
+use crate::api::prelude::*;
+use crate::factors::webauthn::KeyAdded;
+use crate::portal::Answer;
+use crate::web::context::AppState;
+use crate::web::session::{self, CookieChange};
+
+pub fn routes() -> OpenApiRouter<AppState> {
+    OpenApiRouter::new()
+        .routes(routes!(begin_registration, finish_registration))
+        .routes(routes!(begin_authentication, finish_authentication))
+        .routes(routes!(rename, remove))
+        .routes(routes!(list_vault_keys, store_vault_id))
+}
+
+/// The name of the new key.
+#[derive(Deserialize, ToSchema)]
+struct BeginRegistration {
+    /// 1 to 40 characters, without control characters or changes of direction. By default the portal chooses a name.
+    #[schema(
+        pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,38}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "Blue key"
+    )]
+    name: Option<String>,
+}
+
+/// Start to register a security key
+///
+/// The challenge is valid for 5 minutes and for one response. Several registrations can run at the same time.
+#[utoipa::path(
+    post,
+    path = "/api/v1/security-keys/registration",
+    operation_id = "beginKeyRegistration",
+    tag = tag::SECURITY_KEYS,
+    security(("session" = [])),
+    request_body(content = BeginRegistration, description = "All members are optional, and so is the body."),
+    responses(
+        (status = OK, description = "The options for the browser.", body = CreationOptions),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorCreation, KeyCapacity, ChallengeRequest)>,
+    ),
+)]
+async fn begin_registration(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Json(BeginRegistration { name }): Json<BeginRegistration>,
+) -> ApiResult<impl IntoResponse> {
+    let options = app.portal.begin_registration(&visit, name.as_deref()).await?;
+    Ok(Json(options))
+}
+
+/// A security key.
+#[derive(Serialize, ToSchema)]
+#[schema(as = SecurityKey)]
+struct Named {
+    /// The id of the factor: 128 random bits in unpadded base64url.
+    #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
+    id: String,
+    #[schema(min_length = 1, max_length = 40, example = "Blue key")]
+    name: String,
+}
+
+/// Register a security key
+///
+/// Checks the registration (WebAuthn Level 3, 7.1). In a session without an account, the key still has to be verified. If
+/// the level of the session rises, the session gets a new cookie and the old one stops working.
+#[utoipa::path(
+    put,
+    path = "/api/v1/security-keys/registration",
+    operation_id = "finishKeyRegistration",
+    tag = tag::SECURITY_KEYS,
+    security(("session" = [])),
+    request_body(content = RegistrationResponseJSON, description = "The response of the browser."),
+    responses(
+        (status = CREATED, description = "The key was registered.", body = Named,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, FactorCreation, KeyRegistration)>,
+    ),
+)]
+async fn finish_registration(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Extension(change): Extension<CookieChange>,
+    stored: StoredSession,
+    Json(answer): Json<RegistrationAnswer>,
+) -> ApiResult<impl IntoResponse> {
+    let added = app.portal.finish_registration(&visit, &answer, None).await?;
+    session::rotate_after_rise(added.rose, &stored, &change).await?;
+    let KeyAdded { id, name, .. } = added;
+    Ok((StatusCode::CREATED, Json(Named { id: id.to_string(), name })))
+}
+
+/// Start to verify a security key
+///
+/// The challenge is valid for 5 minutes and for one response.
+#[utoipa::path(
+    post,
+    path = "/api/v1/security-keys/authentication",
+    operation_id = "beginKeyAuthentication",
+    tag = tag::SECURITY_KEYS,
+    security(("session" = [])),
+    responses(
+        (status = OK, description = "The options for the browser.", body = RequestOptions),
+        ErrorResponses<(SessionRoute, StateChange, EnrolledFactor, ChallengeRequest)>,
+    ),
+)]
+async fn begin_authentication(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+) -> ApiResult<impl IntoResponse> {
+    Ok(Json(app.portal.begin_authentication(&visit).await?))
+}
+
+/// The verified key.
+#[derive(Serialize, ToSchema)]
+#[schema(as = KeyPassed)]
+pub struct Verified {
+    /// Always true: a failed verification is an error.
+    #[schema(example = true)]
+    pub status: bool,
+    /// The id of the key.
+    #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
+    pub id: String,
+}
+
+/// Verify a security key
+///
+/// Checks the assertion (WebAuthn Level 3, 7.2). If the key may have been copied, its owner is notified. If the level of
+/// the session rises, the session gets a new cookie and the old one stops working.
+#[utoipa::path(
+    put,
+    path = "/api/v1/security-keys/authentication",
+    operation_id = "finishKeyAuthentication",
+    tag = tag::SECURITY_KEYS,
+    security(("session" = [])),
+    request_body(content = AuthenticationResponseJSON, description = "The response of the browser."),
+    responses(
+        (status = OK, description = "The key was verified.", body = Verified,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, EnrolledFactor, FactorAttempt, KeyAssertion)>,
+    ),
+)]
+async fn finish_authentication(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Extension(change): Extension<CookieChange>,
+    stored: StoredSession,
+    Json(answer): Json<AssertionAnswer>,
+) -> ApiResult<impl IntoResponse> {
+    let passed = app.portal.finish_authentication(&visit, &answer).await?;
+    session::rotate_after_rise(passed.rose, &stored, &change).await?;
+    Ok(Json(Verified { status: true, id: passed.factor.to_string() }))
+}
+
+/// The new name of a key.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = RenameKey)]
+struct Rename {
+    /// 1 to 40 characters, without control characters or changes of direction.
+    #[schema(
+        pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,38}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
+        example = "Green key"
+    )]
+    name: String,
+}
+
+/// Rename a security key
+#[utoipa::path(
+    patch,
+    path = "/api/v1/security-keys/{id}",
+    operation_id = "renameKey",
+    tag = tag::SECURITY_KEYS,
+    security(("session" = [])),
+    params(("id" = String, Path, description = "The factor's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    request_body(content = Rename, description = "The new name."),
+    responses(
+        (status = OK, description = "The renamed key.", body = Named),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorChange, EnrolledFactor, FactorRename)>,
+    ),
+)]
+async fn rename(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Path(id): Path<String>,
+    Json(Rename { name }): Json<Rename>,
+) -> ApiResult<impl IntoResponse> {
+    let id = key(&id)?;
+    let name = app.portal.rename_key(&visit, id, &name).await?;
+    Ok(Json(Named { id: id.to_string(), name }))
+}
+
+/// Remove a security key
+///
+/// Ends the other sessions that were started with it. The level of this session may fall.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/security-keys/{id}",
+    operation_id = "removeKey",
+    tag = tag::SECURITY_KEYS,
+    security(("session" = [])),
+    params(("id" = String, Path, description = "The factor's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
+)]
+async fn remove(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Path(id): Path<String>,
+) -> ApiResult<StatusCode> {
+    app.portal.remove_key(&visit, key(&id)?).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Parses the id of a factor. A malformed id gets the same response as an unknown one.
+fn key(id: &str) -> Answer<FactorId> {
+    id.parse().map_err(|_| Refusal::NotEnrolled.into())
+}
+
+/// The security keys of an account.
+#[derive(Serialize, ToSchema)]
+struct VaultKeys {
+    /// Empty if the session is not signed in.
+    keys: Vec<VaultKey>,
+}
+
+/// A security key and the vault that it opens.
+#[derive(Serialize, ToSchema)]
+struct VaultKey {
+    /// The credential's id, as unpadded base64url.
+    #[schema(value_type = String, pattern = "^[A-Za-z0-9_-]+$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
+    credential_id: Bytes,
+    /// How the key can be reached (WebAuthn Level 3, 5.8.4).
+    #[schema(example = json!(["usb"]))]
+    transports: Vec<String>,
+    /// The ID of a vault, encrypted by the browser, as unpadded base64url. Null if the key opens no vault.
+    #[schema(value_type = Option<String>, pattern = "^[A-Za-z0-9_-]{85}[AQgw]$")]
+    wrapped_vault_id: Option<Bytes>,
+}
+
+impl From<security_key::State> for VaultKey {
+    fn from(key: security_key::State) -> Self {
+        let security_key::State { credential_id, transports, wrapped_vault_id, .. } = key;
+        let wrapped_vault_id = wrapped_vault_id.map(|wrapped| Bytes(wrapped.to_vec()));
+        Self { credential_id: Bytes(credential_id), transports, wrapped_vault_id }
+    }
+}
+
+/// List the keys that can open a vault
+#[utoipa::path(
+    get,
+    path = "/api/v1/security-keys/vault-ids",
+    operation_id = "listVaultKeys",
+    tag = tag::SECURITY_KEYS,
+    security(("session" = [])),
+    responses((status = OK, description = "The keys.", body = VaultKeys), ErrorResponses<(SessionRoute,)>),
+)]
+async fn list_vault_keys(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+) -> ApiResult<impl IntoResponse> {
+    let keys = app.portal.vault_keys(&visit).await?;
+    Ok(Json(VaultKeys { keys: keys.into_iter().map(VaultKey::from).collect() }))
+}
+
+/// The vault that a key opens from now on.
+#[derive(Deserialize, ToSchema)]
+struct StoreVaultId {
+    /// The credential's id, as unpadded base64url.
+    #[schema(
+        value_type = String,
+        pattern = "^([A-Za-z0-9_-]{4})+([A-Za-z0-9_-][AQgw]|[A-Za-z0-9_-]{2}[AEIMQUYcgkosw048])?$",
+        example = "p9Qmdm3yT0mXcJ9mUuVZ1g"
+    )]
+    credential_id: Bytes,
+    /// The encrypted ID of the vault: 64 bytes as unpadded base64url.
+    #[schema(value_type = String, pattern = "^[A-Za-z0-9_-]{85}[AQgw]$")]
+    wrapped_vault_id: Bytes,
+}
+
+/// Let a key open a vault
+///
+/// The browser encrypts the ID of the vault with a secret of the key. It is deleted with the key.
+#[utoipa::path(
+    put,
+    path = "/api/v1/security-keys/vault-ids",
+    operation_id = "storeVaultId",
+    tag = tag::SECURITY_KEYS,
+    security(("session" = [])),
+    request_body(content = StoreVaultId, description = "A key of the account, and the encrypted ID."),
+    responses(
+        (status = NO_CONTENT, description = "The encrypted ID was stored."),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor)>,
+    ),
+)]
+async fn store_vault_id(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Json(StoreVaultId { credential_id, wrapped_vault_id }): Json<StoreVaultId>,
+) -> ApiResult<StatusCode> {
+    let wrapped = wrapped_vault_id.0.try_into();
+    let wrapped = wrapped.map_err(|_| Refusal::BadSetting("wrapped_vault_id".to_owned()))?;
+    app.portal.store_vault_id(&visit, &credential_id.0, wrapped).await?;
+    Ok(StatusCode::NO_CONTENT)
+}

@@ -1,0 +1,97 @@
+//! Security keys and passkeys (WebAuthn Level 3). [`postern_core::factor::security_key`] verifies their answers.
+
+pub mod api;
+mod page;
+mod passkey;
+pub(crate) mod schemas;
+mod use_cases;
+mod vault_id;
+mod view;
+pub mod words;
+
+use async_trait::async_trait;
+use leptos::prelude::*;
+
+use super::FactorModule;
+use crate::pages::parts::{Kind, Submit, TrustBrowser};
+use crate::portal::{Answer, FactorMethod, Passed, Portal, VerificationRequest};
+use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, SoleChallengeRequest};
+use crate::web::form::FormRoute;
+use crate::web::path::Page;
+use crate::words::labels::FactorLabel;
+use postern_core::factor::security_key::{AssertionAnswer, SecurityKey};
+use postern_core::model::Refusal;
+use postern_core::rules::limits;
+use view::{CeremonyForm, NoteTemplates, ScriptNote, WithoutScripts};
+
+pub use use_cases::{Key, KeyAdded};
+
+#[cfg(test)]
+pub use view::{Actions, BadName, KeyView, SecurityKeysView, security_keys};
+pub use words::{KeyWording, words};
+
+#[async_trait]
+impl FactorMethod for SecurityKey {
+    /// `answer` is the `AuthenticationResponseJSON` of the browser (WebAuthn Level 3 §5.1).
+    async fn verify(&self, portal: &Portal, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
+        let answer = AssertionAnswer::read(answer).map_err(Refusal::BadAssertion)?;
+        portal.verify_key(request, &answer).await
+    }
+}
+
+impl FactorDisplay for SecurityKey {
+    fn label(&self) -> &'static FactorLabel {
+        &words().label
+    }
+
+    fn page(&self) -> Option<Page> {
+        Some(page::HERE)
+    }
+
+    fn has_room(&self, count: usize) -> bool {
+        count < limits::MAX_KEYS
+    }
+
+    fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
+        let name = request.choice.name.clone().unwrap_or_else(|| words().this_key.to_owned());
+        let note = request.state(&KeyWording::in_challenge(&name)).note;
+        let without = if request.has_alternatives { words().no_scripts_others } else { words().no_scripts_alone };
+        let above = view! {
+            <WithoutScripts text=without />
+            <ScriptNote note=note />
+            <NoteTemplates origin=request.origin.to_owned() />
+        };
+        let form = view! {
+            <p>{words().challenge_text}</p>
+            <CeremonyForm action=request.action options=request.key_options ceremony="get">
+                <Submit label=words().challenge />
+                <TrustBrowser days=request.trust_days />
+            </CeremonyForm>
+        };
+        ChallengeForm { above: above.into_any(), form: form.into_any() }
+    }
+
+    fn sole_challenge(&self, request: &SoleChallengeRequest<'_>) -> Option<ChallengeForm> {
+        let above = view! {
+            <ScriptNote note=request.note.clone() />
+            <NoteTemplates origin=request.origin.to_owned() />
+            {request.is_unknown.then(|| view! { <template data-unknown-passkey=""></template> })}
+        };
+        let form = view! {
+            <CeremonyForm action=request.action options=request.key_options ceremony="get" offered=true>
+                <Submit label=words().passkey kind=Kind::Outlined />
+            </CeremonyForm>
+        };
+        Some(ChallengeForm { above: above.into_any(), form: form.into_any() })
+    }
+}
+
+impl FactorModule for SecurityKey {
+    fn view(&self) -> Option<fn() -> AnyView> {
+        Some(|| page::view().into_any())
+    }
+
+    fn forms(&self) -> Vec<FormRoute> {
+        page::forms()
+    }
+}

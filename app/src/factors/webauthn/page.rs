@@ -1,0 +1,146 @@
+//! `/security-keys`: registers keys, verifies them, renames and removes them.
+
+use leptos::prelude::*;
+
+use super::use_cases::Key;
+use super::view::{Actions, BadName, KeyView, SCRIPTS, SecurityKeysView, security_keys};
+use super::words::{self, KeyWording, words};
+use crate::factors::recovery::after_setup;
+use crate::pages::confirmations::to_removal;
+use crate::pages::document::{self, beside, next_step};
+use crate::pages::parts::NoteView;
+use crate::portal::{Answer, checked_name};
+use crate::web::answer::AnswerState;
+use crate::web::context::RequestContext;
+use crate::web::flash::{FlashMessage, Outcome};
+use crate::web::form::{FormFields, FormResponse, FormRoute};
+use crate::web::path::Page;
+use postern_core::factor::security_key::{AssertionAnswer, KIND, RegistrationAnswer};
+use postern_core::model::{FactorId, NextTry, Refusal, Timestamp};
+use postern_core::rules::limits;
+
+pub const HERE: Page = Page::SecurityKeys;
+
+const ACTIONS: Actions = Actions {
+    register: "/forms/security-keys/register",
+    authenticate: "/forms/security-keys/authenticate",
+    rename: "/forms/security-keys/rename",
+    remove: "/forms/security-keys/remove",
+    registration_options: "/api/v1/security-keys/registration",
+    authentication_options: "/api/v1/security-keys/authentication",
+    overview: Page::Walkthrough.path(),
+};
+
+pub fn forms() -> Vec<FormRoute> {
+    vec![
+        FormRoute::new(ACTIONS.register, HERE, register).echo(&["name"]),
+        FormRoute::new(ACTIONS.authenticate, HERE, authenticate),
+        FormRoute::new(ACTIONS.rename, HERE, rename).echo(&["key", "name"]),
+        FormRoute::new(ACTIONS.remove, HERE, remove),
+    ]
+}
+
+pub fn view() -> impl IntoView {
+    document::page(HERE, words().label.name, SCRIPTS, load)
+}
+
+async fn load(context: RequestContext) -> Answer<AnyView> {
+    let portal = context.portal();
+    let flash = context.message(HERE).await?;
+    let state = context.state().await?;
+    let keys = portal.keys(&state)?;
+    let next = portal.next_attempt(&context.visit, &KIND).await?;
+    let view = SecurityKeysView {
+        actions: Actions { overview: context.app.walkthrough().path(), ..ACTIONS },
+        next: next_step(&context, &state, HERE),
+        origin: context.app.origin.clone(),
+        room_for_more: keys.len() < limits::max_keys(context.visit.is_signed_in()),
+        note: note(flash.as_ref(), &keys, next, state.now),
+        bad_name: flash.as_ref().and_then(bad_name),
+        keys: keys.into_iter().map(key_view).collect(),
+        passkeys: portal.passkey_details(&state)?,
+    };
+    let done = flash.as_ref().and_then(FlashMessage::done);
+    beside(&context, &state, HERE, done, security_keys(view))
+}
+
+fn key_view(key: Key) -> KeyView {
+    let Key { record, state } = key;
+    KeyView {
+        id: record.id.to_string(),
+        name: record.name,
+        transports: state.transports,
+        added: record.added_at,
+        last_used: record.last_used_at,
+        verified: state.verified,
+        is_passkey: state.discoverable,
+    }
+}
+
+/// Returns the refused name, if there is one.
+fn bad_name(flash: &FlashMessage) -> Option<BadName> {
+    if !matches!(flash.refusal(), Some(Refusal::BadSetting(_))) {
+        return None;
+    }
+    Some(BadName { key: flash.typed("key").map(str::to_owned), typed: flash.typed("name")?.to_owned() })
+}
+
+/// Returns the note for the result of the last form or, without one, for a throttled factor.
+fn note(flash: Option<&FlashMessage>, keys: &[Key], next: NextTry, now: Timestamp) -> Option<NoteView> {
+    let done = match flash.and_then(FlashMessage::done) {
+        Some(Outcome::KeyAdded) => {
+            let newest = keys.iter().max_by_key(|key| key.record.added_at);
+            newest.map(|key| (words().registered)(&key.record.name))
+        }
+        Some(Outcome::KeyPassed) => {
+            let last = keys.iter().max_by_key(|key| key.record.last_used_at);
+            last.map(|key| (words().passed)(&key.record.name, key.state.verified))
+        }
+        Some(outcome) => words::outcome(outcome),
+        None => None,
+    };
+    let name_of = |id: FactorId| {
+        let key = keys.iter().find(|key| key.record.id == id);
+        key.map_or_else(|| words().this_key.to_owned(), |key| key.record.name.clone())
+    };
+    let answer = AnswerState::new(flash.and_then(FlashMessage::refusal), next, now, &KeyWording::on_page(name_of));
+    done.map(NoteView::done).or(answer.note)
+}
+
+fn key_id(fields: &FormFields) -> Result<FactorId, Refusal> {
+    fields.text("key").parse().map_err(|_| Refusal::NotEnrolled)
+}
+
+async fn register(context: RequestContext, fields: FormFields) -> Answer<FormResponse> {
+    let name = checked_name(fields.text("name"))?;
+    // Checked before a missing answer is refused: the script sends no answer if a factor has to be passed first.
+    context.portal().check_may_add(&context.visit, &*context.state().await?)?;
+    let answer = RegistrationAnswer::read(fields.required("answer")?.trim()).map_err(Refusal::BadRegistration)?;
+    let key = context.portal().finish_registration(&context.visit, &answer, Some(&name)).await?;
+    context.rotate_if_level_rose(key.rose).await?;
+    if context.visit.is_signed_in() {
+        return after_setup(&context, key.id).await;
+    }
+    Ok((Outcome::KeyAdded, HERE).into())
+}
+
+async fn authenticate(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
+    let answer = AssertionAnswer::read(fields.required("answer")?.trim()).map_err(Refusal::BadAssertion)?;
+    let passed = context.portal().finish_authentication(&context.visit, &answer).await?;
+    context.after(passed).await?;
+    Ok((Outcome::KeyPassed, HERE))
+}
+
+async fn rename(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
+    context.portal().rename_key(&context.visit, key_id(&fields)?, fields.text("name")).await?;
+    Ok((Outcome::Renamed, HERE))
+}
+
+async fn remove(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
+    let key = key_id(&fields)?;
+    if context.visit.is_signed_in() {
+        return to_removal(&context, key).await;
+    }
+    context.portal().remove_key(&context.visit, key).await?;
+    Ok((Outcome::Removed, HERE))
+}

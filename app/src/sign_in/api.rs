@@ -1,0 +1,77 @@
+//! `/api/v1/passkeys`: signing in to an account with a passkey alone.
+
+use http::{HeaderMap, header};
+use postern_core::factor::security_key::AssertionAnswer;
+use postern_core::model::Visit;
+use tower_sessions::Session as StoredSession;
+
+use crate::api::prelude::*;
+use crate::factors::webauthn::api::Verified;
+use crate::factors::webauthn::schemas::{AuthenticationResponseJSON, RequestOptions};
+use crate::web::browser;
+use crate::web::context::AppState;
+use crate::web::session::{self, CookieChange};
+
+pub fn routes() -> OpenApiRouter<AppState> {
+    OpenApiRouter::new().routes(routes!(begin, finish))
+}
+
+fn already_signed_in() -> Problem {
+    Problem::new(problem_kind::SIGNED_IN, "This session is signed in. End it first.")
+}
+
+/// Start to sign in with a passkey
+///
+/// The challenge is valid for 5 minutes and for one response of any passkey. A request without a cookie starts a session
+/// and gets its cookie, which the next request must send.
+#[utoipa::path(
+    post,
+    path = "/api/v1/passkeys/authentication",
+    operation_id = "beginPasskeySignIn",
+    tag = tag::SECURITY_KEYS,
+    security((), ("session" = [])),
+    responses(
+        (status = OK, description = "The options for the browser.", body = RequestOptions,
+            headers(("Set-Cookie" = String, description = "The cookie of a new session."))),
+        ErrorResponses<(SessionRoute, SessionStart, StateChange, ChallengeRequest, VisitorAlone)>,
+    ),
+)]
+async fn begin(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> ApiResult<impl IntoResponse> {
+    if visit.is_signed_in() {
+        return Err(already_signed_in());
+    }
+    Ok(Json(app.portal.begin_passkey_sign_in(&visit).await?))
+}
+
+/// Sign in with a passkey
+///
+/// Checks the assertion (WebAuthn Level 3, 7.2). It must have a user handle, and the key must have verified its user. The
+/// session gets level 3 and a new cookie.
+#[utoipa::path(
+    put,
+    path = "/api/v1/passkeys/authentication",
+    operation_id = "finishPasskeySignIn",
+    tag = tag::SECURITY_KEYS,
+    security(("session" = [])),
+    request_body(content = AuthenticationResponseJSON, description = "The response of the browser."),
+    responses(
+        (status = OK, description = "The session is signed in.", body = Verified,
+            headers(("Set-Cookie" = String, description = "The new cookie of the session."))),
+        ErrorResponses<(SessionRoute, StateChange, JsonBody, PasskeySignIn, KeyAssertion, VisitorAlone)>,
+    ),
+)]
+async fn finish(
+    State(app): State<AppState>,
+    Extension(visit): Extension<Visit>,
+    Extension(change): Extension<CookieChange>,
+    stored: StoredSession,
+    Json(answer): Json<AssertionAnswer>,
+) -> ApiResult<impl IntoResponse> {
+    if visit.is_signed_in() {
+        return Err(already_signed_in());
+    }
+    let (id, signed_in) = app.portal.sign_in_with_passkey(&visit, &answer).await?;
+    session::replace(&stored, &change, &signed_in.session).await?;
+    let device = browser::cookie(&signed_in.devices, app.is_https()).map(|cookie| (header::SET_COOKIE, cookie));
+    Ok((HeaderMap::from_iter(device), Json(Verified { status: true, id: id.to_string() })))
+}

@@ -1,0 +1,303 @@
+//! `/api/v1/vault`: vaults, whose entries are encrypted by their owners. The user hash alone authorizes access. The
+//! `open2fa` program uses these routes.
+
+use axum::extract::FromRequestParts;
+use http::request::Parts;
+use postern_core::model::Network;
+
+use crate::api::prelude::*;
+use crate::vault::Vaults;
+use crate::vault::{self, Answer, EncSecret, Entry, InvalidText, MAX_ENTRIES, Name};
+use crate::vault::{UserHash, VaultRefusal};
+
+pub fn routes() -> OpenApiRouter<Vaults> {
+    OpenApiRouter::new().routes(routes!(alive)).routes(routes!(alive_below)).routes(routes!(list, add, replace, remove))
+}
+
+/// The header that names the vault.
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "described here; the header is read by itself")]
+struct Owner {
+    /// Names the vault and authorizes access to it: 1 to 128 printable ASCII characters, which its owner derives from a
+    /// secret and keeps secret. The server stores only a keyed hash, and never logs it.
+    #[param(rename = "X-User-Hash", pattern = r"^[!-~]{1,128}$", example = "2NEpo7TZRRrLZSi2U0vQ8k")]
+    user_hash: String,
+}
+
+/// The vault and the network of a request. Refuses a missing or invalid user hash before the body is read.
+struct VaultRequest {
+    user: UserHash,
+    network: Network,
+}
+
+impl FromRequestParts<Vaults> for VaultRequest {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &Vaults) -> Result<Self, Problem> {
+        let Some(network) = parts.extensions.get::<Network>().copied() else {
+            return Err(Problem::of_status(StatusCode::INTERNAL_SERVER_ERROR));
+        };
+        let user = UserHash::read(crate::api::header::text(&parts.headers, "x-user-hash"));
+        user.map(|user| Self { user, network }).map_err(|text| VaultRefusal::from(text).to_problem())
+    }
+}
+
+/// The status of the vault service.
+#[derive(Serialize, ToSchema)]
+#[schema(as = VaultStatus)]
+struct Alive {
+    #[schema(pattern = "^ok$", example = "ok")]
+    status: &'static str,
+}
+
+/// Show the status of the vault service
+#[utoipa::path(
+    get,
+    path = "/api/v1/vault",
+    operation_id = "vaultStatus",
+    tag = tag::VAULT,
+    security(()),
+    responses((status = OK, description = "It is available.", body = Alive), ErrorResponses<(ApiRoute, LargeBody)>),
+)]
+async fn alive() -> Json<Alive> {
+    Json(Alive { status: "ok" })
+}
+
+/// Show the status of the vault service
+///
+/// Same as `GET /api/v1/vault`, for clients that add a slash to the path.
+#[utoipa::path(
+    get,
+    path = "/api/v1/vault/",
+    operation_id = "vaultStatusBelow",
+    tag = tag::VAULT,
+    security(()),
+    responses((status = OK, description = "It is available.", body = Alive), ErrorResponses<(ApiRoute, LargeBody)>),
+)]
+async fn alive_below() -> Json<Alive> {
+    alive().await
+}
+
+/// The entries of a vault.
+#[derive(Serialize, ToSchema)]
+#[schema(as = VaultEntries)]
+struct EntryList {
+    /// In the order in which they were added.
+    totps: Vec<Kept>,
+}
+
+/// List the entries of a vault
+///
+/// Returns all entries, in the order in which they were added. Requests for vaults that do not exist are limited: 600
+/// an hour for a network.
+#[utoipa::path(
+    get,
+    path = "/api/v1/vault/totps",
+    operation_id = "listVault",
+    tag = tag::VAULT,
+    security(()),
+    params(Owner),
+    responses((status = OK, description = "The entries.", body = EntryList), ErrorResponses<(ApiRoute, LargeBody, VaultRoute, VaultRead)>),
+)]
+async fn list(State(vaults): State<Vaults>, of: VaultRequest) -> ApiResult<Json<EntryList>> {
+    let entries = vaults.list(&of.user, of.network).await?;
+    Ok(Json(EntryList { totps: entries.into_iter().map(Kept::from).collect() }))
+}
+
+/// Entries for a vault.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = GivenVaultEntries)]
+struct NewEntries {
+    /// At most 1,000.
+    #[schema(max_items = 1000, example = json!([{ "enc_secret": "8rBiAZ5WvqVUtaDQnN9mJn", "name": "Shop" }]))]
+    totps: Vec<Given>,
+}
+
+/// The entries of a vault after the change.
+#[derive(Serialize, ToSchema)]
+#[schema(as = AddedToVault)]
+struct Added {
+    /// Whether the vault was created by this request.
+    user_created: bool,
+    /// All entries, in the order in which they were added.
+    totps: Vec<Kept>,
+}
+
+/// Add entries to a vault
+///
+/// Adds all entries or none. An entry that exists gets the new name, or none if none is given; of several names for one
+/// entry the last one counts. The first entry creates the vault. A network can create 10 vaults an hour, and add 16 MiB
+/// a day. A vault has at most 1,000 entries.
+#[utoipa::path(
+    post,
+    path = "/api/v1/vault/totps",
+    operation_id = "addToVault",
+    tag = tag::VAULT,
+    security(()),
+    params(Owner),
+    request_body(content = NewEntries, description = "The entries. At most 4.5 MiB."),
+    responses(
+        (status = OK, description = "The entries of the vault.", body = Added),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, LargeBody, BoundedInput, VaultWrite)>,
+    ),
+)]
+async fn add(
+    State(vaults): State<Vaults>,
+    of: VaultRequest,
+    Json(several): Json<NewEntries>,
+) -> ApiResult<Json<Added>> {
+    let added = vaults.add(&of.user, of.network, parse_entries(several.totps)?).await?;
+    let totps = added.entries.into_iter().map(Kept::from).collect();
+    Ok(Json(Added { user_created: added.user_created, totps }))
+}
+
+/// Replace an entry of a vault
+///
+/// The change is atomic, and fails if the entry does not exist any more: if two devices increase the counter of an
+/// entry at the same time, one gets 409. The new entry takes the place of the old one.
+#[utoipa::path(
+    put,
+    path = "/api/v1/vault/totps",
+    operation_id = "replaceInVault",
+    tag = tag::VAULT,
+    security(()),
+    params(Owner),
+    request_body(content = Replacement, description = "The old and the new entry."),
+    responses(
+        (status = OK, description = "The new entry.", body = Kept),
+        ErrorResponses<(ApiRoute, LargeBody, StateChange, JsonBody, BoundedInput, VaultReplace)>,
+    ),
+)]
+async fn replace(
+    State(vaults): State<Vaults>,
+    of: VaultRequest,
+    Json(replacement): Json<Replacement>,
+) -> ApiResult<Json<Kept>> {
+    Ok(Json(vaults.replace(&of.user, of.network, &replacement.read()?).await?.into()))
+}
+
+/// How many entries were removed.
+#[derive(Serialize, ToSchema)]
+#[schema(as = RemovedFromVault)]
+struct Removed {
+    #[schema(minimum = 0, maximum = 1000, example = 1)]
+    deleted: usize,
+}
+
+/// Remove entries from a vault
+///
+/// Removes all of them in one step. Entries that do not exist are ignored. The vault is removed with its last entry.
+#[utoipa::path(
+    delete,
+    path = "/api/v1/vault/totps",
+    operation_id = "removeFromVault",
+    tag = tag::VAULT,
+    security(()),
+    params(Owner),
+    request_body(content = NewEntries, description = "The entries. Names are ignored. At most 4.5 MiB."),
+    responses(
+        (status = OK, description = "How many entries were removed.", body = Removed),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, LargeBody, BoundedInput)>,
+    ),
+)]
+async fn remove(
+    State(vaults): State<Vaults>,
+    of: VaultRequest,
+    Json(several): Json<NewEntries>,
+) -> ApiResult<Json<Removed>> {
+    let secrets: Vec<_> = parse_entries(several.totps)?.into_iter().map(|entry| entry.enc_secret).collect();
+    let deleted = vaults.remove(&of.user, &secrets).await?;
+    Ok(Json(Removed { deleted }))
+}
+
+/// An entry.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = GivenVaultEntry)]
+struct Given {
+    /// The encrypted entry: 1 to 4,096 printable ASCII characters.
+    #[schema(pattern = "^[!-~]{1,4096}$", example = "8rBiAZ5WvqVUtaDQnN9mJn")]
+    enc_secret: String,
+    /// Its name in clear text: at most 512 characters, none of them a control character or a change of direction.
+    #[schema(pattern = r"^[^\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]{0,512}$", example = "Shop")]
+    name: Option<String>,
+}
+
+/// An entry and the one that it replaces.
+#[derive(Deserialize, ToSchema)]
+#[schema(as = VaultReplacement)]
+struct Replacement {
+    /// The `enc_secret` of the old entry, which has to exist.
+    #[schema(pattern = "^[!-~]{1,4096}$", example = "8rBiAZ5WvqVUtaDQnN9mJn")]
+    replaces: String,
+    /// The new encrypted entry: 1 to 4,096 printable ASCII characters.
+    #[schema(pattern = "^[!-~]{1,4096}$", example = "5fXrK1w4kD2mYdB3aPzQ7c")]
+    enc_secret: String,
+    /// At most 512 characters, none of them a control character or a change of direction. Without it the name does not
+    /// change.
+    #[schema(pattern = r"^[^\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]{0,512}$", example = "Shop")]
+    name: Option<String>,
+}
+
+/// A stored entry.
+#[derive(Serialize, ToSchema)]
+#[schema(as = VaultEntry)]
+struct Kept {
+    /// The encrypted entry.
+    #[schema(pattern = "^[!-~]{1,4096}$", example = "8rBiAZ5WvqVUtaDQnN9mJn")]
+    enc_secret: String,
+    /// Its name.
+    #[schema(required = true, example = "Shop")]
+    name: Option<String>,
+}
+
+impl From<Entry> for Kept {
+    fn from(entry: Entry) -> Self {
+        let name = entry.name.as_ref().map(|name| name.expose().to_owned());
+        Self { enc_secret: entry.enc_secret.expose().to_owned(), name }
+    }
+}
+
+fn name(name: Option<String>) -> Result<Option<Name>, InvalidText> {
+    name.map(Name::read).transpose()
+}
+
+/// Parses entries. Fails if one is invalid, or if there are more than a vault may have.
+fn parse_entries(given: Vec<Given>) -> Answer<Vec<Entry>> {
+    if given.len() > MAX_ENTRIES {
+        return Err(InvalidText::Totps.into());
+    }
+    let entry = |it: Given| Ok(Entry { enc_secret: EncSecret::read(it.enc_secret)?, name: name(it.name)? });
+    given.into_iter().map(entry).collect()
+}
+
+impl Replacement {
+    fn read(self) -> Answer<vault::Replacement> {
+        let replaces = EncSecret::read(self.replaces).map_err(|_| InvalidText::Replaces)?;
+        Ok(vault::Replacement { replaces, enc_secret: EncSecret::read(self.enc_secret)?, name: name(self.name)? })
+    }
+}
+
+impl ToProblem for VaultRefusal {
+    fn to_problem(&self) -> Problem {
+        match self {
+            Self::Invalid(text) => {
+                let name = match text {
+                    InvalidText::UserHash => "X-User-Hash",
+                    InvalidText::EncSecret => "enc_secret",
+                    InvalidText::Replaces => "replaces",
+                    InvalidText::Totps => "totps",
+                    InvalidText::Name => "name",
+                };
+                Problem::new(problem_kind::BAD_SETTING, format!("{name} is missing or out of range: {text}."))
+            }
+            Self::NoVault => Problem::about(problem_kind::NO_VAULT, self),
+            Self::EntryGone => Problem::about(problem_kind::ENTRY_GONE, self),
+            Self::TooManyEntries => Problem::about(problem_kind::TOO_MANY_ENTRIES, self),
+            Self::VaultsFull => Problem::about(problem_kind::VAULTS_FULL, self),
+            Self::TooManyNewVaults { until } => Problem::about(problem_kind::TOO_MANY_VAULTS, self).retry_at(*until),
+            Self::TooMuchGrowth { until } => Problem::about(problem_kind::VAULT_GROWTH, self).retry_at(*until),
+            Self::TooManyUnknown { until } => Problem::about(problem_kind::TOO_MANY_UNKNOWN, self).retry_at(*until),
+        }
+    }
+}
