@@ -3,7 +3,6 @@
 use std::path::PathBuf;
 
 use postern_app::portal::OpenError;
-use postern_core::factor::security_key::SelfTestError;
 use postern_core::port::StoreFault;
 
 use crate::cli::health_check::NotAlive;
@@ -21,8 +20,6 @@ pub enum ServeError {
     MasterKeys(#[from] MasterKeyError),
     #[error(transparent)]
     DataDir(#[from] DataDirError),
-    #[error(transparent)]
-    SecurityKeys(#[from] SelfTestError),
     #[error("not everything that was checked is well")]
     CheckFailed,
     #[error(transparent)]

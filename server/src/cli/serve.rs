@@ -1,6 +1,5 @@
 //! Runs the serving process: signals, limits, the listener and the portal.
 
-use postern_core::factor::security_key;
 use tokio::sync::watch;
 
 use crate::app::{App, Platform, ServeError};
@@ -14,7 +13,6 @@ use crate::telemetry::Telemetry;
 
 /// Runs the portal until the process is stopped. SIGHUP reloads the configuration from `given`.
 pub async fn serve(config: &Config, given: ConfigSources, telemetry: Telemetry) -> Result<(), ServeError> {
-    security_key::self_test()?;
     // Signal handlers come first, so that no signal interrupts the opening of the store.
     let mut signals = Signals::listen()?;
     if let Err(error) = process::raise_descriptor_limit() {

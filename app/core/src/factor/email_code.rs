@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;
 
-use super::{Unreadable, read, write};
+use super::verifier::{Unreadable, read, write};
 use crate::model::{FactorKind, FactorState, Grade, Holder, MailAddress, Secret, Timestamp};
 
 /// The name of this kind.
@@ -84,6 +84,9 @@ pub struct State {
 
 impl State {
     /// Decodes the stored form.
+    ///
+    /// # Errors
+    /// Fails if the stored state is corrupt.
     pub fn read(state: &FactorState) -> Result<Self, Unreadable> {
         read(KIND, state)
     }

@@ -5,7 +5,7 @@ use std::iter;
 use serde::{Deserialize, Serialize};
 
 use super::oath::{Algorithm, OathKey, checked_digits};
-use super::{Factor, Submission, Unreadable, Verdict, read, write};
+use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
 use crate::model::{Code, FactorKind, FactorState, Grade, Hint, Refusal, Secret, Timestamp};
 
 /// The name of this kind.
@@ -24,7 +24,7 @@ pub const RESYNC_WINDOW: u64 = 100;
 const SPENT_WINDOW: u64 = 11;
 
 /// The largest initial counter: apps store it in a signed 64-bit number.
-const LARGEST_FIRST: u64 = i64::MAX as u64;
+const MAX_INITIAL_COUNTER: u64 = i64::MAX as u64;
 
 /// The parameters that are chosen at enrolment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -47,8 +47,10 @@ impl Default for Setting {
 }
 
 impl Setting {
-    /// Validates parameters; missing ones get their default. Fails with [`Refusal::BadSetting`] if a value is out of
-    /// range.
+    /// Validates parameters; missing ones get their default.
+    ///
+    /// # Errors
+    /// [`Refusal::BadSetting`] if a value is out of range.
     pub fn choose(
         algorithm: Option<&str>,
         digits: Option<u8>,
@@ -62,7 +64,7 @@ impl Setting {
             initial_count: initial_count.unwrap_or(default.initial_count),
             resync_threshold: resync_threshold.unwrap_or(default.resync_threshold),
         };
-        if chosen.initial_count > LARGEST_FIRST {
+        if chosen.initial_count > MAX_INITIAL_COUNTER {
             return Err(Refusal::BadSetting(INITIAL_COUNT.to_owned()));
         }
         if !(5..=10).contains(&chosen.resync_threshold) {
@@ -93,6 +95,9 @@ impl State {
     }
 
     /// Decodes the stored form.
+    ///
+    /// # Errors
+    /// Fails if the stored state is corrupt.
     pub fn read(state: &FactorState) -> Result<Self, Unreadable> {
         read(KIND, state)
     }
@@ -125,7 +130,7 @@ impl State {
     }
 
     /// Returns the first counter with this code that is `from..=to` above the next expected one. Excludes the maximum
-    /// 64-bit number, because no next counter could burn it.
+    /// 64-bit number, because no next counter could consume it.
     fn find(&self, digits: &str, from: u64, to: u64) -> Option<u64> {
         let end = self.counter.saturating_add(to).min(u64::MAX - 1);
         self.key.matching(self.counter.saturating_add(from)..=end, digits).next()
@@ -141,9 +146,9 @@ impl State {
         self.counter.saturating_sub(SPENT_WINDOW)..self.counter
     }
 
-    /// Judges a single code. Spent codes are checked first, so that a code that was just accepted is refused even if an
+    /// Verifies a single code. Spent codes are checked first, so that a code that was just accepted is refused even if an
     /// upcoming counter has the same digits.
-    fn judge_code(self, digits: &str) -> Verdict {
+    fn verify_code(self, digits: &str) -> Verdict {
         if self.key.matching(self.spent(), digits).next().is_some() {
             return Verdict::Replayed { fresh_at: None };
         }
@@ -151,7 +156,7 @@ impl State {
         found.map_or(Verdict::Wrong, |counter| Verdict::Right { state: self.after(counter).write() })
     }
 
-    fn judge_pair(self, first: &str, second: &str) -> Verdict {
+    fn verify_pair(self, first: &str, second: &str) -> Verdict {
         if self.pairs(self.spent(), first, second).any(|counter| counter + 1 < self.counter) {
             return Verdict::Replayed { fresh_at: None };
         }
@@ -161,7 +166,7 @@ impl State {
     }
 }
 
-/// The kind of factor.
+/// The HOTP verifier.
 pub struct Hotp;
 
 impl Factor for Hotp {
@@ -180,13 +185,13 @@ impl Factor for Hotp {
     fn judge(&self, state: &FactorState, submission: &Submission<'_>, _now: Timestamp) -> Result<Verdict, Unreadable> {
         let state = State::read(state)?;
         Ok(match submission {
-            Submission::Code(code) => state.judge_code(code.digits()),
-            Submission::Pair(first, second) => state.judge_pair(first.digits(), second.digits()),
+            Submission::Code(code) => state.verify_code(code.digits()),
+            Submission::Pair(first, second) => state.verify_pair(first.digits(), second.digits()),
             Submission::Assertion(_) | Submission::Recovery(_) => Verdict::Wrong,
         })
     }
 
-    /// Burns as many codes as the owner may have used without the portal noticing. If more were used since the backup,
+    /// Consumes as many codes as the owner may have used without the portal noticing. If more were used since the backup,
     /// the others could be accepted once more.
     fn after_restore(&self, state: &FactorState, _now: Timestamp) -> Result<FactorState, Unreadable> {
         let state = State::read(state)?;

@@ -51,8 +51,10 @@ impl Algorithm {
         Self::ALL.into_iter().find(|algorithm| algorithm.name() == name)
     }
 
-    /// Returns the algorithm with this name, or the default if there is no name. Fails with [`Refusal::BadSetting`] for
-    /// other names.
+    /// Returns the algorithm with this name, or the default if there is no name.
+    ///
+    /// # Errors
+    /// [`Refusal::BadSetting`] for an unknown name.
     pub fn chosen(name: Option<&str>) -> Result<Self, Refusal> {
         let unknown = || Refusal::BadSetting("algorithm".to_owned());
         name.map_or(Ok(Self::default()), |name| Self::named(name).ok_or_else(unknown))
@@ -67,7 +69,10 @@ impl Algorithm {
     }
 }
 
-/// Returns the number of digits: 6, 8, or the default of 6. Fails with [`Refusal::BadSetting`] for other numbers.
+/// Returns the number of digits: 6, 8, or the default of 6.
+///
+/// # Errors
+/// [`Refusal::BadSetting`] for other numbers.
 pub fn checked_digits(chosen: Option<u8>) -> Result<u8, Refusal> {
     let digits = chosen.unwrap_or(6);
     if matches!(digits, 6 | 8) { Ok(digits) } else { Err(Refusal::BadSetting("digits".to_owned())) }

@@ -4,6 +4,7 @@
 use std::fmt::Write;
 
 use data_encoding::BASE32_NOPAD;
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use qrcode::{Color, EcLevel, QrCode};
 
 use super::oath::OathKey;
@@ -61,17 +62,20 @@ impl Provisioning {
 }
 
 /// The maximum length of an issuer or an account, in characters.
-const LONGEST_NAME: usize = 128;
+const MAX_NAME_CHARS: usize = 128;
 
 /// Returns an issuer or an account in the form that apps show, or `None` if it cannot be used.
 ///
 /// Refuses a colon, because a colon separates issuer and account in the label, and apps would split at the wrong one
 /// ("Key Uri Format": neither part may contain a literal or an encoded colon).
 pub fn label_name(text: &str) -> Option<String> {
-    display_name(text, LONGEST_NAME).ok().filter(|name| !name.contains(':'))
+    display_name(text, MAX_NAME_CHARS).ok().filter(|name| !name.contains(':'))
 }
 
-/// Like [`label_name`], but fails with [`Refusal::BadSetting`] for this `member` if the text cannot be used.
+/// Like [`label_name`], for a member of a request.
+///
+/// # Errors
+/// [`Refusal::BadSetting`] for `member` if the text cannot be used.
 pub fn checked_label_name(member: &str, text: &str) -> Result<String, Refusal> {
     label_name(text).ok_or_else(|| Refusal::BadSetting(member.to_owned()))
 }
@@ -79,15 +83,8 @@ pub fn checked_label_name(member: &str, text: &str) -> Result<String, Refusal> {
 /// Percent-encodes everything except `@` and the unreserved characters of RFC 3986, so that a space becomes `%20`.
 /// Removes colons, because some apps split the label even at an encoded one.
 fn label_part(text: &str) -> String {
-    let mut out = String::new();
-    for byte in text.bytes().filter(|byte| *byte != b':') {
-        if byte.is_ascii_alphanumeric() || b"-._~@".contains(&byte) {
-            out.push(char::from(byte));
-        } else {
-            let _ = write!(out, "%{byte:02X}");
-        }
-    }
-    out
+    const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'.').remove(b'_').remove(b'~').remove(b'@');
+    utf8_percent_encode(&text.replace(':', ""), ENCODED).to_string()
 }
 
 /// Returns a QR code as an SVG element, black on white regardless of the page's colours.
@@ -140,12 +137,12 @@ pub struct Drawing {
 }
 
 /// Texts with more bytes than this get error correction level L, so that their modules are not too small to scan.
-const LONG: usize = 300;
+const MAX_LEVEL_M_BYTES: usize = 300;
 
 /// Draws a text as a QR code of error correction level M, or L if it is long. Returns `None` if it is too long for
 /// both.
 pub fn draw(text: &str) -> Option<Drawing> {
-    let level = if text.len() > LONG { EcLevel::L } else { EcLevel::M };
+    let level = if text.len() > MAX_LEVEL_M_BYTES { EcLevel::L } else { EcLevel::M };
     let code = QrCode::with_error_correction_level(text, level).ok()?;
     let width = code.width();
     let mut path = String::new();

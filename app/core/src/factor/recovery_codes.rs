@@ -1,23 +1,102 @@
 //! Recovery codes, for use when all other factors are lost: ten codes, each accepted once, stored as Argon2id hashes.
 //!
 //! Hashing is slow, so it does not happen in this module. [`UnhashedCode`] describes what must be hashed, of a new set
-//! or of a typed code. The caller hashes it on another thread, then the result is stored or judged.
+//! or of a typed code. The caller hashes it on another thread, then the result is stored or verified.
 
-mod code;
+use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;
+use zeroize::Zeroizing;
 
-use super::{Factor, Submission, Unreadable, Verdict, read, write};
+pub use super::verifier::HashedCode;
+use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
+use crate::model::typed_text::code_chars;
 use crate::model::{FactorId, FactorKind, FactorState, Grade, Secret, SessionHandle, StretchCost, Timestamp, secret};
-
-pub use code::{RecoveryCode, RecoveryCodeError};
 
 /// The name of this kind.
 pub const KIND: FactorKind = FactorKind::new("recovery");
 
 /// The number of codes in a set.
 pub const SET: usize = 10;
+
+/// Crockford's base32 in lower case. It omits i, l, o and u, which are easily confused with other characters.
+const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
+
+const LENGTH: usize = 20;
+const GROUP: usize = 4;
+/// The maximum length of a text that is parsed, in characters.
+const MAX_INPUT_CHARS: usize = 128;
+
+/// A recovery code: 20 characters of five bits each. The first four, the lead, identify the code within its set; the
+/// other 80 bits are secret.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RecoveryCode(Secret<String>);
+
+/// Error returned when a text is not a recovery code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("a recovery code has 20 letters and digits")]
+pub struct RecoveryCodeError;
+
+impl RecoveryCode {
+    /// Draws a code. All codes are equally likely, because each character stands for eight of the 256 byte values.
+    fn draw(random: &mut impl FnMut(&mut [u8])) -> Self {
+        let mut bytes = Zeroizing::new([0; LENGTH]);
+        random(&mut *bytes);
+        Self(Secret::new(bytes.iter().map(|byte| char::from(ALPHABET[usize::from(byte & 31)])).collect()))
+    }
+
+    /// Returns the four characters that identify the code within its set. They are stored unencrypted in the record.
+    pub fn lead(&self) -> &str {
+        &self.0.expose()[..GROUP]
+    }
+
+    /// Returns the 16 secret characters, of which only a hash is stored.
+    pub fn secret(&self) -> &[u8] {
+        &self.0.expose().as_bytes()[GROUP..]
+    }
+
+    /// Returns the code in the form that is shown: five groups of four characters, separated by dashes.
+    pub fn grouped(&self) -> Secret<String> {
+        let mut text = String::with_capacity(LENGTH + LENGTH / GROUP);
+        for (at, c) in self.0.expose().chars().enumerate() {
+            if at > 0 && at % GROUP == 0 {
+                text.push('-');
+            }
+            text.push(c);
+        }
+        Secret::new(text)
+    }
+}
+
+impl FromStr for RecoveryCode {
+    type Err = RecoveryCodeError;
+
+    /// Parses a typed code. Ignores case, white space, dashes and invisible characters, and accepts decimal digits of
+    /// every script. Reads o as 0, and i and l as 1.
+    fn from_str(typed: &str) -> Result<Self, RecoveryCodeError> {
+        // The buffer has its full size from the start, because a growing buffer would leave copies of the code in
+        // memory.
+        let mut code = Zeroizing::new(String::with_capacity(LENGTH));
+        for c in code_chars(typed, MAX_INPUT_CHARS).ok_or(RecoveryCodeError)? {
+            if code.len() == LENGTH {
+                return Err(RecoveryCodeError);
+            }
+            code.push(canonical(c).ok_or(RecoveryCodeError)?);
+        }
+        if code.len() == LENGTH { Ok(Self(Secret::new(std::mem::take(&mut code)))) } else { Err(RecoveryCodeError) }
+    }
+}
+
+/// Returns the character of the alphabet that a typed character stands for, if there is one.
+fn canonical(typed: char) -> Option<char> {
+    let c = match typed.to_ascii_lowercase() {
+        'o' => '0',
+        'i' | 'l' => '1',
+        other => other,
+    };
+    ALPHABET.iter().any(|known| char::from(*known) == c).then_some(c)
+}
 
 /// A code of a set, as it is stored.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -44,7 +123,6 @@ pub struct State {
     /// When the set was created.
     pub made_at: Timestamp,
     /// A newer set, which replaces this one when its owner confirms that it is saved.
-    #[serde(default)]
     pub next: Option<Box<NextSet>>,
 }
 
@@ -61,6 +139,9 @@ pub struct NextSet {
 
 impl State {
     /// Decodes the stored form.
+    ///
+    /// # Errors
+    /// Fails if the stored state is corrupt.
     pub fn read(state: &FactorState) -> Result<Self, Unreadable> {
         read(KIND, state)
     }
@@ -75,7 +156,7 @@ impl State {
         self.entries.iter().filter(|entry| entry.used_at.is_none()).count()
     }
 
-    /// Returns what must be hashed to judge a code. An unknown code takes as much work as a known one, so that the
+    /// Returns what must be hashed to verify a code. An unknown code takes as much work as a known one, so that the
     /// response time reveals nothing.
     pub fn unstretched(&self, code: &RecoveryCode) -> UnhashedCode {
         let entry = self.entries.iter().find(|entry| entry.lead == code.lead());
@@ -105,6 +186,9 @@ pub struct UnhashedCode {
 
 impl UnhashedCode {
     /// Hashes the code with `stretch`, which takes secret, salt and cost ([`crate::seal::stretch`]).
+    ///
+    /// # Errors
+    /// Returns the error of the hash function.
     pub fn stretched<E>(
         &self,
         stretch: impl Fn(&[u8], &[u8], StretchCost) -> Result<Secret<[u8; 32]>, E>,
@@ -112,13 +196,6 @@ impl UnhashedCode {
         let hash = stretch(self.code.secret(), &self.salt, self.cost)?;
         Ok(HashedCode { lead: self.code.lead().to_owned(), hash })
     }
-}
-
-/// A typed code after it was hashed, ready to be judged.
-#[derive(Debug)]
-pub struct HashedCode {
-    lead: String,
-    hash: Secret<[u8; 32]>,
 }
 
 /// A new set of codes, to be shown once.
@@ -147,6 +224,9 @@ impl NewCodeSet {
     }
 
     /// Hashes all codes and returns the state to store. Takes ten times as long as hashing one code.
+    ///
+    /// # Errors
+    /// Returns the first error of the hash function.
     pub fn state<E>(
         &self,
         stretch: impl Fn(&[u8], &[u8], StretchCost) -> Result<Secret<[u8; 32]>, E>,
@@ -161,7 +241,7 @@ impl NewCodeSet {
     }
 }
 
-/// The kind of factor.
+/// The verifier of recovery codes.
 pub struct RecoveryCodes;
 
 impl Factor for RecoveryCodes {

@@ -2,26 +2,26 @@
 //! Authenticator's wiki, "Key Uri Format"). `public/vault/otp.js` and `otpauth.js` do the same in the browser; the
 //! tests of both share `app/core/tests/domain/setup_keys.json`.
 
-mod parameters;
-
+use std::borrow::Cow;
 use std::sync::LazyLock;
 
 use data_encoding::{Encoding, Specification};
+use percent_encoding::percent_decode_str;
+use url::form_urlencoded;
 use zeroize::Zeroizing;
 
 use super::oath::{Algorithm, OathKey};
 use crate::model::Secret;
 use crate::model::typed_text::{foreign_name, is_filler, is_invisible, trim_invisible};
-use parameters::Parameters;
 
 /// The maximum length of a text that is parsed, in bytes.
-const LONGEST_TEXT: usize = 8 * 1024;
+const MAX_INPUT_BYTES: usize = 8 * 1024;
 /// The maximum length of a key in base32 characters: 2,048 bits, four times what SHA512 needs.
-const LONGEST_KEY: usize = 410;
+const MAX_KEY_CHARS: usize = 410;
 /// The maximum length of an issuer or an account, in characters.
-const LONGEST_NAME: usize = 200;
+const MAX_NAME_CHARS: usize = 200;
 /// The maximum counter that JavaScript represents exactly.
-const GREATEST_COUNTER: u64 = (1 << 53) - 1;
+const MAX_COUNTER: u64 = (1 << 53) - 1;
 
 /// Base32 that ignores the bits after the last whole byte, because some issuers do not clear them.
 static BASE32: LazyLock<Encoding> = LazyLock::new(|| {
@@ -96,20 +96,23 @@ pub enum SetupError {
 
 impl SetupKey {
     /// Parses a URI or a bare key. A bare key gets the default parameters: TOTP with SHA1, 6 digits and 30 seconds.
+    ///
+    /// # Errors
+    /// Names the first part that is invalid.
     pub fn read(text: &str) -> Result<Self, SetupError> {
-        if text.len() > LONGEST_TEXT {
+        if text.len() > MAX_INPUT_BYTES {
             return Err(SetupError::Scheme);
         }
         // Mail programs wrap long lines. A valid URI has no line breaks, tabs or invisible characters, so they can be
         // removed.
-        let unseen = |c: char| c.is_control() || is_invisible(c);
-        let plain = Zeroizing::new(text.chars().filter(|c| !unseen(*c)).collect::<String>());
+        let is_ignored = |c: char| c.is_control() || is_invisible(c);
+        let plain = Zeroizing::new(text.chars().filter(|c| !is_ignored(*c)).collect::<String>());
         let plain = trim_invisible(&plain);
         if starts_with(plain, "otpauth-migration:") {
             return Err(SetupError::Migration);
         }
         if starts_with(plain, "otpauth:") {
-            return Self::of_uri(plain);
+            return Self::from_uri(plain);
         }
         let key = OathKey { secret: read_key(text)?, algorithm: Algorithm::default(), digits: 6 };
         Ok(Self {
@@ -120,51 +123,54 @@ impl SetupKey {
         })
     }
 
-    fn of_uri(uri: &str) -> Result<Self, SetupError> {
+    fn from_uri(uri: &str) -> Result<Self, SetupError> {
         let rest =
             uri.get("otpauth://".len()..).filter(|_| starts_with(uri, "otpauth://")).ok_or(SetupError::Scheme)?;
         let rest = rest.split('#').next().unwrap_or_default();
         let (path, query) = rest.split_once('?').unwrap_or((rest, ""));
         let (kind, label) = path.split_once('/').unwrap_or((path, ""));
-        let asked = Parameters::read(query);
+        let params = Parameters::read(query);
         // Steam's codes consist of letters and are computed differently.
-        if !asked.given("encoder").is_empty() {
+        if !params.get("encoder").is_empty() {
             return Err(SetupError::Type);
         }
         let (issuer, account) = split_label(label);
-        let issuer = Some(asked.given("issuer")).filter(|issuer| !issuer.is_empty()).map_or(issuer, str::to_owned);
-        let is_timed = match kind.to_ascii_lowercase().as_str() {
+        let issuer = Some(params.get("issuer")).filter(|issuer| !issuer.is_empty()).map_or(issuer, str::to_owned);
+        let is_totp = match kind.to_ascii_lowercase().as_str() {
             "totp" => true,
             "hotp" => false,
             _ => return Err(SetupError::Type),
         };
-        let secret = read_key(asked.given("secret"))?;
-        let algorithm = read_algorithm(asked.given("algorithm"))?;
-        let digits = whole(asked.given("digits"), 6, (6, 8)).and_then(|digits| u8::try_from(digits).ok());
+        let secret = read_key(params.get("secret"))?;
+        let algorithm = read_algorithm(params.get("algorithm"))?;
+        let digits = parse_number(params.get("digits"), 6, (6, 8)).and_then(|digits| u8::try_from(digits).ok());
         let key = OathKey { secret, algorithm, digits: digits.ok_or(SetupError::Digits)? };
-        let moving_factor = if is_timed {
-            let period = whole(asked.given("period"), 30, (1, u32::MAX.into())).ok_or(SetupError::Period)?;
+        let moving_factor = if is_totp {
+            let period = parse_number(params.get("period"), 30, (1, u32::MAX.into())).ok_or(SetupError::Period)?;
             MovingFactor::Time { period }
         } else {
-            let counter = whole(asked.given("counter"), 0, (0, GREATEST_COUNTER)).ok_or(SetupError::Counter)?;
+            let counter = parse_number(params.get("counter"), 0, (0, MAX_COUNTER)).ok_or(SetupError::Counter)?;
             MovingFactor::Count { counter }
         };
-        let issuer = foreign_name(&issuer, LONGEST_NAME).ok_or(SetupError::Issuer)?;
-        let account = foreign_name(&account, LONGEST_NAME).ok_or(SetupError::Account)?;
+        let issuer = foreign_name(&issuer, MAX_NAME_CHARS).ok_or(SetupError::Issuer)?;
+        let account = foreign_name(&account, MAX_NAME_CHARS).ok_or(SetupError::Account)?;
         Ok(Self { key, moving_factor, issuer, account })
     }
 }
 
 /// Parses a key in base32, in the spellings in which pages show it and people type it: grouped, in either case, with or
 /// without padding.
+///
+/// # Errors
+/// [`SetupError::Secret`] if the key is empty, too long or not base32.
 pub fn read_key(typed: &str) -> Result<Secret<Vec<u8>>, SetupError> {
-    if typed.len() > LONGEST_TEXT {
+    if typed.len() > MAX_INPUT_BYTES {
         return Err(SetupError::Secret);
     }
     let plain: String = typed.chars().filter(|c| !is_filler(*c)).map(|c| c.to_ascii_uppercase()).collect();
     let plain = Zeroizing::new(plain);
     let text = plain.trim_end_matches('=');
-    if text.is_empty() || text.len() > LONGEST_KEY {
+    if text.is_empty() || text.len() > MAX_KEY_CHARS {
         return Err(SetupError::Secret);
     }
     let key = Secret::new(BASE32.decode(text.as_bytes()).map_err(|_| SetupError::Secret)?);
@@ -172,22 +178,22 @@ pub fn read_key(typed: &str) -> Result<Secret<Vec<u8>>, SetupError> {
 }
 
 /// Parses the name of an algorithm in the spellings that issuers use: `SHA-256`, `HmacSHA256`, `hmac-sha256`.
-fn read_algorithm(called: &str) -> Result<Algorithm, SetupError> {
-    if called.is_empty() {
+fn read_algorithm(text: &str) -> Result<Algorithm, SetupError> {
+    if text.is_empty() {
         return Ok(Algorithm::default());
     }
-    let upper = called.to_ascii_uppercase();
+    let upper = text.to_ascii_uppercase();
     let name = upper.strip_prefix("HMAC").map_or(upper.as_str(), |rest| rest.strip_prefix('-').unwrap_or(rest));
     Algorithm::named(&name.replacen('-', "", 1)).ok_or(SetupError::Algorithm)
 }
 
-/// Parses a whole number within bounds. Returns `usual` for an empty text, and `None` for any other text.
-fn whole(text: &str, usual: u64, (least, most): (u64, u64)) -> Option<u64> {
+/// Parses a whole number within bounds. Returns `default` for an empty text, and `None` for any other text.
+fn parse_number(text: &str, default: u64, (min, max): (u64, u64)) -> Option<u64> {
     if text.is_empty() {
-        return Some(usual);
+        return Some(default);
     }
     let is_plain = text.len() <= 16 && text.bytes().all(|byte| byte.is_ascii_digit());
-    text.parse().ok().filter(|number| is_plain && (least..=most).contains(number))
+    text.parse().ok().filter(|number| is_plain && (min..=max).contains(number))
 }
 
 /// Splits a label into issuer and account at the first colon. If there is none, splits at the first encoded colon.
@@ -201,20 +207,40 @@ fn split_label(label: &str) -> (String, String) {
 
 /// Decodes a percent-encoded text, or returns it unchanged if it is not percent-encoded UTF-8.
 fn percent_decoded(text: &str) -> String {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let Some((first, after)) = rest.split_first() {
-        if *first != b'%' {
-            bytes.push(*first);
-            rest = after;
-            continue;
-        }
-        let digits = after.get(..2).and_then(|digits| data_encoding::HEXLOWER_PERMISSIVE.decode(digits).ok());
-        let Some(decoded) = digits else { return text.to_owned() };
-        bytes.extend(decoded);
-        rest = &after[2..];
+    let starts_with_hex = |rest: &str| rest.bytes().take(2).filter(u8::is_ascii_hexdigit).count() == 2;
+    match percent_decode_str(text).decode_utf8() {
+        Ok(decoded) if text.split('%').skip(1).all(starts_with_hex) => decoded.into_owned(),
+        _ => text.to_owned(),
     }
-    String::from_utf8(bytes).unwrap_or_else(|_| text.to_owned())
+}
+
+/// The parameters of a URI. Names are case-insensitive, and only the first value of each name is used. `+` is read as a
+/// space, and `&amp;` as `&`, because people copy URIs from the source of web pages.
+struct Parameters(Vec<(String, Zeroizing<String>)>);
+
+impl Parameters {
+    fn read(query: &str) -> Self {
+        let mut plain = Zeroizing::new(String::with_capacity(query.len()));
+        let mut rest = query;
+        while let Some(at) = rest.find('&') {
+            let (before, entity) = rest.split_at(at);
+            plain.push_str(before);
+            plain.push('&');
+            rest = if starts_with(entity, "&amp;") { &entity[5..] } else { &entity[1..] };
+        }
+        plain.push_str(rest);
+        let pairs = form_urlencoded::parse(plain.as_bytes());
+        let pair = |(name, value): (Cow<'_, str>, Cow<'_, str>)| {
+            let value = Zeroizing::new(value.into_owned());
+            (trim_invisible(&name).to_ascii_lowercase(), Zeroizing::new(trim_invisible(&value).to_owned()))
+        };
+        Self(pairs.map(pair).collect())
+    }
+
+    /// Returns the value of a parameter, or an empty text if the URI does not have it.
+    fn get(&self, name: &str) -> &str {
+        self.0.iter().find(|(known, _)| known == name).map_or("", |(_, value)| value.as_str())
+    }
 }
 
 fn starts_with(text: &str, scheme: &str) -> bool {

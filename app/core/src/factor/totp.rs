@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use super::oath::{OathKey, checked_digits};
-use super::{Factor, Submission, Unreadable, Verdict, read, write};
+use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
 use crate::model::{Code, FactorKind, FactorState, Grade, Hint, Refusal, Secret, Timestamp};
 
 pub use super::oath::Algorithm;
@@ -35,13 +35,18 @@ impl Default for Setting {
 }
 
 impl Setting {
-    /// Validates parameters: 6 or 8 digits, and a period of 30 to 60 seconds. Missing ones get their default. Fails
-    /// with [`Refusal::BadSetting`] if a value is out of range.
+    /// Validates parameters: 6 or 8 digits, and a period of 30 to 60 seconds. Missing ones get their default.
+    ///
+    /// # Errors
+    /// [`Refusal::BadSetting`] if a value is out of range.
     pub fn choose(algorithm: Option<&str>, digits: Option<u8>, interval: Option<u64>) -> Result<Self, Refusal> {
         Self::choose_with(algorithm, digits, ("interval", interval))
     }
 
     /// Like [`choose`](Self::choose), with the name of the member that holds the period, which the refusal quotes.
+    ///
+    /// # Errors
+    /// [`Refusal::BadSetting`] if a value is out of range.
     pub fn choose_with(
         algorithm: Option<&str>,
         digits: Option<u8>,
@@ -78,6 +83,9 @@ impl State {
     }
 
     /// Decodes the stored form.
+    ///
+    /// # Errors
+    /// Fails if the stored state is corrupt.
     pub fn read(state: &FactorState) -> Result<Self, Unreadable> {
         read(KIND, state)
     }
@@ -99,7 +107,7 @@ impl State {
 
     /// Returns when the code of a point in time is replaced by the next one.
     pub fn step_ends(&self, at: Timestamp) -> Timestamp {
-        self.begins(self.step(at).saturating_add(1))
+        self.step_start(self.step(at).saturating_add(1))
     }
 
     /// Returns the time step: T of RFC 6238 4.2, with T0 = 0.
@@ -107,12 +115,12 @@ impl State {
         at.unix_secs() / self.period
     }
 
-    fn begins(&self, step: u64) -> Timestamp {
+    fn step_start(&self, step: u64) -> Timestamp {
         Timestamp::from_secs(i64::try_from(step.saturating_mul(self.period)).unwrap_or(i64::MAX))
     }
 
     /// Returns the latest step within `around` steps of `at` that has this code. If two steps share a code, accepting
-    /// the later one burns both.
+    /// the later one consumes both.
     fn find(&self, digits: &str, at: Timestamp, around: u64) -> Option<u64> {
         let present = self.step(at);
         let steps = present.saturating_sub(around)..=present.saturating_add(around);
@@ -120,7 +128,7 @@ impl State {
     }
 }
 
-/// The kind of factor.
+/// The TOTP verifier.
 pub struct Totp {
     /// How many steps before and after the current one are accepted.
     pub skew: u64,
@@ -145,12 +153,14 @@ impl Factor for Totp {
         let Some(step) = state.find(answer.digits(), now, self.skew) else { return Ok(Verdict::Wrong) };
         Ok(match state.last_step {
             // The next code that can be accepted is that of the step after the last accepted one, once it has begun.
-            Some(last) if step <= last => Verdict::Replayed { fresh_at: Some(state.begins(last.saturating_add(1))) },
+            Some(last) if step <= last => {
+                Verdict::Replayed { fresh_at: Some(state.step_start(last.saturating_add(1))) }
+            }
             _ => Verdict::Right { state: State { last_step: Some(step), ..state }.write() },
         })
     }
 
-    /// Burns the codes of all steps that were accepted until now.
+    /// Consumes the codes of all steps that were accepted until now.
     fn after_restore(&self, state: &FactorState, now: Timestamp) -> Result<FactorState, Unreadable> {
         let state = State::read(state)?;
         let last_step = Some(state.step(now).saturating_add(self.skew)).max(state.last_step);

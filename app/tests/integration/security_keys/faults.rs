@@ -52,7 +52,7 @@ fn stored_key_that_cannot_be_read_is_a_fault() {
 fn state_that_does_not_hold_what_was_asked_is_a_fault() {
     let (ceremony, options) = begin_registration();
     let mut changed = serde_json::to_value(&ceremony).expect("JSON");
-    changed["state"]["challenge"] = json!("AAAAAAAAAAAAAAAAAAAAAA");
+    changed["state"]["rs"]["challenge"] = json!("AAAAAAAAAAAAAAAAAAAAAA");
     let changed: RegistrationCeremony = serde_json::from_value(changed).expect("a ceremony");
     let answer = Authenticator::new(1).create(&options, ORIGIN, |_| {}).to_string();
     let answer = RegistrationAnswer::read(&answer).expect("an answer");

@@ -8,6 +8,8 @@ use postern_core::factor::security_key::{
     UserEntity, verify_assertion, verify_registration,
 };
 use postern_core::model::KeyFlaw;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use crate::security_keys::setup::flaw_of;
@@ -31,6 +33,13 @@ fn base64url(hex: &Value) -> String {
     BASE64URL_NOPAD.encode(&bytes(hex))
 }
 
+/// Replaces the random challenge, in the ceremony and in the library's state, with that of a vector.
+fn with_challenge<T: Serialize + DeserializeOwned>(ceremony: &T, hex: &Value) -> T {
+    let json = json!(ceremony);
+    let random = json["challenge"].as_str().expect("a challenge");
+    serde_json::from_str(&json.to_string().replace(random, &base64url(hex))).expect("a ceremony")
+}
+
 fn register(vector: &Value) -> Result<State, KeyFlaw> {
     let made = &vector["registration"];
     let person = UserEntity { handle: b"handle".to_vec(), name: "ada".to_owned(), display_name: "Ada".to_owned() };
@@ -44,7 +53,7 @@ fn register(vector: &Value) -> Result<State, KeyFlaw> {
         },
     });
     let answer = RegistrationAnswer::read(&answer.to_string())?;
-    verify_registration(&ceremony.with_challenge(&bytes(&made["challenge"])), &answer).map_err(flaw_of)
+    verify_registration(&with_challenge(&ceremony, &made["challenge"]), &answer).map_err(flaw_of)
 }
 
 fn authenticate(vector: &Value, key: &State) -> Result<Assertion, KeyFlaw> {
@@ -60,7 +69,7 @@ fn authenticate(vector: &Value, key: &State) -> Result<Assertion, KeyFlaw> {
         },
     });
     let answer = AssertionAnswer::read(&answer.to_string())?;
-    verify_assertion(&ceremony.with_challenge(&bytes(&made["challenge"])), key, &answer).map_err(flaw_of)
+    verify_assertion(&with_challenge(&ceremony, &made["challenge"]), key, &answer).map_err(flaw_of)
 }
 
 #[test]

@@ -205,12 +205,12 @@ fn hint_names_a_wrong_counter_or_an_ignored_setting() {
 #[test]
 fn setting_out_of_range_is_refused_by_name() {
     assert_eq!(Setting::choose(None, None, None, None), Ok(Setting::default()));
-    let largest = Setting::choose(Some("SHA512"), Some(8), Some(LARGEST_FIRST), Some(5));
+    let largest = Setting::choose(Some("SHA512"), Some(8), Some(MAX_INITIAL_COUNTER), Some(5));
     assert_eq!(largest.map(|setting| setting.initial_count), Ok(9_223_372_036_854_775_807));
     for (algorithm, digits, initial_count, threshold, field) in [
         (Some("MD5"), None, None, None, "algorithm"),
         (None, Some(7), None, None, "digits"),
-        (None, None, Some(LARGEST_FIRST + 1), None, "initial_count"),
+        (None, None, Some(MAX_INITIAL_COUNTER + 1), None, "initial_count"),
         (None, None, Some(u64::MAX), None, "initial_count"),
         (None, None, None, Some(4), "resync_threshold"),
         (None, None, None, Some(11), "resync_threshold"),

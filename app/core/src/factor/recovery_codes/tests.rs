@@ -130,3 +130,82 @@ fn answer_of_another_kind_is_wrong() {
     let verdict = RecoveryCodes.judge(&state.write(), &Submission::Code(&code), NOW).expect("a readable state");
     assert!(matches!(verdict, Verdict::Wrong));
 }
+
+mod parsing {
+    use super::super::*;
+
+    fn read(typed: &str) -> Result<String, RecoveryCodeError> {
+        typed.parse::<RecoveryCode>().map(|code| code.grouped().expose().clone())
+    }
+
+    #[test]
+    fn code_is_read_in_every_spelling() {
+        let code = "k7qm-x3fp-9t2w-hc4v-b8n1";
+        for typed in [
+            code,
+            "K7QM-X3FP-9T2W-HC4V-B8N1",
+            "k7qmx3fp9t2whc4vb8n1",
+            " k7qm x3fp\t9t2w hc4v b8n1\r\n",
+            "k7qm\u{2013}x3fp\u{2014}9t2w\u{2212}hc4v\u{a0}b8n1",
+            "k7qm-x3fp-9t2w-hc4v-b8nI",
+            "k7qm-x3fp-9t2w-hc4v-b8nl",
+            "k-7-q-m-x-3-f-p-9-t-2-w-h-c-4-v-b-8-n-L",
+            "\u{feff}k7qm\u{ad}x3fp\u{200b}9t2whc4vb8n1\u{200e}",
+            "k７qm-x٣fp-９t２w-hc४v-b８n１",
+        ] {
+            assert_eq!(read(typed).as_deref(), Ok(code), "{typed:?}");
+        }
+        assert_eq!(read("oOoO-0000-oooo-OOOO-0o0o").as_deref(), Ok("0000-0000-0000-0000-0000"));
+    }
+
+    #[test]
+    fn any_other_text_is_refused() {
+        let long = format!("k7qm-x3fp-9t2w-hc4v-b8n1{}", " ".repeat(120));
+        for typed in [
+            "",
+            "----",
+            "k7qm-x3fp-9t2w-hc4v-b8n",
+            "k7qm-x3fp-9t2w-hc4v-b8n12",
+            "k7qm-x3fp-9t2w-hc4v-b8nu",
+            "k7qm-x3fp-9t2w-hc4v-b8n\0",
+            "k7qm_x3fp_9t2w_hc4v_b8n1",
+            "\u{ff4b}7qm-x3fp-9t2w-hc4v-b8n1",
+            // Twenty bytes, but not twenty characters of the alphabet.
+            "k7qmx3fp9t2whc4vb8\u{e9}",
+            "482913",
+            long.as_str(),
+        ] {
+            assert_eq!(read(typed), Err(RecoveryCodeError), "{typed:?}");
+        }
+    }
+
+    #[test]
+    fn every_character_is_drawn_equally_often_and_parsed_back() {
+        let mut next = 0_u8;
+        let mut counts = std::collections::BTreeMap::new();
+        // Every byte value, twenty times.
+        for _ in 0..256 {
+            let code = RecoveryCode::draw(&mut |bytes| {
+                for byte in bytes {
+                    *byte = next;
+                    next = next.wrapping_add(1);
+                }
+            });
+            assert_eq!(code.grouped().expose().parse(), Ok(code.clone()));
+            for c in code.grouped().expose().chars().filter(|c| *c != '-') {
+                *counts.entry(c).or_insert(0) += 1;
+            }
+        }
+        assert_eq!(counts.len(), 32);
+        assert!(counts.values().all(|count| *count == 160), "{counts:?}");
+    }
+
+    #[test]
+    fn lead_is_the_first_group_and_the_secret_has_80_bits() {
+        let code: RecoveryCode = "k7qm-x3fp-9t2w-hc4v-b8nd".parse().expect("a code");
+        assert_eq!(code.lead(), "k7qm");
+        assert_eq!(code.secret(), b"x3fp9t2whc4vb8nd");
+        assert_eq!(code.secret().len() * 5, 80);
+        assert!(!format!("{code:?}").contains("x3fp"), "{code:?}");
+    }
+}

@@ -1,121 +1,428 @@
-//! WebAuthn ceremonies (WebAuthn Level 3, 7): what is stored between the options for the browser and its answer. A
-//! ceremony contains the state of the library, which only the library creates and reads.
+//! Registration and authentication ceremonies (7.1, 7.2), run by `webauthn-rs`.
+//!
+//! `begin` returns the state to store and the options for the browser. The caller takes the state out of the store
+//! before it verifies the response, so that a challenge is used at most once. The checks that the library omits run
+//! before it. `docs/decisions/webauthn-library.md` explains where Postern's policy differs from the library's.
 
 use data_encoding::BASE64URL_NOPAD;
 use serde::{Deserialize, Serialize};
-use webauthn_rs_core::proto::{AuthenticationState, RegistrationState};
+use sha2::{Digest, Sha256};
+use webauthn_rs::prelude::{
+    AttestationFormat, AuthenticationState, Credential, DiscoverableAuthentication, ParsedAttestation,
+    PublicKeyCredential, RegisterPublicKeyCredential, RequestChallengeResponse, SecurityKey, SecurityKeyAuthentication,
+    SecurityKeyRegistration, Url, Uuid, Webauthn, WebauthnBuilder, WebauthnError, WebauthnResult,
+};
+use webauthn_rs_core::WebauthnCore;
+use webauthn_rs_proto::{
+    AllowCredentials, AuthenticationExtensionsClientOutputs, AuthenticatorAssertionResponseRaw,
+    AuthenticatorAttestationResponseRaw, AuthenticatorTransport, PublicKeyCredentialCreationOptions,
+    PublicKeyCredentialDescriptor, RegisteredExtensions, RegistrationExtensionsClientOutputs,
+    RequestAuthenticationExtensions, ResidentKeyRequirement, UserVerificationPolicy,
+};
 
-use super::answer::hash_of;
-use super::error::LibraryError;
-use super::u2f::{self, AppId};
-use super::{CreationChallengeResponse, RelyingParty, RequestChallengeResponse, State, UserEntity, library, options};
+use super::cose;
+use super::credential::State;
+use super::error::{AnswerError, LibraryError, ensure};
+use super::relying_party::{AppId, RelyingParty};
+use super::response::{
+    AssertionAnswer, AttestedCredential, AuthenticatorData, ClientData, RegistrationAnswer, attested_data,
+    hash_challenge, parse_json,
+};
+use crate::factor::verifier::Assertion;
+use crate::model::KeyFlaw;
+use crate::rules::limits::CEREMONY_LIFETIME;
 
-/// A registration that waits for its answer.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct RegistrationCeremony {
-    /// 32 random bytes (13.4.3). `state` contains the same bytes, but does not expose them.
-    #[serde(with = "serde_bytes")]
-    challenge: Vec<u8>,
-    /// The site that the new credential is for.
-    pub rp: RelyingParty,
-    /// The `user.id` in the options.
-    #[serde(with = "serde_bytes")]
-    pub(super) user_handle: Vec<u8>,
-    pub(super) state: RegistrationState,
+const PUBLIC_KEY: &str = "public-key";
+
+/// Neither requests nor enforces user verification.
+const PRESENCE_ONLY: UserVerificationPolicy = UserVerificationPolicy::Discouraged_DO_NOT_USE;
+
+/// The user that a new credential is for (5.4.3), as the key and the browser show it.
+#[derive(Clone, Debug)]
+pub struct UserEntity {
+    /// The `user.id`: random, the same for all keys of a holder, and without any meaning (14.6.1).
+    pub handle: Vec<u8>,
+    /// Distinguishes the user's accounts, for instance by an email address.
+    pub name: String,
+    /// The name that the user chose.
+    pub display_name: String,
 }
 
-/// An authentication that waits for its answer.
+/// The options of a registration, in JSON: `CredentialCreationOptions`.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct CreationChallengeResponse {
+    public_key: CreationOptions,
+}
+
+/// The library's options, extended by `appidExclude`, which the library does not support.
+#[derive(Clone, Debug, Serialize)]
+struct CreationOptions {
+    #[serde(flatten)]
+    options: PublicKeyCredentialCreationOptions,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    extensions: Option<CreationExtensions>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+struct CreationExtensions {
+    appid_exclude: AppId,
+}
+
+impl CreationChallengeResponse {
+    /// Requests a credential that is not discoverable, which can be used only after the user has been identified.
+    pub const fn discourage_resident_key(&mut self) {
+        if let Some(selection) = &mut self.public_key.options.authenticator_selection {
+            selection.resident_key = Some(ResidentKeyRequirement::Discouraged);
+        }
+    }
+
+    /// Requests a registration without PIN or biometrics.
+    pub const fn discourage_user_verification(&mut self) {
+        if let Some(selection) = &mut self.public_key.options.authenticator_selection {
+            selection.user_verification = PRESENCE_ONLY;
+        }
+    }
+}
+
+/// Requests an authentication without PIN or biometrics.
+pub const fn discourage_user_verification(options: &mut RequestChallengeResponse) {
+    options.public_key.user_verification = PRESENCE_ONLY;
+}
+
+/// A registration that waits for its response.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct AuthenticationCeremony {
-    /// 32 random bytes (13.4.3). `state` contains the same bytes, but does not expose them.
-    #[serde(with = "serde_bytes")]
-    challenge: Vec<u8>,
-    /// The site that requested the authentication.
+pub struct RegistrationCeremony {
+    /// The challenge in base64url. `state` has it too, but does not expose it.
+    challenge: String,
+    /// The site that the new credential is for.
     pub rp: RelyingParty,
-    /// The app id by which U2F keys can answer as well (10.1.1).
-    pub app_id: Option<AppId>,
-    pub(super) state: AuthenticationState,
+    #[serde(with = "serde_bytes")]
+    user_handle: Vec<u8>,
+    state: SecurityKeyRegistration,
 }
 
 impl RegistrationCeremony {
-    /// Begins the registration of a key for `person`, whose existing keys are `registered`. Returns the ceremony to
-    /// store and the options for the browser.
+    /// Begins a registration for `user`, whose existing keys are `registered`. A discoverable credential and user
+    /// verification are preferred but not required, so that every type of key works.
+    ///
+    /// # Errors
+    /// Fails if `rp` is invalid or a name of `user` is empty.
     pub fn begin(
         rp: RelyingParty,
-        person: UserEntity,
+        user: UserEntity,
         registered: &[State],
     ) -> Result<(Self, CreationChallengeResponse), LibraryError> {
-        let user_handle = person.handle.clone();
-        let (creation, state) = library::begin_registration(&rp, person)?;
-        let ceremony = Self { challenge: creation.challenge.clone(), rp, user_handle, state };
-        Ok((ceremony, options::creation(creation, registered)))
+        let (creation, state) = webauthn(&rp)
+            .and_then(|webauthn| {
+                webauthn.start_securitykey_registration(Uuid::nil(), &user.name, &user.display_name, None, None, None)
+            })
+            .map_err(|error| LibraryError::new("starting a registration", &error))?;
+
+        // The edits are requests to the browser, on which the library's state does not depend.
+        let mut options = PublicKeyCredentialCreationOptions { hints: None, extensions: None, ..creation.public_key };
+        options.user.id.clone_from(&user.handle);
+        options.exclude_credentials = Some(registered.iter().map(excluded).collect());
+        options.pub_key_cred_params.retain(|offered| cose::ALGORITHMS.iter().any(|alg| *alg as i64 == offered.alg));
+        if let Some(selection) = &mut options.authenticator_selection {
+            selection.resident_key = Some(ResidentKeyRequirement::Preferred);
+            selection.user_verification = UserVerificationPolicy::Preferred;
+        }
+        let extensions = shared_app_id(registered).map(|appid_exclude| CreationExtensions { appid_exclude });
+
+        let challenge = BASE64URL_NOPAD.encode(&options.challenge);
+        let ceremony = Self { challenge, rp, user_handle: user.handle, state };
+        Ok((ceremony, CreationChallengeResponse { public_key: CreationOptions { options, extensions } }))
     }
 
-    /// Returns the hash under which the ceremony is stored, and by which its answer finds it.
+    /// Returns the hash under which the ceremony is stored.
     pub fn challenge_hash(&self) -> String {
-        hash_of(&self.challenge_text())
+        hash_challenge(&self.challenge)
     }
+}
 
-    pub(super) fn challenge_text(&self) -> String {
-        BASE64URL_NOPAD.encode(&self.challenge)
-    }
+/// Verifies a registration (7.1) and returns the new credential. The caller must check that the credential id is not
+/// registered already (7.1.26).
+///
+/// # Errors
+/// Returns the first check that the response fails, or an internal error of the library.
+pub fn verify_registration(ceremony: &RegistrationCeremony, answer: &RegistrationAnswer) -> Result<State, AnswerError> {
+    let RegistrationCeremony { challenge, rp, user_handle, state } = ceremony;
+    let RegistrationAnswer { id, raw_id, kind, response, .. } = answer;
+    ensure(kind == PUBLIC_KEY, KeyFlaw::OtherType)?;
+    parse_json::<ClientData>(&response.client_data_json.0)?.check("webauthn.create", challenge, &rp.origin)?;
+    let data = attested_data(&response.attestation_object)?;
+    let AttestedCredential { aaguid, id: signed_id, public_key } =
+        AuthenticatorData::read(&data)?.attested.ok_or(KeyFlaw::Malformed)?;
+    ensure(!signed_id.is_empty() && id.0 == signed_id && raw_id.0 == signed_id, KeyFlaw::OtherId)?;
+    let public_key = cose::canonicalize(public_key)?;
+
+    let registration = RegisterPublicKeyCredential {
+        id: String::new(),
+        raw_id: raw_id.0.clone(),
+        response: AuthenticatorAttestationResponseRaw {
+            attestation_object: response.attestation_object.0.clone(),
+            client_data_json: response.client_data_json.0.clone(),
+            transports: None,
+        },
+        type_: kind.clone(),
+        extensions: RegistrationExtensionsClientOutputs::default(),
+    };
+    let key = webauthn(rp).and_then(|webauthn| webauthn.finish_securitykey_registration(&registration, state));
+    let credential = Credential::from(key.map_err(|error| classify(&error, Some(KeyFlaw::Statement)))?);
+    Ok(State {
+        credential_id: signed_id.to_vec(),
+        public_key,
+        count: credential.counter,
+        verified_at_registration: credential.user_verified,
+        verified: credential.user_verified,
+        backup_eligible: credential.backup_eligible,
+        backed_up: credential.backup_state,
+        transports: response.transports.clone(),
+        user_handle: user_handle.clone(),
+        rp_id: rp.id.clone(),
+        origin: rp.origin.clone(),
+        aaguid,
+        discoverable: answer.is_discoverable(),
+        ..State::default()
+    })
+}
+
+/// An authentication that waits for its response.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct AuthenticationCeremony {
+    /// The challenge in base64url. `state` has it too, but does not expose it.
+    challenge: String,
+    /// The site that requested the authentication.
+    pub rp: RelyingParty,
+    /// The app id for which U2F keys may sign (10.1.1).
+    pub app_id: Option<AppId>,
+    state: LibraryState,
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+enum LibraryState {
+    SecurityKey(SecurityKeyAuthentication),
+    Discoverable(DiscoverableAuthentication),
+    AppId(AuthenticationState),
 }
 
 impl AuthenticationCeremony {
-    /// Begins an authentication with any of `keys`. U2F keys are included if all of them have the same app id, because
-    /// a browser accepts only one. Returns the ceremony to store and the options for the browser.
+    /// Begins an authentication with any of `keys`. U2F keys can respond if all of them have the same app id.
+    ///
+    /// # Errors
+    /// Fails if `rp` is invalid.
     pub fn begin(rp: RelyingParty, keys: &[State]) -> Result<(Self, RequestChallengeResponse), LibraryError> {
-        let app_id = u2f::shared_app_id(keys).cloned();
-        let (request, state) = library::begin_authentication(&rp, app_id.as_ref())?;
-        let ceremony = Self { challenge: request.challenge.clone(), rp, app_id, state };
-        Ok((ceremony, options::request(request, keys)))
+        let app_id = shared_app_id(keys);
+        let (mut options, state) = match &app_id {
+            Some(app_id) => start_with_app_id(&rp, app_id),
+            None => start_with_keys(&rp, keys),
+        }
+        .map_err(|error| LibraryError::new("starting an authentication", &error))?;
+        options.public_key.allow_credentials = keys.iter().map(allowed).collect();
+        options.public_key.user_verification = UserVerificationPolicy::Preferred;
+        options.public_key.hints = None;
+        Ok((Self { challenge: BASE64URL_NOPAD.encode(&options.public_key.challenge), rp, app_id, state }, options))
     }
 
-    /// Begins a sign-in with any passkey, before it is known whose. Returns the ceremony to store and the options for the
-    /// browser.
+    /// Begins a sign-in with any discoverable credential. User verification is required.
+    ///
+    /// # Errors
+    /// Fails if `rp` is invalid.
     pub fn begin_with_passkey(rp: RelyingParty) -> Result<(Self, RequestChallengeResponse), LibraryError> {
-        let (request, state) = library::begin_authentication(&rp, None)?;
-        let ceremony = Self { challenge: request.challenge.clone(), rp, app_id: None, state };
-        Ok((ceremony, options::request_passkey(request)))
+        let (mut options, state) = webauthn(&rp)
+            .and_then(|webauthn| webauthn.start_discoverable_authentication())
+            .map_err(|error| LibraryError::new("starting a passkey authentication", &error))?;
+        options.mediation = None; // The page chooses between autofill and a dialog.
+        options.public_key.extensions = None;
+        let challenge = BASE64URL_NOPAD.encode(&options.public_key.challenge);
+        Ok((Self { challenge, rp, app_id: None, state: LibraryState::Discoverable(state) }, options))
     }
 
-    /// Returns the hash under which the ceremony is stored, and by which its answer finds it.
+    /// Returns the hash under which the ceremony is stored.
     pub fn challenge_hash(&self) -> String {
-        hash_of(&self.challenge_text())
-    }
-
-    pub(super) fn challenge_text(&self) -> String {
-        BASE64URL_NOPAD.encode(&self.challenge)
+        hash_challenge(&self.challenge)
     }
 }
 
-/// Replaces the challenge of a ceremony, for published test vectors. The library itself only generates random ones.
-#[cfg(any(test, feature = "testing"))]
-mod fixed_challenge {
-    use serde::de::DeserializeOwned;
+/// The library fixes each key's backup eligibility at the start and rejects any change, but Postern lets a key become
+/// eligible. A device-bound key is therefore listed with both values, and the flag in the response selects one.
+fn start_with_keys(rp: &RelyingParty, keys: &[State]) -> WebauthnResult<(RequestChallengeResponse, LibraryState)> {
+    let eligible = keys.iter().map(|key| to_credential(key, true));
+    let device_bound = keys.iter().filter(|key| !key.backup_eligible).map(|key| to_credential(key, false));
+    // A corrupt key must not block the others. It is reported when it responds.
+    let candidates: Vec<_> = eligible.chain(device_bound).flatten().map(SecurityKey::from).collect();
+    let (options, state) = webauthn(rp)?.start_securitykey_authentication(&candidates)?;
+    Ok((options, LibraryState::SecurityKey(state)))
+}
 
-    use super::{AuthenticationCeremony, BASE64URL_NOPAD, RegistrationCeremony, Serialize};
+fn start_with_app_id(rp: &RelyingParty, app_id: &AppId) -> WebauthnResult<(RequestChallengeResponse, LibraryState)> {
+    let core = webauthn_core(rp)?;
+    let extensions =
+        RequestAuthenticationExtensions { appid: Some(app_id.to_string()), uvm: None, hmac_get_secret: None };
+    let builder = core.new_challenge_authenticate_builder(Vec::new(), Some(PRESENCE_ONLY))?;
+    let (options, state) = core.generate_challenge_authenticate(builder.extensions(Some(extensions)))?;
+    Ok((options, LibraryState::AppId(state)))
+}
 
-    impl RegistrationCeremony {
-        /// Returns the ceremony with this challenge.
-        #[must_use]
-        pub fn with_challenge(self, challenge: &[u8]) -> Self {
-            Self { challenge: challenge.to_vec(), state: replaced(&self.state, challenge), ..self }
+/// Verifies an authentication (7.2) except for the signature counter, which the engine compares when it updates the
+/// record. `key` is the stored credential that the response names.
+///
+/// # Errors
+/// Returns the first check that the response fails, or an internal error if `key` is corrupt or the library fails.
+pub fn verify_assertion(
+    ceremony: &AuthenticationCeremony,
+    key: &State,
+    answer: &AssertionAnswer,
+) -> Result<Assertion, AnswerError> {
+    let data = check_assertion(ceremony, key, answer)?;
+    let credential = to_credential(key, data.backup_eligible)?;
+    let assertion = PublicKeyCredential {
+        id: String::new(),
+        raw_id: credential.cred_id.clone(),
+        response: AuthenticatorAssertionResponseRaw {
+            authenticator_data: answer.response.authenticator_data.0.clone(),
+            client_data_json: answer.response.client_data_json.0.clone(),
+            signature: answer.response.signature.0.clone(),
+            user_handle: None,
+        },
+        extensions: AuthenticationExtensionsClientOutputs { appid: Some(key.app_id.is_some()), ..Default::default() },
+        type_: answer.kind.clone(),
+    };
+    let rp = &ceremony.rp;
+    let finish = || match &ceremony.state {
+        LibraryState::SecurityKey(state) => webauthn(rp)?.finish_securitykey_authentication(&assertion, state),
+        LibraryState::Discoverable(state) => {
+            webauthn(rp)?.finish_discoverable_authentication_v2(&assertion, state.clone(), &credential)
         }
-    }
+        LibraryState::AppId(state) => webauthn_core(rp)?.authenticate_single_credential(&assertion, state, &credential),
+    };
+    let result = finish().map_err(|error| classify(&error, None))?;
+    Ok(Assertion {
+        credential_id: key.credential_id.clone(),
+        count: result.counter(),
+        verified: result.user_verified(),
+        backup_eligible: result.backup_eligible(),
+        backed_up: result.backup_state(),
+    })
+}
 
-    impl AuthenticationCeremony {
-        /// Returns the ceremony with this challenge.
-        #[must_use]
-        pub fn with_challenge(self, challenge: &[u8]) -> Self {
-            Self { challenge: challenge.to_vec(), state: replaced(&self.state, challenge), ..self }
-        }
-    }
+/// Makes the checks of 7.2 that the library omits, or for which Postern has another policy.
+fn check_assertion<'a>(
+    ceremony: &AuthenticationCeremony,
+    key: &State,
+    answer: &'a AssertionAnswer,
+) -> Result<AuthenticatorData<'a>, KeyFlaw> {
+    let AuthenticationCeremony { challenge, rp, app_id, .. } = ceremony;
+    let AssertionAnswer { id, raw_id, kind, response, client_extension_results: extensions } = answer;
+    ensure(kind == PUBLIC_KEY, KeyFlaw::OtherType)?;
+    ensure(id == raw_id, KeyFlaw::OtherId)?;
+    let is_in_scope = if key.app_id.is_some() { key.app_id == *app_id } else { key.rp_id == rp.id };
+    ensure(raw_id.0 == key.credential_id && is_in_scope, KeyFlaw::UnknownKey)?;
+    ensure(answer.user_handle().is_none_or(|handle| handle == key.user_handle), KeyFlaw::OtherUser)?;
+    parse_json::<ClientData>(&response.client_data_json.0)?.check("webauthn.get", challenge, &rp.origin)?;
 
-    fn replaced<T: Serialize + DeserializeOwned>(state: &T, challenge: &[u8]) -> T {
-        let mut json = serde_json::to_value(state).expect("a state as JSON");
-        let member = json.get_mut("challenge").expect("a challenge in the library's state");
-        *member = BASE64URL_NOPAD.encode(challenge).into();
-        serde_json::from_value(json).expect("a state of the library")
+    let data = AuthenticatorData::read(&response.authenticator_data.0)?;
+    ensure(data.attested.is_none(), KeyFlaw::Trailing)?;
+    ensure(data.backup_eligible || !data.backed_up, KeyFlaw::Backup)?;
+    // A key becomes backup eligible when a password manager starts to sync it. The reverse is rejected (7.2.18).
+    ensure(data.backup_eligible || !key.backup_eligible, KeyFlaw::BackupWithdrawn)?;
+    // The library would also accept a U2F key that signed for the relying party. For other keys the `appid` output is
+    // ignored, because old browsers set it whenever a U2F key is plugged in.
+    if let Some(app_id) = &key.app_id {
+        ensure(extensions.as_ref().is_some_and(|outputs| outputs.appid == Some(true)), KeyFlaw::AppIdUnused)?;
+        ensure(response.authenticator_data.0.starts_with(&app_id.hash()), KeyFlaw::OtherSite)?;
     }
+    Ok(data)
+}
+
+fn webauthn(rp: &RelyingParty) -> WebauthnResult<Webauthn> {
+    let origin = parse_origin(&rp.origin)?;
+    // The builder needs a web origin, which an Android app lacks. `ClientData::check` accepts only `rp.origin`.
+    let web_origin = if origin.has_host() { origin.clone() } else { parse_origin(&format!("https://{}", rp.id))? };
+    WebauthnBuilder::new(&rp.id, &web_origin)?
+        .append_allowed_origin(&origin)
+        .rp_name(&rp.name)
+        .timeout(CEREMONY_LIFETIME)
+        .danger_set_user_presence_only_security_keys(true)
+        .build()
+}
+
+/// Returns the low-level API, for the `appid` extension, which `webauthn-rs` cannot request.
+fn webauthn_core(rp: &RelyingParty) -> WebauthnResult<WebauthnCore> {
+    let (origins, subdomains, any_port) = (vec![parse_origin(&rp.origin)?], Some(false), Some(false));
+    Ok(WebauthnCore::new_unsafe_experts_only(&rp.name, &rp.id, origins, CEREMONY_LIFETIME, subdomains, any_port))
+}
+
+fn parse_origin(origin: &str) -> WebauthnResult<Url> {
+    Url::parse(origin).map_err(|_| WebauthnError::Configuration)
+}
+
+/// Converts a stored key for the library, with counter 0 so that the library accepts every counter.
+///
+/// Assertions do not sign the credential id, and the library only looks keys up by it. It gets a hash instead, which
+/// tells the two values of `backup_eligible` apart and no longer matches if the key was replaced during the ceremony.
+fn to_credential(key: &State, backup_eligible: bool) -> Result<Credential, LibraryError> {
+    let lookup_id = Sha256::digest([&[u8::from(backup_eligible)], &key.public_key[..], &key.credential_id].concat());
+    Ok(Credential {
+        cred_id: lookup_id.to_vec(),
+        cred: cose::decode_stored(&key.public_key)?,
+        counter: 0,
+        transports: None,
+        user_verified: key.verified_at_registration,
+        backup_eligible,
+        backup_state: key.backed_up,
+        registration_policy: PRESENCE_ONLY,
+        extensions: RegisteredExtensions::none(),
+        attestation: ParsedAttestation::default(),
+        attestation_format: AttestationFormat::None,
+    })
+}
+
+/// Separates invalid responses from internal errors. The errors that are not listed concern attestation statements and
+/// their certificates: they become `unlisted`, or internal errors if the response has no statement.
+fn classify(error: &WebauthnError, unlisted: Option<KeyFlaw>) -> AnswerError {
+    use WebauthnError as E;
+    let reason = match error {
+        E::InvalidRPIDHash => Some(KeyFlaw::OtherSite),
+        E::UserNotPresent => Some(KeyFlaw::Untouched),
+        E::UserNotVerified => Some(KeyFlaw::Unverified),
+        E::CredentialNotFound => Some(KeyFlaw::UnknownKey),
+        E::CredentialBackupEligibilityInconsistent | E::CredentialMayNotBeHardwareBound => Some(KeyFlaw::Backup),
+        E::AuthenticationFailure | E::SignatureInvalid => Some(KeyFlaw::Signature),
+        E::ParseBase64Failure(_)
+        | E::ParseCBORFailure(_)
+        | E::ParseJSONFailure(_)
+        | E::ParseNOMFailure
+        | E::ParseInsufficientBytesAvailable
+        | E::MissingAttestationCredentialData => Some(KeyFlaw::Malformed),
+        // Postern's own checks of these have passed, so the library disagrees with them.
+        E::Configuration
+        | E::InvalidClientDataType
+        | E::MismatchedChallenge
+        | E::InvalidRPOrigin
+        | E::CredentialCrossOrigin
+        | E::CredentialAlteredAlgFromRequest => None,
+        _ => unlisted,
+    };
+    reason.map_or_else(|| LibraryError::new("verifying a response", error).into(), AnswerError::from)
+}
+
+/// Returns the app id of the U2F keys among `keys`, or `None` if they differ: a browser accepts only one.
+fn shared_app_id(keys: &[State]) -> Option<AppId> {
+    let mut app_ids = keys.iter().filter_map(|key| key.app_id.as_ref());
+    let first = app_ids.next()?;
+    app_ids.all(|other| other == first).then(|| first.clone())
+}
+
+fn excluded(key: &State) -> PublicKeyCredentialDescriptor {
+    let AllowCredentials { type_, id, transports } = allowed(key);
+    PublicKeyCredentialDescriptor { type_, id, transports }
+}
+
+fn allowed(key: &State) -> AllowCredentials {
+    let known: Vec<AuthenticatorTransport> = key.transports.iter().filter_map(|name| name.parse().ok()).collect();
+    let transports = (!known.is_empty()).then_some(known);
+    AllowCredentials { type_: PUBLIC_KEY.to_owned(), id: key.credential_id.clone(), transports }
 }

@@ -1,30 +1,34 @@
-//! The errors of verifying an answer: a flaw of the answer, or a failure of the library.
+//! Verification errors: an invalid response, or an internal failure.
 
 use std::fmt::Display;
 
 use crate::model::KeyFlaw;
 
-/// Error returned when an answer was not accepted.
+/// Error returned when a response was not accepted.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AnswerError {
-    /// The answer is refused for this reason.
+    /// The response is invalid.
     #[error(transparent)]
     Flawed(#[from] KeyFlaw),
-    /// The answer could not be judged, and the caller is not the cause.
+    /// An internal failure prevented the verification.
     #[error(transparent)]
     Library(#[from] LibraryError),
 }
 
 /// Error returned when the WebAuthn library behaves unexpectedly, or a stored key cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the WebAuthn library failed at {step}: {why}")]
+#[error("the WebAuthn library failed at {step}: {cause}")]
 pub struct LibraryError {
     step: &'static str,
-    why: String,
+    cause: String,
 }
 
 impl LibraryError {
-    pub(super) fn new(step: &'static str, why: &(impl Display + ?Sized)) -> Self {
-        Self { step, why: why.to_string() }
+    pub(super) fn new(step: &'static str, cause: &(impl Display + ?Sized)) -> Self {
+        Self { step, cause: cause.to_string() }
     }
+}
+
+pub(super) const fn ensure(condition: bool, otherwise: KeyFlaw) -> Result<(), KeyFlaw> {
+    if condition { Ok(()) } else { Err(otherwise) }
 }

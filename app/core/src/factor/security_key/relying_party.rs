@@ -1,9 +1,25 @@
-//! Relying parties that a client names. They are checked before a browser gets them (WebAuthn Level 3, 5.1.3).
+//! The scope of a credential: a WebAuthn relying party (5.1.3) or a U2F app id (FIDO AppID and Facet Specification 3.1).
+
+use std::fmt;
+use std::str::FromStr;
 
 use data_encoding::BASE64URL_NOPAD;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
 use url::{Host, Url};
 
-use super::RelyingParty;
+const MAX_APP_ID_BYTES: usize = 512;
+
+/// The site that a credential is created for (5.4.2).
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RelyingParty {
+    /// A domain: the host of `origin`, or a parent domain of it.
+    pub id: String,
+    /// The name that browsers show.
+    pub name: String,
+    /// `scheme://host[:port]`, exactly as browsers write it.
+    pub origin: String,
+}
 
 /// Error returned when a relying party is not acceptable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -18,20 +34,30 @@ pub enum RelyingPartyError {
 }
 
 impl RelyingParty {
-    /// Returns a relying party if the host of its origin is its id or a subdomain of it.
+    /// Returns the relying party whose id is the origin's own host. `origin` is `scheme://host[:port]`.
+    pub fn of_origin(name: &str, origin: &str) -> Self {
+        let authority = origin.split_once("://").map_or(origin, |(_, authority)| authority);
+        let host = authority.rsplit_once(':').map_or(authority, |(host, _)| host);
+        Self { id: host.to_owned(), name: name.to_owned(), origin: origin.to_owned() }
+    }
+
+    /// Validates a relying party that a client names.
+    ///
+    /// # Errors
+    /// Fails if `id` is not a domain, or `origin` is not a secure origin on that domain or a subdomain of it.
     pub fn new(name: &str, id: &str, origin: &str) -> Result<Self, RelyingPartyError> {
         let is_domain = matches!(Host::parse(id), Ok(Host::Domain(domain)) if domain == id);
         if !is_domain || !is_host_name(id) {
             return Err(RelyingPartyError::Id);
         }
-        if is_app(origin) {
+        if is_android_app(origin) {
             return Ok(Self { id: id.to_owned(), name: name.to_owned(), origin: origin.to_owned() });
         }
         let url = Url::parse(origin).map_err(|_| RelyingPartyError::Origin)?;
         let host = url.host_str().unwrap_or_default();
         let is_secure = url.scheme() == "https" || (url.scheme() == "http" && host == "localhost");
-        let is_below = host == id || host.strip_suffix(id).is_some_and(|front| front.ends_with('.'));
-        if !is_secure || !is_below || !is_host_name(host) || url.origin().ascii_serialization() != origin {
+        let is_in_scope = host == id || host.strip_suffix(id).is_some_and(|front| front.ends_with('.'));
+        if !is_secure || !is_in_scope || !is_host_name(host) || url.origin().ascii_serialization() != origin {
             return Err(RelyingPartyError::Origin);
         }
         Ok(Self { id: id.to_owned(), name: name.to_owned(), origin: origin.to_owned() })
@@ -40,14 +66,14 @@ impl RelyingParty {
 
 /// Returns whether an origin is that of an Android app: the SHA-256 of its certificate, as unpadded base64url. The platform
 /// checks that the app belongs to the relying party.
-fn is_app(origin: &str) -> bool {
+fn is_android_app(origin: &str) -> bool {
     let hash = origin.strip_prefix("android:apk-key-hash:").map(|hash| BASE64URL_NOPAD.decode(hash.as_bytes()));
     hash.is_some_and(|hash| hash.is_ok_and(|hash| hash.len() == 32))
 }
 
 /// Returns whether a domain is a host name: labels of ASCII letters, digits, underscores and inner dashes (RFC 1123
 /// 2.1). URLs allow more (`*`, `!`), but browsers do not sign for such hosts.
-pub(super) fn is_host_name(domain: &str) -> bool {
+fn is_host_name(domain: &str) -> bool {
     let is_name = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'_';
     let is_label = |label: &str| {
         let (first, last) = (label.bytes().next(), label.bytes().last());
@@ -56,6 +82,94 @@ pub(super) fn is_host_name(domain: &str) -> bool {
             && label.bytes().all(|byte| is_name(byte) || byte == b'-')
     };
     domain.split('.').all(is_label)
+}
+
+/// An app id, exactly as its app wrote it. Facet lists, which name further origins, are not supported: the pages of the
+/// app must have the origin of its app id.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct AppId {
+    text: String,
+    origin: String,
+}
+
+/// Error returned when a text is not an acceptable app id.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum AppIdError {
+    /// It has more than 512 bytes.
+    #[error("an appId has at most {MAX_APP_ID_BYTES} bytes")]
+    TooLong,
+    /// It is not a URL, or contains characters other than visible ASCII.
+    #[error("an appId is a URL, in ASCII and without spaces")]
+    NotAUrl,
+    /// It is neither `https://` nor `http://localhost`.
+    #[error("an appId begins with https:// or http://localhost")]
+    NotSecure,
+    /// The URL has a user name or a password.
+    #[error("an appId has no user name and no password")]
+    UserInfo,
+}
+
+impl AppId {
+    /// Returns the text as the app wrote it.
+    pub fn as_str(&self) -> &str {
+        &self.text
+    }
+
+    /// Returns the origin, `scheme://host[:port]`, exactly as browsers write it.
+    pub fn origin(&self) -> &str {
+        &self.origin
+    }
+
+    /// Returns the application parameter, by which keys identify the app: the SHA-256 of the text (U2F Raw Message
+    /// Formats 4.1).
+    pub(super) fn hash(&self) -> [u8; 32] {
+        Sha256::digest(self.text.as_bytes()).into()
+    }
+}
+
+impl FromStr for AppId {
+    type Err = AppIdError;
+
+    fn from_str(text: &str) -> Result<Self, AppIdError> {
+        if text.len() > MAX_APP_ID_BYTES {
+            return Err(AppIdError::TooLong);
+        }
+        // The URL parser would drop surrounding spaces and inner line breaks, but the hash includes them.
+        if !text.bytes().all(|byte| byte.is_ascii_graphic()) {
+            return Err(AppIdError::NotAUrl);
+        }
+        let url = Url::parse(text).map_err(|_| AppIdError::NotAUrl)?;
+        match (url.scheme(), url.host()) {
+            ("https", Some(Host::Domain(domain))) if !is_host_name(domain) => return Err(AppIdError::NotAUrl),
+            ("https", Some(_)) | ("http", Some(Host::Domain("localhost"))) => {}
+            _ => return Err(AppIdError::NotSecure),
+        }
+        if !url.username().is_empty() || url.password().is_some() {
+            return Err(AppIdError::UserInfo);
+        }
+        Ok(Self { text: text.to_owned(), origin: url.origin().ascii_serialization() })
+    }
+}
+
+impl TryFrom<String> for AppId {
+    type Error = AppIdError;
+
+    fn try_from(text: String) -> Result<Self, AppIdError> {
+        text.parse()
+    }
+}
+
+impl From<AppId> for String {
+    fn from(app_id: AppId) -> Self {
+        app_id.text
+    }
+}
+
+impl fmt::Display for AppId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.text)
+    }
 }
 
 #[cfg(test)]
@@ -108,5 +222,60 @@ mod tests {
         ] {
             assert_eq!(RelyingParty::new("Shop", "example.org", origin), Err(RelyingPartyError::Origin), "{origin}");
         }
+    }
+
+    #[test]
+    fn secure_url_is_an_app_id_with_an_origin() {
+        for (text, origin) in [
+            ("https://app.example.org", "https://app.example.org"),
+            ("https://app.example.org/app-id.json", "https://app.example.org"),
+            ("https://app.example.org:8443/a?b#c", "https://app.example.org:8443"),
+            ("https://app.example.org:443/", "https://app.example.org"),
+            ("https://APP.example.org", "https://app.example.org"),
+            ("http://localhost", "http://localhost"),
+            ("http://localhost:3000", "http://localhost:3000"),
+        ] {
+            let app_id: AppId = text.parse().expect(text);
+            assert_eq!((app_id.as_str(), app_id.origin()), (text, origin));
+        }
+    }
+
+    #[test]
+    fn any_other_text_is_refused_with_the_reason() {
+        use AppIdError::{NotAUrl, NotSecure, TooLong, UserInfo};
+        for (text, why) in [
+            ("", NotAUrl),
+            ("app.example.org", NotAUrl),
+            ("https://", NotAUrl),
+            (" https://app.example.org", NotAUrl),
+            ("https://app.example.org\n", NotAUrl),
+            ("https://app.example.org/a b", NotAUrl),
+            ("https://\u{e4}pp.example.org", NotAUrl),
+            ("https://app.example.org*", NotAUrl),
+            ("https://*.example.org/a", NotAUrl),
+            ("https://app.example.org.", NotAUrl),
+            ("https://app-.example.org", NotAUrl),
+            ("http://app.example.org", NotSecure),
+            ("http://localhost.example.org", NotSecure),
+            ("http://127.0.0.1", NotSecure),
+            ("android:apk-key-hash:2jmj7l5rSw0yVb/vlWAYkK/YBwk", NotSecure),
+            ("javascript:alert(1)", NotSecure),
+            ("https://ada@app.example.org", UserInfo),
+            ("https://:pass@app.example.org", UserInfo),
+        ] {
+            assert_eq!(text.parse::<AppId>(), Err(why), "{text}");
+        }
+        let long = |length: usize| format!("https://app.example.org/{}", "a".repeat(length - 24));
+        assert!(long(512).parse::<AppId>().is_ok());
+        assert_eq!(long(513).parse::<AppId>(), Err(TooLong));
+    }
+
+    #[test]
+    fn app_id_is_serialised_as_its_text_and_validated_when_read() {
+        let app_id: AppId = "https://app.example.org:443/x".parse().expect("an app id");
+        let json = serde_json::to_string(&app_id).expect("JSON");
+        assert_eq!(json, r#""https://app.example.org:443/x""#);
+        assert_eq!(serde_json::from_str::<AppId>(&json).expect("an app id"), app_id);
+        assert!(serde_json::from_str::<AppId>(r#""http://app.example.org""#).is_err());
     }
 }

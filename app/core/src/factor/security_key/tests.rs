@@ -1,6 +1,14 @@
-//! Tests of the signature counter and of the stored form.
+//! Tests of the signature counter, the stored format and the integration of `webauthn-rs`.
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::json;
 
 use super::*;
+use crate::factor::{Factor, Notice, Submission, Verdict};
+use crate::model::{FactorState, KeyFlaw, Timestamp};
+use crate::rules::{limits, record_sizes};
+use crate::testing::{Authenticator, BACKED_UP, BACKUP_ELIGIBLE};
 
 fn key(count: u32) -> State {
     State {
@@ -134,7 +142,6 @@ fn app_id_is_stored_only_if_there_is_one() {
     assert_eq!(State::read(&of_app.write()).expect("a readable state"), of_app);
 }
 
-/// Tests the records written by earlier versions.
 #[test]
 fn stored_form_of_a_key_is_unchanged() {
     let of_app = State { app_id: Some("https://door.example.org".parse().expect("an app id")), ..key(70_000) };
@@ -158,3 +165,85 @@ const STORED_OF_APP: &str = "8dad63726564656e7469616c5f6964c41007070707070707070
 722e6578616d706c652e6f7267a66f726967696eb868747470733a2f2f646f6f722e6578616d706c652e6f7267a661616775\
 6964c41000000000000000000000000000000000a66170705f6964b868747470733a2f2f646f6f722e6578616d706c652e6f\
 7267";
+
+fn rp() -> RelyingParty {
+    RelyingParty::of_origin("Postern", "https://door.example.org")
+}
+
+/// Encodes and decodes a ceremony as the store does.
+fn round_trip<T: Serialize + DeserializeOwned>(ceremony: &T) -> T {
+    rmp_serde::from_slice(&rmp_serde::to_vec_named(ceremony).expect("encodes")).expect("decodes")
+}
+
+fn register(rp: &RelyingParty, authenticator: &mut Authenticator) -> State {
+    let user = UserEntity { handle: vec![1; 32], name: "ada".to_owned(), display_name: "Ada".to_owned() };
+    let (ceremony, options) = RegistrationCeremony::begin(rp.clone(), user, &[]).expect("options");
+    let response = authenticator.create(&json!(options), &rp.origin, |_| {}).to_string();
+    let key = verify_registration(&round_trip(&ceremony), &RegistrationAnswer::read(&response).expect("parses"));
+    State::read(&key.expect("registers").write()).expect("decodes")
+}
+
+type Started = (AuthenticationCeremony, RequestChallengeResponse);
+
+/// Starts a second-factor ceremony and a passkey ceremony.
+fn start_both(rp: &RelyingParty, key: &State) -> [Started; 2] {
+    let second_factor = AuthenticationCeremony::begin(rp.clone(), std::slice::from_ref(key));
+    [second_factor.expect("options"), AuthenticationCeremony::begin_with_passkey(rp.clone()).expect("options")]
+}
+
+fn finish(
+    (ceremony, options): &Started,
+    key: &State,
+    authenticator: &mut Authenticator,
+) -> Result<Assertion, AnswerError> {
+    let response = authenticator.get(&json!(options), &ceremony.rp.origin, |_| {}).to_string();
+    verify_assertion(&round_trip(ceremony), key, &AssertionAnswer::read(&response)?)
+}
+
+#[test]
+fn stored_ceremonies_accept_the_registered_key_and_reject_a_forged_signature() {
+    let android = "android:apk-key-hash:n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg";
+    for rp in [rp(), RelyingParty::new("Shop", "example.org", android).expect("valid")] {
+        let mut authenticator = Authenticator::new(1);
+        let key = register(&rp, &mut authenticator);
+        let mut forger = Authenticator { secret: [2; 32], ..authenticator.clone() };
+        for started in start_both(&rp, &key) {
+            finish(&started, &key, &mut authenticator).expect("verifies");
+            assert_eq!(finish(&started, &key, &mut forger), Err(KeyFlaw::Signature.into()));
+        }
+    }
+}
+
+#[test]
+fn backup_eligibility_can_be_gained_but_not_lost() {
+    let mut authenticator = Authenticator::new(1);
+    let key = register(&rp(), &mut authenticator);
+    let synced = State { backup_eligible: true, ..key.clone() };
+    for started in start_both(&rp(), &key) {
+        for backup in [BACKUP_ELIGIBLE, BACKUP_ELIGIBLE | BACKED_UP] {
+            let assertion = finish(&started, &key, &mut Authenticator { backup, ..authenticator.clone() });
+            assert!(assertion.expect("verifies").backup_eligible);
+        }
+        assert_eq!(finish(&started, &synced, &mut authenticator), Err(KeyFlaw::BackupWithdrawn.into()));
+    }
+}
+
+#[test]
+fn key_that_was_replaced_during_the_ceremony_is_rejected() {
+    let mut old = Authenticator::new(1);
+    let [started, _] = start_both(&rp(), &register(&rp(), &mut old));
+    let replacement = register(&rp(), &mut Authenticator { secret: [2; 32], ..old.clone() });
+    assert_eq!(finish(&started, &replacement, &mut old), Err(KeyFlaw::UnknownKey.into()));
+}
+
+#[test]
+fn ceremony_with_the_maximum_number_of_rsa_keys_fits_its_record() {
+    // RSA, RS256, a modulus of 256 bytes, the exponent 65537.
+    let public_key =
+        [&[0xa4, 1, 3, 3, 0x39, 1, 0, 0x20, 0x59, 1, 0][..], &[0xff; 256], &[0x21, 0x43, 1, 0, 1]].concat();
+    cose::decode_stored(&public_key).expect("an RSA key");
+    let keys = vec![State { credential_id: vec![0xff; 1023], public_key, ..key(0) }; limits::MAX_KEYS];
+    let (ceremony, _) = AuthenticationCeremony::begin(rp(), &keys).expect("options");
+    let size = rmp_serde::to_vec_named(&round_trip(&ceremony)).expect("encodes").len();
+    assert!(Some(size) < record_sizes::max_bytes("authentication"), "{size} bytes");
+}

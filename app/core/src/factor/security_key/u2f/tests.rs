@@ -6,8 +6,7 @@ use data_encoding::HEXLOWER;
 use p256::ecdsa::VerifyingKey;
 use sha2::{Digest, Sha256};
 
-use super::client_data::ClientData;
-use super::message::{AuthenticationMessage, RegistrationMessage};
+use super::{AuthenticationMessage, ClientData, RegisterAnswer, RegistrationMessage, SignAnswer, parse_json};
 use crate::model::KeyFlaw;
 
 const REGISTER_APP: &str = "http://example.com";
@@ -60,7 +59,7 @@ fn published_registration_verifies() {
     assert_eq!(HEXLOWER.encode(registered.public_key), REGISTERED_KEY);
     assert_eq!(HEXLOWER.encode(registered.key_handle), REGISTERED_HANDLE);
     assert_eq!(verify_registration(&bytes), Ok(()));
-    let client = ClientData::read(REGISTER_CLIENT.as_bytes()).expect("client data");
+    let client = parse_json::<ClientData>(REGISTER_CLIENT.as_bytes()).expect("client data");
     assert_eq!(client.challenge, "vqrS6WXDe1JUs5_c3i4-LkKIHRr-3XVb3azuA5TifHo");
     assert_eq!((client.typ.as_str(), client.origin.as_str()), ("navigator.id.finishEnrollment", REGISTER_APP));
 }
@@ -159,4 +158,15 @@ fn certificate_with_a_wrong_number_of_unused_bits_is_accepted() {
     assert_ne!(odd, CERTIFICATE);
     let bytes = hex(&["05", REGISTERED_KEY, "40", REGISTERED_HANDLE, &odd, REGISTER_SIGNATURE].concat());
     assert_eq!(verify_registration(&bytes), Ok(()));
+}
+
+#[test]
+fn unknown_members_are_ignored_and_missing_ones_are_refused() {
+    let read = SignAnswer::read;
+    assert!(read(r#"{"signatureData":"AQ","clientData":"AQ","errorCode":0,"version":"U2F_V2"}"#).is_ok());
+    assert!(read(r#"{"signatureData":"AQ","clientData":"AQ","keyHandle":null}"#).is_ok());
+    assert_eq!(read(r#"{"signatureData":"AQ"}"#).err(), Some(KeyFlaw::Malformed));
+    assert_eq!(read(r#"{"signatureData":"AQ","clientData":"AQ","keyHandle":7}"#).err(), Some(KeyFlaw::Malformed));
+    assert!(RegisterAnswer::read(r#"{"registrationData":"BQ","clientData":"AQ","challenge":"AA"}"#).is_ok());
+    assert_eq!(RegisterAnswer::read(r#"{"clientData":"AQ"}"#).err(), Some(KeyFlaw::Malformed));
 }

@@ -1,0 +1,319 @@
+//! The stored credential record, its export format, and the signature counter rule.
+
+use data_encoding::HEXUPPER;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+
+use super::cose;
+use super::relying_party::{AppId, RelyingParty};
+use super::response::{Bytes, MAX_ID_BYTES, transports};
+use crate::factor::verifier::{Assertion, Factor, Notice, Submission, Unreadable, Verdict, read, write};
+use crate::model::{FactorKind, FactorRecord, FactorState, Grade, Holder, Timestamp};
+
+/// The name of this kind.
+pub const KIND: FactorKind = FactorKind::new("security-key");
+
+/// What is stored for a credential (the credential record of section 4).
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(clippy::struct_excessive_bools, reason = "the flags of a credential are independent of each other")]
+pub struct State {
+    /// The credential id: 1 to 1,023 bytes, unique within its relying party.
+    #[serde(with = "serde_bytes")]
+    pub credential_id: Vec<u8>,
+    /// A `COSE_Key` (RFC 9052 7) in canonical form, with only the members that its algorithm needs.
+    #[serde(with = "serde_bytes")]
+    pub public_key: Vec<u8>,
+    /// The signature counter of the last accepted assertion (6.1.1). Many keys always send 0.
+    pub count: u32,
+    /// Whether the user was verified, by PIN or biometrics, at the registration.
+    pub verified_at_registration: bool,
+    /// Whether the user was verified at the last use.
+    pub verified: bool,
+    /// Whether the credential may be copied to other devices (6.1.3). This can become true, and then stays true.
+    pub backup_eligible: bool,
+    /// Whether it was copied to other devices at the last use.
+    pub backed_up: bool,
+    /// How the key can be reached (5.8.4), as the browser reported it. At most 8.
+    pub transports: Vec<String>,
+    /// The `user.id` of the registration.
+    #[serde(with = "serde_bytes")]
+    pub user_handle: Vec<u8>,
+    /// The relying party's id.
+    pub rp_id: String,
+    /// The origin of the registration. For imported keys, that of the relying party.
+    pub origin: String,
+    /// The model of the key (AAGUID). All zeros if the key did not report it.
+    #[serde(with = "serde_bytes")]
+    pub aaguid: [u8; 16],
+    /// Set for keys that were registered by raw U2F: the app that they belong to. Such keys have no relying party, and
+    /// their `rp_id` and `origin` are empty.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub app_id: Option<AppId>,
+    /// Whether the credential can sign in alone, if the browser reported it at the registration.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub discoverable: Option<bool>,
+    /// The ID of a vault, which the browser encrypted with a secret that only this key can give it (10.1.4).
+    #[serde(default, with = "serde_bytes", skip_serializing_if = "Option::is_none")]
+    pub wrapped_vault_id: Option<WrappedVaultId>,
+}
+
+/// A nonce of 12 bytes, a UUID as text, and a tag of 16 bytes.
+pub type WrappedVaultId = [u8; 64];
+
+impl State {
+    /// Decodes the stored form.
+    ///
+    /// # Errors
+    /// Fails if the stored state is corrupt.
+    pub fn read(state: &FactorState) -> Result<Self, Unreadable> {
+        read(KIND, state)
+    }
+
+    /// Encodes the stored form.
+    pub fn write(&self) -> FactorState {
+        write(self)
+    }
+
+    /// Returns the physical form of the key, derived from its transports.
+    pub fn form(&self) -> KeyForm {
+        let has = |name: &str| self.transports.iter().any(|transport| transport == name);
+        if has("internal") && !has("usb") {
+            KeyForm::BuiltIn
+        } else if has("hybrid") && !has("usb") {
+            KeyForm::Phone
+        } else {
+            KeyForm::Token
+        }
+    }
+}
+
+/// The physical form of a key, as its owner sees it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum KeyForm {
+    /// A separate device that is plugged in or held near the computer.
+    Token,
+    /// Part of the device that the browser runs on.
+    BuiltIn,
+    /// A phone nearby.
+    Phone,
+}
+
+/// Returns the security keys of a holder.
+///
+/// # Errors
+/// Fails if a stored key is corrupt.
+pub fn keys_of(holder: &Holder) -> Result<Vec<State>, Unreadable> {
+    holder.factors.iter().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
+}
+
+/// Returns the security keys of a holder, including suspended ones.
+///
+/// # Errors
+/// Fails if a stored key is corrupt.
+pub fn all_keys_of(holder: &Holder) -> Result<Vec<State>, Unreadable> {
+    holder.all_factors().filter(|factor| factor.kind == KIND).map(|factor| State::read(&factor.state)).collect()
+}
+
+/// Returns the fingerprint by which an approval names a key: 80 bits of the SHA-256 of its public key and credential
+/// id, as in `1A2B-3C4D-5E6F-7A8B-9C0D`. `None` if the factor is not a readable security key.
+pub fn fingerprint(factor: &FactorRecord) -> Option<String> {
+    let key = (factor.kind == KIND).then(|| State::read(&factor.state))?.ok()?;
+    let hash = Sha256::new_with_prefix(key.public_key).chain_update(key.credential_id).finalize();
+    Some(hash[..10].chunks(2).map(|group| HEXUPPER.encode(group)).collect::<Vec<_>>().join("-"))
+}
+
+/// Returns the key with a [`fingerprint`], ignoring case, spaces and dashes.
+pub fn find_by_fingerprint<'f>(
+    mut factors: impl Iterator<Item = &'f FactorRecord>,
+    typed: &str,
+) -> Option<&'f FactorRecord> {
+    let typed = typed.replace(['-', ' '], "");
+    factors.find(|factor| fingerprint(factor).is_some_and(|own| own.replace('-', "").eq_ignore_ascii_case(&typed)))
+}
+
+/// The verifier of security keys.
+pub struct SecurityKey;
+
+impl Factor for SecurityKey {
+    fn kind(&self) -> FactorKind {
+        KIND
+    }
+
+    fn grade(&self) -> Grade {
+        Grade::Key
+    }
+
+    fn is_for(&self, state: &FactorState, submission: &Submission<'_>) -> Result<bool, Unreadable> {
+        let Submission::Assertion(assertion) = submission else { return Ok(false) };
+        Ok(State::read(state)?.credential_id == assertion.credential_id)
+    }
+
+    /// Compares the signature counter (7.2.22). The counter of a device-bound key must have increased since the last
+    /// assertion, unless both are zero. Copies of a synced key count separately or not at all, so its counter never leads
+    /// to a refusal.
+    fn judge(&self, state: &FactorState, submission: &Submission<'_>, _now: Timestamp) -> Result<Verdict, Unreadable> {
+        let Submission::Assertion(assertion) = submission else { return Ok(Verdict::Wrong) };
+        let state = State::read(state)?;
+        if !assertion.backup_eligible && !counter_increased(&state, assertion) {
+            return Ok(Verdict::Cloned);
+        }
+        let Assertion { count, verified, backup_eligible, backed_up, .. } = **assertion;
+        Ok(Verdict::Right { state: State { count, verified, backup_eligible, backed_up, ..state }.write() })
+    }
+
+    fn notice(&self, state: &FactorState, submission: &Submission<'_>) -> Result<Option<Notice>, Unreadable> {
+        let Submission::Assertion(assertion) = submission else { return Ok(None) };
+        let state = State::read(state)?;
+        Ok(if assertion.backup_eligible && !state.backup_eligible {
+            Some(Notice::BecameSynced)
+        } else if counter_increased(&state, assertion) {
+            None
+        } else {
+            Some(Notice::CountNotRisen)
+        })
+    }
+}
+
+/// Returns whether the counter of an assertion is above the stored one, or both are zero because the key does not
+/// count.
+const fn counter_increased(state: &State, assertion: &Assertion) -> bool {
+    assertion.count > state.count || (assertion.count == 0 && state.count == 0)
+}
+
+/// A credential in the format of exports and imports. It contains no secret.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PortableKey {
+    /// The credential id, or the key handle of a U2F key.
+    pub id: Bytes,
+    /// A `COSE_Key` (RFC 9052 7). A U2F key can also have the 65 bytes of an uncompressed point on P-256.
+    pub public_key: Bytes,
+    /// The relying party's id. Absent for U2F keys.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rp_id: Option<String>,
+    /// The app id of a U2F key.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub app_id: Option<AppId>,
+    /// The `user.id` of the registration.
+    pub user_handle: Bytes,
+    /// The signature counter of the last accepted assertion.
+    #[serde(default)]
+    pub count: u32,
+    /// Whether the credential may be copied to other devices.
+    #[serde(default)]
+    pub backup_eligible: bool,
+    /// How the key can be reached.
+    #[serde(default, deserialize_with = "transports")]
+    pub transports: Vec<String>,
+    /// The model of the key, 16 bytes. Absent if the key did not report it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub aaguid: Option<Bytes>,
+}
+
+/// Error returned when a key cannot be imported. The text completes the sentence "The key was left out: …".
+#[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
+pub enum PortableKeyError {
+    /// The credential id is empty or has more than 1,023 bytes.
+    #[error("its id does not have 1 to 1023 bytes")]
+    Id,
+    /// The public key cannot be parsed, or has another algorithm.
+    #[error("its public key is not one for ES256 or RS256")]
+    PublicKey,
+    /// It names no relying party and no app id, or both, or its relying party's id is not a domain.
+    #[error("it does not belong to one relying party or one U2F app")]
+    Site,
+}
+
+impl From<&State> for PortableKey {
+    fn from(key: &State) -> Self {
+        Self {
+            id: Bytes(key.credential_id.clone()),
+            public_key: Bytes(key.public_key.clone()),
+            rp_id: key.app_id.is_none().then(|| key.rp_id.clone()),
+            app_id: key.app_id.clone(),
+            user_handle: Bytes(key.user_handle.clone()),
+            count: key.count,
+            backup_eligible: key.backup_eligible,
+            transports: key.transports.clone(),
+            aaguid: (key.aaguid != [0; 16]).then(|| Bytes(key.aaguid.to_vec())),
+        }
+    }
+}
+
+impl TryFrom<PortableKey> for State {
+    type Error = PortableKeyError;
+
+    fn try_from(key: PortableKey) -> Result<Self, PortableKeyError> {
+        let (rp_id, origin) = match (key.rp_id, &key.app_id) {
+            (None, Some(_)) => (String::new(), String::new()),
+            (Some(id), None) => {
+                let rp = RelyingParty::new("", &id, &format!("https://{id}")).map_err(|_| PortableKeyError::Site)?;
+                (rp.id, rp.origin)
+            }
+            _ => return Err(PortableKeyError::Site),
+        };
+        if !(1..=MAX_ID_BYTES).contains(&key.id.0.len()) {
+            return Err(PortableKeyError::Id);
+        }
+        let encoded = match <&[u8; 65]>::try_from(key.public_key.0.as_slice()) {
+            Ok(point @ [0x04, ..]) => cose::from_point(point),
+            _ => key.public_key.0,
+        };
+        Ok(Self {
+            credential_id: key.id.0,
+            public_key: cose::canonicalize(&encoded).map_err(|_| PortableKeyError::PublicKey)?,
+            count: key.count,
+            backup_eligible: key.backup_eligible,
+            transports: key.transports,
+            user_handle: key.user_handle.0,
+            rp_id,
+            origin,
+            aaguid: key.aaguid.and_then(|aaguid| aaguid.0.try_into().ok()).unwrap_or_default(),
+            app_id: key.app_id,
+            ..Self::default()
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use data_encoding::HEXLOWER;
+    use serde_json::json;
+
+    use super::*;
+
+    /// The generator of P-256 (SEC 2 2.4.2), uncompressed.
+    const POINT: &str = "046b17d1f2e12c4247f8bce6e563a440f277037d812deb33a0f4a13945d898c296\
+                         4fe342e2fe1a7f9b8ee7eb4a7c0f9e162bce33576b315ececbb6406837bf51f5";
+
+    fn key(site: &str, of: &str, public_key: Vec<u8>) -> Result<State, PortableKeyError> {
+        let key = json!({ "id": "AQI", site: of, "public_key": Bytes(public_key), "user_handle": "Aw" });
+        State::try_from(serde_json::from_value::<PortableKey>(key).expect("a key"))
+    }
+
+    fn point() -> Vec<u8> {
+        HEXLOWER.decode(POINT.as_bytes()).expect("hex")
+    }
+
+    #[test]
+    fn key_is_the_same_after_an_export() {
+        for (site, of) in [("rp_id", "shop.example"), ("app_id", "https://shop.example/app-id.json")] {
+            let state = key(site, of, point()).expect("a key");
+            let state = State { count: 7, backup_eligible: true, transports: vec!["usb".to_owned()], ..state };
+            let written = serde_json::to_string(&PortableKey::from(&state)).expect("JSON");
+            assert_eq!(State::try_from(serde_json::from_str::<PortableKey>(&written).expect("a key")), Ok(state));
+        }
+    }
+
+    #[test]
+    fn key_that_could_never_be_verified_is_refused() {
+        let rp = |public_key| key("rp_id", "shop.example", public_key);
+        // OKP, EdDSA, Ed25519.
+        let ed25519 = [&[0xa4, 0x01, 0x01, 0x03, 0x27, 0x20, 0x06, 0x21, 0x58, 0x20][..], &[7; 32]].concat();
+        let no_point = [&[0x04][..], &[7; 64]].concat();
+        for public_key in [ed25519, no_point, vec![7; 65], Vec::new()] {
+            assert_eq!(rp(public_key), Err(PortableKeyError::PublicKey));
+        }
+        assert_eq!(key("rp_id", "https://shop.example", point()), Err(PortableKeyError::Site));
+        assert_eq!(key("of_nobody", "", point()), Err(PortableKeyError::Site));
+    }
+}

@@ -1,0 +1,302 @@
+//! Parsers for what browsers send: the JSON response (5.1.8), client data (5.8.1) and authenticator data (6.1).
+//!
+//! They are stricter than those of `webauthn-rs`, which accepts cross-origin assertions, reserved flags and trailing
+//! bytes. Members that repeat other data (`authenticatorData` and `publicKey` of a registration) are ignored.
+
+use data_encoding::{BASE64URL, BASE64URL_NOPAD};
+use serde::de::{self, DeserializeOwned, Deserializer};
+use serde::{Deserialize, Serialize, Serializer};
+use serde_cbor_2::Value;
+use sha2::{Digest, Sha256};
+
+use super::cose::split_cbor;
+use super::error::ensure;
+use crate::model::KeyFlaw;
+
+/// The maximum length of a credential id (7.1.25).
+pub(super) const MAX_ID_BYTES: usize = 1023;
+const MAX_TRANSPORTS: usize = 8;
+const MAX_TRANSPORT_BYTES: usize = 16;
+
+/// Bytes that are serialised as unpadded base64url. Padding and standard base64, which older clients send, are accepted.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Bytes(pub Vec<u8>);
+
+impl<'de> Deserialize<'de> for Bytes {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        let text = String::deserialize(from)?.replace('+', "-").replace('/', "_");
+        let encoding = if text.ends_with('=') { BASE64URL } else { BASE64URL_NOPAD };
+        encoding.decode(text.as_bytes()).map(Self).map_err(|_| de::Error::custom("not base64url"))
+    }
+}
+
+impl Serialize for Bytes {
+    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
+        to.serialize_str(&BASE64URL_NOPAD.encode(&self.0))
+    }
+}
+
+impl std::fmt::Debug for Bytes {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        write!(f, "{} bytes", self.0.len())
+    }
+}
+
+/// The response to a registration: `RegistrationResponseJSON`.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct RegistrationAnswer {
+    pub(super) id: Bytes,
+    pub(super) raw_id: Bytes,
+    #[serde(rename = "type")]
+    pub(super) kind: String,
+    pub(super) response: AttestationResponse,
+    /// Outputs of extensions, which are not signed. Anything is accepted, as they are hints.
+    #[serde(default)]
+    client_extension_results: serde_json::Value,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct AttestationResponse {
+    #[serde(rename = "clientDataJSON")]
+    pub client_data_json: Bytes,
+    pub attestation_object: Bytes,
+    #[serde(default, deserialize_with = "transports")]
+    pub transports: Vec<String>,
+}
+
+/// The response to an authentication: `AuthenticationResponseJSON`.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct AssertionAnswer {
+    pub(super) id: Bytes,
+    pub(super) raw_id: Bytes,
+    #[serde(rename = "type")]
+    pub(super) kind: String,
+    pub(super) response: AssertionResponse,
+    pub(super) client_extension_results: Option<ExtensionResults>,
+}
+
+/// Client extension outputs, which are not signed. PHP forwards an empty object as `[]`; the default makes that parse.
+#[derive(Clone, Debug, Deserialize)]
+pub(super) struct ExtensionResults {
+    #[serde(default)]
+    pub appid: Option<bool>,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct AssertionResponse {
+    #[serde(rename = "clientDataJSON")]
+    pub client_data_json: Bytes,
+    pub authenticator_data: Bytes,
+    pub signature: Bytes,
+    user_handle: Option<Bytes>,
+}
+
+impl RegistrationAnswer {
+    /// Returns whether the credential is discoverable, if the browser reports it (10.1.3).
+    pub(super) fn is_discoverable(&self) -> Option<bool> {
+        self.client_extension_results.pointer("/credProps/rk")?.as_bool()
+    }
+
+    /// Parses the JSON text.
+    ///
+    /// # Errors
+    /// [`KeyFlaw::Malformed`] if a member is missing, repeated or of the wrong type.
+    pub fn read(json: &str) -> Result<Self, KeyFlaw> {
+        parse_json(json.as_bytes())
+    }
+
+    /// Returns the hash of the challenge, under which the ceremony is stored.
+    ///
+    /// # Errors
+    /// [`KeyFlaw::Malformed`] if the client data cannot be parsed.
+    pub fn challenge_hash(&self) -> Result<String, KeyFlaw> {
+        Ok(hash_challenge(&parse_json::<ClientData>(&self.response.client_data_json.0)?.challenge))
+    }
+}
+
+impl AssertionAnswer {
+    /// Parses the JSON text.
+    ///
+    /// # Errors
+    /// [`KeyFlaw::Malformed`] if a member is missing, repeated or of the wrong type.
+    pub fn read(json: &str) -> Result<Self, KeyFlaw> {
+        parse_json(json.as_bytes())
+    }
+
+    /// Returns the hash of the challenge, under which the ceremony is stored.
+    ///
+    /// # Errors
+    /// [`KeyFlaw::Malformed`] if the client data cannot be parsed.
+    pub fn challenge_hash(&self) -> Result<String, KeyFlaw> {
+        Ok(hash_challenge(&parse_json::<ClientData>(&self.response.client_data_json.0)?.challenge))
+    }
+
+    /// Returns the id of the credential that the response claims to be signed by.
+    pub fn credential_id(&self) -> &[u8] {
+        &self.raw_id.0
+    }
+
+    /// Returns the `user.id` that the key reports. Passkeys always do; other keys may omit it or send an empty one.
+    pub fn user_handle(&self) -> Option<&[u8]> {
+        self.response.user_handle.as_ref().map(|handle| handle.0.as_slice()).filter(|handle| !handle.is_empty())
+    }
+}
+
+pub(super) fn parse_json<T: DeserializeOwned>(json: &[u8]) -> Result<T, KeyFlaw> {
+    serde_json::from_slice(json).map_err(|_| KeyFlaw::Malformed)
+}
+
+/// Returns the name under which a ceremony is stored: the SHA-256 of its encoded challenge, in unpadded base64url.
+pub(super) fn hash_challenge(challenge: &str) -> String {
+    BASE64URL_NOPAD.encode(&Sha256::digest(challenge.as_bytes()))
+}
+
+/// Deserialises transports (5.2.1.1). Keeps unknown names; drops malformed, repeated and surplus ones.
+pub(super) fn transports<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error> {
+    let mut kept = Vec::new();
+    for name in Option::<Vec<String>>::deserialize(from)?.unwrap_or_default() {
+        let is_valid = (1..=MAX_TRANSPORT_BYTES).contains(&name.len())
+            && name.bytes().all(|b| b.is_ascii_lowercase() || b == b'-');
+        if is_valid && kept.len() < MAX_TRANSPORTS && !kept.contains(&name) {
+            kept.push(name);
+        }
+    }
+    Ok(kept)
+}
+
+/// `CollectedClientData`, without the members that are not checked.
+#[derive(Debug, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct ClientData {
+    #[serde(rename = "type")]
+    pub kind: String,
+    pub challenge: String,
+    pub origin: String,
+    pub cross_origin: Option<bool>,
+    pub top_origin: Option<String>,
+}
+
+impl ClientData {
+    /// Checks that the data was created for this ceremony, by a page of exactly this origin, and not in a frame inside
+    /// another site (7.1.7-11, 7.2.10-14).
+    pub fn check(&self, kind: &str, challenge: &str, origin: &str) -> Result<(), KeyFlaw> {
+        ensure(self.kind == kind, KeyFlaw::OtherType)?;
+        ensure(self.challenge == challenge, KeyFlaw::NoCeremony)?;
+        ensure(self.origin == origin, KeyFlaw::OtherOrigin)?;
+        ensure(self.cross_origin != Some(true) && self.top_origin.is_none(), KeyFlaw::Framed)
+    }
+}
+
+const HEADER_BYTES: usize = 37;
+const BACKUP_ELIGIBLE: u8 = 0x08;
+const BACKED_UP: u8 = 0x10;
+const ATTESTED: u8 = 0x40;
+const EXTENSIONS: u8 = 0x80;
+/// Bits 1 and 5.
+const RESERVED: u8 = 0x22;
+
+/// The data that the authenticator signs.
+#[derive(Debug)]
+pub(super) struct AuthenticatorData<'a> {
+    /// Whether the credential may be copied to other devices (6.1.3).
+    pub backup_eligible: bool,
+    /// Whether it has been copied to other devices.
+    pub backed_up: bool,
+    /// Present in registrations only.
+    pub attested: Option<AttestedCredential<'a>>,
+}
+
+/// A new credential: the attested credential data (6.5.1).
+#[derive(Debug)]
+pub(super) struct AttestedCredential<'a> {
+    pub aaguid: [u8; 16],
+    pub id: &'a [u8],
+    /// A `COSE_Key`.
+    pub public_key: &'a [u8],
+}
+
+impl<'a> AuthenticatorData<'a> {
+    /// Fails if a reserved flag is set, if a part that a flag announces is missing or malformed, or if there are
+    /// trailing bytes.
+    pub fn read(bytes: &'a [u8]) -> Result<Self, KeyFlaw> {
+        let (header, mut rest) = bytes.split_at_checked(HEADER_BYTES).ok_or(KeyFlaw::Malformed)?;
+        let flags = header[32];
+        ensure(flags & RESERVED == 0, KeyFlaw::ReservedFlags)?;
+        let mut attested = None;
+        if flags & ATTESTED != 0 {
+            let (found, trailing) = AttestedCredential::read(rest)?;
+            (attested, rest) = (Some(found), trailing);
+        }
+        if flags & EXTENSIONS != 0 {
+            let (Value::Map(_), trailing) = split_cbor(rest)? else { return Err(KeyFlaw::Malformed) };
+            rest = trailing;
+        }
+        let (backup_eligible, backed_up) = (flags & BACKUP_ELIGIBLE != 0, flags & BACKED_UP != 0);
+        if rest.is_empty() { Ok(Self { backup_eligible, backed_up, attested }) } else { Err(KeyFlaw::Trailing) }
+    }
+}
+
+impl<'a> AttestedCredential<'a> {
+    fn read(bytes: &'a [u8]) -> Result<(Self, &'a [u8]), KeyFlaw> {
+        let (aaguid, rest) = bytes.split_first_chunk::<16>().ok_or(KeyFlaw::Malformed)?;
+        let (length, rest) = rest.split_first_chunk::<2>().ok_or(KeyFlaw::Malformed)?;
+        let length = usize::from(u16::from_be_bytes(*length));
+        ensure(length <= MAX_ID_BYTES, KeyFlaw::LongId)?;
+        let (id, rest) = rest.split_at_checked(length).ok_or(KeyFlaw::Malformed)?;
+        let (_, trailing) = split_cbor(rest)?;
+        let public_key = &rest[..rest.len() - trailing.len()];
+        Ok((Self { aaguid: *aaguid, id, public_key }, trailing))
+    }
+}
+
+/// Returns the authenticator data inside an attestation object (6.5.4). A statement of format `none` must be empty
+/// (8.7); the library checks the other formats.
+pub(super) fn attested_data(object: &Bytes) -> Result<Vec<u8>, KeyFlaw> {
+    let (Value::Map(mut object), trailing) = split_cbor(&object.0)? else { return Err(KeyFlaw::Malformed) };
+    ensure(trailing.is_empty(), KeyFlaw::Trailing)?;
+    let mut member = |name: &str| object.remove(&Value::Text(name.to_owned())).ok_or(KeyFlaw::Malformed);
+    match (member("fmt")?, member("attStmt")?, member("authData")?) {
+        (Value::Text(format), Value::Map(statement), _) if format == "none" && !statement.is_empty() => {
+            Err(KeyFlaw::Statement)
+        }
+        (Value::Text(_), Value::Map(_), Value::Bytes(data)) => Ok(data),
+        _ => Err(KeyFlaw::Malformed),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn base64_is_accepted_in_both_alphabets_with_and_without_padding() {
+        let read = |text: &str| serde_json::from_str::<Bytes>(&format!("\"{text}\"")).map(|bytes| bytes.0);
+        assert_eq!(read("-_8").ok(), Some(vec![0xfb, 0xff]));
+        assert_eq!(read("").ok(), Some(vec![]));
+        for other in ["-_8=", "+/8", "+/8="] {
+            assert_eq!(read(other).ok(), Some(vec![0xfb, 0xff]), "{other}");
+        }
+        assert_eq!(read("-w==").ok(), Some(vec![0xfb]));
+        for bad in ["-_8==", "-w=", "-_9", "-_9=", "=", "-_8\\n", "a", "=-_8", "\u{ff21}A"] {
+            assert!(read(bad).is_err(), "{bad}");
+        }
+        for bad in ["7", "null", "[1]", "{}"] {
+            assert!(serde_json::from_str::<Bytes>(bad).is_err(), "{bad}");
+        }
+    }
+
+    #[test]
+    fn transports_are_bounded_and_unknown_names_are_kept() {
+        let read = |json: &str| transports(&mut serde_json::Deserializer::from_str(json));
+        assert_eq!(read("null").ok(), Some(vec![]));
+        assert_eq!(read(r#"["usb","smart-card","usb","<b>",""]"#).expect("a list"), ["usb", "smart-card"]);
+        let many: Vec<String> = ('a'..='z').map(String::from).collect();
+        assert_eq!(read(&serde_json::to_string(&many).expect("json")).expect("a list").len(), MAX_TRANSPORTS);
+        assert!(read(r#""usb""#).is_err());
+        assert!(read("[7]").is_err());
+    }
+}
