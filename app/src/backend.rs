@@ -1,12 +1,12 @@
-//! What all products share: the store with sealed records and keyed hashes, a clock, randomness, expensive work, and
-//! limits by network.
+//! What every feature builds on: settings, the encrypted store, clock, randomness and per-network rate limits.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use postern_core::engine::{InternalError, Records};
 use postern_core::model::{Network, Timestamp};
-use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, Store, Window};
+use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, PORTAL_SLOT, Store, StoreFault, Window};
+use postern_core::rules::sign_up::SignUp;
 use postern_core::seal::LookupKey;
 
 /// How many records a pass over the whole store writes at the same time. The embedded store does them in one commit.
@@ -21,14 +21,76 @@ const REFUSALS: Window = Window { limit: 200, span: Duration::from_mins(10) };
 /// The maximum number of requests with a wrong secret from one network for one credential.
 const REFUSALS_OF_CREDENTIAL: Window = Window { limit: 20, span: Duration::from_mins(10) };
 
+/// For how long a code that a client's user entered just before the restore could still be accepted: three time steps
+/// of the longest period.
+pub(crate) const CODES_LAST: Duration = Duration::from_mins(3);
+
+/// The services that the portal gets from the process.
+#[derive(Clone)]
+pub struct Adapters {
+    pub store: Arc<dyn Store>,
+    pub clock: Arc<dyn Clock>,
+    pub entropy: Arc<dyn Entropy>,
+    pub heavy: Arc<dyn BlockingPool>,
+    /// Called after an email was queued, so that the worker does not wait for its next poll.
+    pub on_email_queued: Arc<dyn Fn() + Send + Sync>,
+}
+
+/// The settings of the portal.
+#[derive(Clone, Debug)]
+pub struct Settings {
+    /// The portal's name in emails and authenticator apps.
+    pub name: String,
+    /// `scheme://host[:port]`, for links in emails.
+    pub origin: String,
+    /// Whom people can contact for help, in the operator's words.
+    pub support: Option<String>,
+    pub sign_up: SignUp,
+    /// Whether an account without a second factor may do nothing but add one.
+    pub require_second_factor: bool,
+    /// For how long an owner can trust a browser, in which an email code is then enough; `None`: not at all.
+    pub browser_trust: Option<Duration>,
+    /// How long an account's activity is kept.
+    pub activity_lasts: Duration,
+    /// How long an unused account is kept; `None`: forever.
+    pub unused_lasts: Option<Duration>,
+    /// The identity of the store that was in use before, if known. Any other store is refused, and so is an empty one.
+    pub expected_store: Option<String>,
+    /// The maximum number of emails that one network may request per hour.
+    pub emails_per_network: u32,
+    /// The maximum number of emails sent per hour; `None`: no limit. Browsers that signed in before are exempt.
+    pub emails_per_hour: Option<u32>,
+}
+
+impl Default for Settings {
+    fn default() -> Self {
+        Self {
+            name: "Postern".to_owned(),
+            origin: "http://localhost:3000".to_owned(),
+            support: None,
+            sign_up: SignUp::Open,
+            require_second_factor: false,
+            browser_trust: Some(Duration::from_hours(30 * 24)),
+            activity_lasts: Duration::from_hours(90 * 24),
+            unused_lasts: None,
+            expected_store: None,
+            emails_per_network: 20,
+            emails_per_hour: Some(10_000),
+        }
+    }
+}
+
 /// The services that the use cases of all products share.
 pub struct Backend {
+    pub settings: Settings,
     pub(crate) store: Arc<dyn Store>,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) entropy: Arc<dyn Entropy>,
     pub(crate) heavy: Arc<dyn BlockingPool>,
     pub(crate) records: Records,
     pub(crate) lookup: LookupKey,
+    /// Set if the store was restored from a backup shortly before startup.
+    pub(crate) restored_at: Option<Timestamp>,
 }
 
 impl Backend {
@@ -100,9 +162,34 @@ impl Backend {
         let of_site = network.site().map(|site| (key(&site), of_site(window)));
         std::iter::once(of_network).chain(of_site)
     }
+
+    pub fn now(&self) -> Timestamp {
+        self.clock.now()
+    }
+
+    /// Returns the portal's name, for pages.
+    pub fn name(&self) -> &str {
+        &self.settings.name
+    }
+
+    /// Fails for some minutes after a restore, while a code that a client's user entered before it could be accepted
+    /// again. The secrets of these users are sealed for the client, so that the restore cannot mark their codes as used.
+    pub(crate) fn check_codes_expired(&self, now: Timestamp) -> Result<(), InternalError> {
+        match self.restored_at {
+            Some(at) if at <= now && now < at + CODES_LAST => {
+                Err(StoreFault("it was restored just now, and codes used before could be accepted again".to_owned())
+                    .into())
+            }
+            _ => Ok(()),
+        }
+    }
 }
 
 /// Returns the window of a /48, which has a higher limit.
 const fn of_site(window: Window) -> Window {
     Window { limit: window.limit.saturating_mul(SITE_FACTOR), span: window.span }
+}
+
+pub(crate) fn identity_key(name: &str) -> Key {
+    Key::new(PORTAL_SLOT, name)
 }

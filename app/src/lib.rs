@@ -9,7 +9,7 @@
 //! | [`words`] | every sentence on pages and in emails |
 //! | [`letter`] | emails, as plain text and as HTML |
 //! | [`backend`] | what all use cases share: store, clock, randomness, limits by network |
-//! | [`portal`] | use cases of visitors and accounts |
+//! | [`holders`] | loading, updating and verifying visitors and accounts |
 //! | [`gate`] | use cases of the gate, which decides for other applications |
 //! | [`clients`] | use cases of clients: services that verify second factors of their own users |
 //! | [`quorum`] | use cases of quorums: several custodians who share one TOTP secret |
@@ -27,15 +27,22 @@ pub mod admin;
 pub mod api;
 pub mod backend;
 pub mod clients;
+pub mod email;
 pub mod factors;
 pub mod gate;
+pub mod holders;
 pub mod letter;
+pub mod maintenance;
 pub mod pages;
-pub mod portal;
 pub mod quorum;
 #[cfg(test)]
 mod samples;
+mod services;
+pub mod session;
 pub mod sign_in;
 pub mod vault;
+pub mod walkthrough;
 pub mod web;
 pub mod words;
+
+pub use services::Services;

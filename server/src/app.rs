@@ -9,12 +9,11 @@ use std::time::Duration;
 
 use axum::Router;
 use axum::middleware::from_fn_with_state;
+use postern_app::Services;
+use postern_app::admin::Admission;
 use postern_app::admin::api::{AdminState, Operators, Process, StoreStatus};
-use postern_app::clients::Clients;
 use postern_app::factors::{FactorModule, FactorModules};
 use postern_app::gate::Gate;
-use postern_app::portal::Portal;
-use postern_app::portal::operator::Admission;
 use postern_app::quorum::Quorum;
 use postern_app::vault::Vaults;
 use postern_app::web::context::AppServices;
@@ -95,7 +94,7 @@ pub struct App {
     backups: BackupSchedule,
     tls: Option<Tls>,
     orders: Option<CertificateOrders>,
-    portal: Arc<Portal>,
+    portal: Arc<Services>,
 }
 
 impl App {
@@ -119,7 +118,7 @@ impl App {
         let portal = portal::over(config, &opened, &platform, &masters, &factors, on_email_queued).await?;
         // Only the serving process writes the marker: a command may run as another user or in another folder.
         if store::read_marker(&config.data_dir)?.is_none() {
-            store::keep_marker(&config.data_dir, portal.store_identity());
+            store::keep_marker(&config.data_dir, portal.maintenance.store_identity());
         }
         let socket = socket(config);
         let mail = Arc::new(ReplaceableCarrier::new(carrier(config, &portal)?));
@@ -136,9 +135,9 @@ impl App {
             draining: draining.clone(),
         };
         let store_health = Arc::clone(&health.store);
-        let vaults = Vaults::new(portal.backend());
+        let vaults = Vaults::new(portal.backend.clone());
         let vaults = vaults.within(config.vault_max_bytes).unused_for(config.vault_unused_lasts);
-        let gate = Gate::new(Arc::clone(&portal), config.gate.clone());
+        let gate = Gate::new(portal.holders.clone(), config.gate.clone());
         let process_state = ProcessState {
             health,
             streams: streams.clone(),
@@ -156,7 +155,7 @@ impl App {
         let backups = BackupSchedule::new(config.backup.clone(), &opened, Arc::clone(&portal), figures.cloned())?;
         // After the journal has started, so that it contains the checkpoint.
         if let last_commit @ Some(_) = opened.last_commit() {
-            portal.add_checkpoint(last_commit).await;
+            portal.maintenance.add_checkpoint(last_commit).await;
         }
         let orders = config.tls.as_ref().zip(tls.as_ref()).and_then(|(settings, tls)| match &settings.certificate {
             CertificateSource::Files(_) => None,
@@ -190,7 +189,7 @@ impl App {
         })
     }
 
-    pub fn portal(&self) -> Arc<Portal> {
+    pub fn portal(&self) -> Arc<Services> {
         Arc::clone(&self.portal)
     }
 
@@ -311,7 +310,7 @@ pub async fn send_test_email(config: &Config, to: MailAddress, language: Languag
     Ok(())
 }
 
-fn carrier(config: &Config, portal: &Arc<Portal>) -> Result<Arc<dyn Carrier>, ServeError> {
+fn carrier(config: &Config, portal: &Arc<Services>) -> Result<Arc<dyn Carrier>, ServeError> {
     Ok(match &config.mail {
         Mail::Demo => Arc::new(Outbox::new(Arc::clone(portal))),
         Mail::Smtp(settings) => Arc::new(Smtp::new(settings)?),
@@ -322,7 +321,7 @@ fn queue(
     opened: &OpenStore,
     carrier: &Arc<dyn Carrier>,
     platform: &Platform,
-    portal: &Arc<Portal>,
+    portal: &Arc<Services>,
     wake: Arc<Notify>,
 ) -> Queue {
     let letters = PortalLetters(Arc::clone(portal));
@@ -342,7 +341,7 @@ fn router(
     config: &Config,
     opened: &OpenStore,
     platform: &Platform,
-    portal: &Arc<Portal>,
+    portal: &Arc<Services>,
     factors: FactorModules,
     process_state: ProcessState,
 ) -> Result<Router, TelemetryError> {
@@ -350,9 +349,9 @@ fn router(
     let (files, assets) = assets::routes();
     let app = AppServices {
         portal: Arc::clone(portal),
-        clients: Clients::new(Arc::clone(portal)).behind(config.gateway_key.clone()),
+        clients: portal.clients.clone().behind(config.gateway_key.clone()),
         vaults,
-        quorum: Quorum::new(portal.backend()).with_max_shares(config.quorum_max_shares),
+        quorum: Quorum::new(portal.backend.clone()).with_max_shares(config.quorum_max_shares),
         gate,
         factors: factors.catalog(),
         assets,
@@ -381,12 +380,12 @@ fn operators(
     config: &Config,
     opened: &OpenStore,
     platform: &Platform,
-    portal: &Arc<Portal>,
+    portal: &Arc<Services>,
 ) -> Result<Option<Operators>, TelemetryError> {
     let Some(admin) = &config.admin else { return Ok(None) };
     let telemetry = platform.telemetry.clone().map_or_else(|| Telemetry::apart(&config.log), Ok)?;
     let reach = AdminState {
-        admission: Admission::new(Arc::clone(portal), admin.clone()),
+        admission: Admission::new(portal.backend.clone(), admin.clone()),
         process: Box::new(RunningProcess { store: opened.clone(), telemetry }),
         portal: Arc::clone(portal),
         clock: Arc::clone(&platform.clock),

@@ -9,10 +9,11 @@ use axum::Json;
 use axum::extract::State;
 use axum::routing::options;
 use http::{HeaderName, StatusCode, header};
+use postern_app::Services;
 use postern_app::api::refusals::{ErrorResponses, MonitoringRoute};
 use postern_app::api::schemas::ServiceStatus;
 use postern_app::api::tag;
-use postern_app::portal::{NotReady, Portal};
+use postern_app::maintenance::NotReady;
 use serde::Serialize;
 use tokio::sync::{Mutex, Notify};
 use utoipa::ToSchema;
@@ -38,14 +39,14 @@ pub struct Health {
 /// Checks the store for all who ask at once: a request during a check waits for the next one, and all of them share its
 /// result.
 pub struct StoreHealth {
-    portal: Arc<Portal>,
+    portal: Arc<Services>,
     begun: AtomicU64,
     last: Mutex<(u64, Result<(), NotReady>)>,
     moved: Notify,
 }
 
 impl StoreHealth {
-    pub fn new(portal: Arc<Portal>) -> Self {
+    pub fn new(portal: Arc<Services>) -> Self {
         Self { portal, begun: AtomicU64::new(0), last: Mutex::new((0, Ok(()))), moved: Notify::new() }
     }
 
@@ -57,7 +58,7 @@ impl StoreHealth {
             return last.1.clone();
         }
         let number = self.begun.fetch_add(1, Ordering::SeqCst) + 1;
-        let result = self.portal.check_readiness().await;
+        let result = self.portal.maintenance.check_readiness().await;
         if last.1 != result {
             match &result {
                 Ok(()) => tracing::info!("the store is ready again"),
@@ -80,7 +81,7 @@ impl StoreHealth {
             let mut seen = Ok(());
             loop {
                 tokio::time::sleep(LOOK).await;
-                let found = self.portal.check_store().await;
+                let found = self.portal.maintenance.check_store().await;
                 if found == Err(NotReady::Moved) {
                     self.moved.notify_one();
                 }

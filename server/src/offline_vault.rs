@@ -47,7 +47,7 @@ async fn worker(State(app): State<AppState>) -> impl IntoResponse {
 async fn manifest(State(app): State<AppState>) -> impl IntoResponse {
     let title = vault::words().title;
     let manifest = json!({
-        "name": (shell::words().title)(title, app.portal.name()),
+        "name": (shell::words().title)(title, app.portal.backend.name()),
         "short_name": title,
         "start_url": Page::Vault.path(),
         "scope": Page::Vault.path(),

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use postern_app::factors::FactorModules;
-use postern_app::portal::{self, RestorePlan, RestoreReport, Restorer, Snapshot};
+use postern_app::maintenance::{RestorePlan, RestoreReport, Restorer, Snapshot};
 use postern_app::vault::Vaults;
 use postern_core::model::Timestamp;
 use postern_core::port::Store;
@@ -54,7 +54,7 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<(), ServeErro
     let platform = Platform::default();
     let now = platform.clock.now();
     let Some(path) = &args.file else {
-        portal::undo_move(&*store::open(config).await?.store(), now).await?;
+        postern_app::maintenance::undo_move(&*store::open(config).await?.store(), now).await?;
         println!("Portals open the store here again. Delete the file of the move.");
         return Ok(());
     };
@@ -253,8 +253,8 @@ impl Restore<'_> {
     ) -> Result<(RestoreReport, String), ServeError> {
         let report = plan.write(&*target.store()).await?;
         let portal = app::portal_on(&self.staging_config(), target, &self.masters).await?;
-        portal.complete_restore(&report, as_of).await.map_err(CommandError::from)?;
-        Ok((report, portal.store_identity().to_owned()))
+        portal.maintenance.complete_restore(&report, as_of).await.map_err(CommandError::from)?;
+        Ok((report, portal.maintenance.store_identity().to_owned()))
     }
 }
 

@@ -11,11 +11,11 @@ use http::{Method, StatusCode};
 use postern_app::admin::api::Operators;
 use postern_app::factors::{FactorModule, FactorModules, email, hotp, totp, webauthn};
 use postern_app::pages::views::message::Message;
-use postern_app::portal::Answer;
 use postern_app::web::context::AppState;
 use postern_app::web::path::{BEGIN_SESSION, CHOOSE_LANGUAGE, Page};
 use postern_app::web::session::CookieChange;
 use postern_app::{account, admin, api, clients, pages, sign_in, vault};
+use postern_core::engine::Answer;
 use postern_core::model::{Network, Visit};
 use serde::Deserialize;
 use serde_json::json;
@@ -196,7 +196,7 @@ async fn ended(State(app): State<AppState>) -> Response {
 /// What a sign-in asks a security key, for the script on the page: PublicKeyCredentialRequestOptionsJSON (WebAuthn
 /// Level 3, 5.8.2).
 async fn key_options(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> Response {
-    match app.portal.begin_sign_in_authentication(&visit).await {
+    match app.portal.security_keys.begin_sign_in_authentication(&visit).await {
         Ok(options) => Json(options).into_response(),
         Err(error) => api::Problem::from(error).into_response(),
     }

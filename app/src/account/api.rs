@@ -63,7 +63,7 @@ struct FactorShown {
     ),
 )]
 async fn show(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> ApiResult<impl IntoResponse> {
-    let state = app.portal.load_visit_state(&visit).await?;
+    let state = app.portal.holders.load_visit_state(&visit).await?;
     let factors = state.enrolled().map(|factor| FactorShown {
         kind: factor.kind.to_string(),
         id: factor.id.to_string(),
@@ -99,7 +99,7 @@ async fn end(
     Extension(change): Extension<CookieChange>,
     stored: StoredSession,
 ) -> ApiResult<StatusCode> {
-    app.portal.leave(&visit).await?;
+    app.portal.holders.end_visit(&visit).await?;
     session::end(&stored, &change).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -14,12 +14,12 @@ use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::tag::TagBuilder;
 use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder};
 
+use crate::Services;
+use crate::admin::Admission;
+use crate::admin::Login;
 use crate::api::header::basic_credentials;
 use crate::api::prelude::*;
 use crate::api::schemas::ServiceStatus;
-use crate::portal::Portal;
-use crate::portal::operator::Admission;
-use crate::portal::operator::Login;
 
 /// The maximum length of a log filter, in bytes.
 const LONGEST: usize = 1_000;
@@ -31,7 +31,7 @@ pub struct Operators(pub Arc<AdminState>);
 pub struct AdminState {
     pub admission: Admission,
     pub process: Box<dyn Process>,
-    pub portal: Arc<Portal>,
+    pub portal: Arc<Services>,
     pub clock: Arc<dyn Clock>,
     pub started: Timestamp,
 }
@@ -191,7 +191,7 @@ async fn set_log_filter(
     }
     let level = reach.process.set_log_filter(&level).map_err(|hint| no_filter(&hint))?;
     tracing::warn!(filter = level, "an operator changed the log filter");
-    if let Err(error) = reach.portal.save_log_filter(&level).await {
+    if let Err(error) = reach.portal.admin.save_log_filter(&level).await {
         tracing::error!(?error, "other instances do not get the log filter");
     }
     Ok(Json(Logging { level }))

@@ -4,10 +4,10 @@
 
 use std::fmt::Display;
 
-use crate::portal::{InternalError, UseCaseError};
 use crate::web::reply::{FaultKind, FaultReport};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
+use postern_core::engine::{InternalError, UseCaseError};
 use postern_core::model::{KeyFlaw, Refusal, SendLimit, Timestamp};
 use serde::Serialize;
 use utoipa::ToSchema;

@@ -29,7 +29,7 @@ impl Clients {
         let client = self.make_key(&to, network).await?;
         let cover =
             Envelope { to: to.clone(), written_at: client.asked_at, lasts: API_KEY_ACTIVATION_PERIOD, asked_by };
-        self.portal.post(Lane::Urgent, &letter::api_key(self.portal.letter_sender(), cover, &client.key)).await?;
+        self.emails.enqueue(Lane::Urgent, &letter::api_key(self.emails.sender(), cover, &client.key)).await?;
         Ok(to)
     }
 
@@ -43,10 +43,10 @@ impl Clients {
         let now = self.now();
         self.count_email(to, network, now).await?;
         let mut bytes = [0; 20];
-        self.portal.backend.entropy.fill(&mut bytes);
+        self.backend.entropy.fill(&mut bytes);
         let key = ApiKey::from(bytes);
         let client = Client {
-            id: self.portal.backend.entropy.id(),
+            id: self.backend.entropy.id(),
             key: key.clone(),
             address: to.clone(),
             asked_at: now,
@@ -93,7 +93,7 @@ impl Clients {
         }
         self.enter(&address, &client.key, now).await?;
         let mut bytes = [0; 32];
-        self.portal.backend.entropy.fill(&mut bytes);
+        self.backend.entropy.fill(&mut bytes);
         let secret = ApiSecret::new(Secret::new(bytes));
         let verifier = ClientKeys::verifier(&secret);
         let (at, mut unsaved) =
@@ -112,7 +112,7 @@ impl Clients {
     /// Adds an API key to those of its address. It counts only while the client's record has the same address.
     pub(super) async fn enter(&self, address: &MailAddress, key: &ApiKey, now: Timestamp) -> Answer<()> {
         let place = self.keys_of_address(address);
-        let mut update = self.portal.backend.records.update(&place, now);
+        let mut update = self.backend.records.update(&place, now);
         loop {
             let mut keys = self.existing(update.load().await?.unwrap_or_default(), now).await?;
             if !keys.contains(key) {
@@ -135,7 +135,7 @@ impl Clients {
         now: Timestamp,
     ) -> Result<(), InternalError> {
         let place = self.keys_of_address(address);
-        let mut update = self.portal.backend.records.update(&place, now);
+        let mut update = self.backend.records.update(&place, now);
         loop {
             let Some(mut keys) = update.load::<Vec<ApiKey>>().await? else { return Ok(()) };
             keys.retain(|other| other != key);
@@ -169,7 +169,7 @@ impl Clients {
         address: &MailAddress,
         now: Timestamp,
     ) -> Result<Vec<(Key, Client)>, InternalError> {
-        let keys = self.portal.backend.records.load::<Vec<ApiKey>>(&self.keys_of_address(address), now).await?;
+        let keys = self.backend.records.load::<Vec<ApiKey>>(&self.keys_of_address(address), now).await?;
         let mut clients = Vec::new();
         for key in keys.map(|(keys, _)| keys).unwrap_or_default() {
             let place = self.place(&key.to_string());
@@ -184,7 +184,7 @@ impl Clients {
 
     /// Returns all clients with their store keys, in no particular order. Damaged records are left out.
     pub(super) async fn all(&self, now: Timestamp) -> Result<Vec<(Key, Client)>, InternalError> {
-        let backend = &self.portal.backend;
+        let backend = &self.backend;
         let mut scan = backend.store.scan(Scope::Named(CLIENT.to_owned()), now).await?;
         // By key, as a scan may return a client twice.
         let mut clients = BTreeMap::new();

@@ -87,7 +87,7 @@ impl Clients {
             }
         }
         Ok(found.filter(|_| is_right).map(|(client, revision)| {
-            let keys = ClientKeys::of(&secret, &self.portal);
+            let keys = ClientKeys::of(&secret, &self.backend);
             (Caller { client, place, keys, network, source: None }, revision)
         }))
     }

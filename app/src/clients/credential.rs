@@ -105,7 +105,7 @@ impl Clients {
         let place = to.keys.credential(&to.client, credential);
         to.keys.records.write(&place, Expect::Anything, &entry, None, SideEffects::default(), now).await?;
         let left = from.keys.credential(&from.client, credential);
-        self.portal.backend.store.delete(&left, Expect::Anything, now).await?;
+        self.backend.store.delete(&left, Expect::Anything, now).await?;
         Ok(())
     }
 }

@@ -38,7 +38,7 @@ impl Clients {
         let mut left = Vec::new();
         for kind in UserKind::ALL {
             let name = kind.name(&caller.client);
-            let slots = self.portal.backend.store.slots(&name, now).await?;
+            let slots = self.backend.store.slots(&name, now).await?;
             left.extend(slots.into_iter().map(|slot| Key::new(slot, &name)));
         }
         let client = PortableClient {

@@ -114,7 +114,7 @@ impl Clients {
             return Err(ClientRefusal::NoClient.into());
         }
         let client = Client {
-            id: self.portal.backend.entropy.id(),
+            id: self.backend.entropy.id(),
             key: key.clone(),
             address: client.email.clone(),
             asked_at: now,
@@ -132,7 +132,7 @@ impl Clients {
             }
             tracing::info!(target: "postern::auth", client = %client.id, result = "imported", "client");
         }
-        let keys = ClientKeys::of(&secret, &self.portal);
+        let keys = ClientKeys::of(&secret, &self.backend);
         Ok(Caller { client, place, keys, network: Network::LOCAL, source: None })
     }
 
@@ -144,7 +144,7 @@ impl Clients {
             PortableUser::Webauthn(_) => UserKind::SecurityKeys,
         };
         let subject = self.new_subject(caller, kind, &uuid);
-        if self.portal.backend.store.load(&subject.place, now).await?.is_some() {
+        if self.backend.store.load(&subject.place, now).await?.is_some() {
             return Ok(Imported { existing: 1, ..imported });
         }
         let leave_out = |why: String| imported.left_out.push(LeftOut { uuid, why });
@@ -215,7 +215,7 @@ impl Clients {
     }
 
     fn confirmed_factor(&self, kind: FactorKind, state: FactorState, now: Timestamp) -> FactorRecord {
-        FactorRecord::confirmed(self.portal.backend.entropy.id(), kind, String::new(), state, now)
+        FactorRecord::confirmed(self.backend.entropy.id(), kind, String::new(), state, now)
     }
 }
 

@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 use sha2::Sha256;
 
 use super::Clients;
-use crate::portal::Portal;
+use crate::backend::Backend;
 use postern_core::engine::Records;
 use postern_core::factor::security_key::{AppId, State};
 use postern_core::factor::{security_key, totp};
@@ -34,12 +34,12 @@ pub(super) const CLIENT: &str = "client";
 impl Clients {
     /// Returns the key of the client with this API key. `api_key` can be any text.
     pub(super) fn place(&self, api_key: &str) -> Key {
-        Key::new(self.portal.backend.lookup.name("api key", api_key), CLIENT)
+        Key::new(self.backend.lookup.name("api key", api_key), CLIENT)
     }
 
     /// Returns the key of the list of API keys of an address.
     pub(super) fn keys_of_address(&self, address: &MailAddress) -> Key {
-        Key::new(self.portal.backend.lookup.name("address", &address.lookup_form()), "clients")
+        Key::new(self.backend.lookup.name("address", &address.lookup_form()), "clients")
     }
 }
 
@@ -108,13 +108,13 @@ pub(super) struct KeyMaterial {
 }
 
 impl ClientKeys {
-    pub fn of(secret: &ApiSecret, portal: &Portal) -> Self {
-        Self::new(KeyMaterial { sealing: derive(secret, b"sealing"), index: derive(secret, b"index") }, portal)
+    pub fn of(secret: &ApiSecret, backend: &Backend) -> Self {
+        Self::new(KeyMaterial { sealing: derive(secret, b"sealing"), index: derive(secret, b"index") }, backend)
     }
 
-    pub fn new(material: KeyMaterial, portal: &Portal) -> Self {
+    pub fn new(material: KeyMaterial, backend: &Backend) -> Self {
         let sealer = Arc::new(Sealer::with_key(&material.sealing));
-        let (store, entropy) = (Arc::clone(&portal.backend.store), Arc::clone(&portal.backend.entropy));
+        let (store, entropy) = (Arc::clone(&backend.store), Arc::clone(&backend.entropy));
         Self { records: Records { store, sealer, entropy }, index: LookupKey::new(material.index.clone()), material }
     }
 

@@ -6,8 +6,8 @@ use super::Clients;
 use super::caller::Caller;
 use super::errors::{Answer, ClientRefusal};
 use super::keys::{Credential, UserKind};
-use crate::portal::VisitState;
-use crate::portal::operator::ShownAddress;
+use crate::admin::ShownAddress;
+use crate::holders::VisitState;
 use postern_core::engine::InternalError;
 use postern_core::model::{Client, ClientId, ClientOptions, MailAddress, Network, Refusal, Timestamp, Usage, Visit};
 use postern_core::port::{Expect, Key};
@@ -45,7 +45,7 @@ impl Clients {
             return Err(Refusal::SecondFactorNeeded.into());
         }
         let address = state.address()?.ok_or(ClientRefusal::AddressNotProved)?;
-        if state.account().is_none() && self.portal.has_account(&address, state.now).await? {
+        if state.account().is_none() && self.holders.index.has_account(&address, state.now).await? {
             return Err(ClientRefusal::AddressHasAccount.into());
         }
         Ok(address)
@@ -64,7 +64,7 @@ impl Clients {
 
     /// Disables a client of the session's address. Requires a factor that was passed within the last 10 minutes.
     pub async fn disable_own(&self, visit: &Visit, id: ClientId) -> Answer<()> {
-        let state = self.portal.load_visit_state(visit).await?;
+        let state = self.holders.load_visit_state(visit).await?;
         let (owner, now) = (self.owner(&state).await?, state.now);
         self.may_disable(visit, &state)?;
         let all = self.of_address(&owner, now).await?;
@@ -76,7 +76,7 @@ impl Clients {
     /// visitor must have proved the address within the last 10 minutes.
     pub fn may_disable(&self, visit: &Visit, state: &VisitState) -> Answer<()> {
         if visit.is_signed_in() {
-            return Ok(self.portal.check_may_manage(visit, state)?);
+            return Ok(self.holders.check_may_manage(visit, state)?);
         }
         let proved = state.only(&postern_core::factor::email_code::KIND).and_then(|record| state.proved_at(record.id));
         match proved {
@@ -177,14 +177,14 @@ impl Clients {
         }
         self.remove_key_of_address(&client.address, &client.key, now).await?;
         self.forget_usage(&place, now).await?;
-        self.portal.backend.store.delete(&place, Expect::Anything, now).await?;
+        self.backend.store.delete(&place, Expect::Anything, now).await?;
         tracing::info!(target: "postern::auth", client = %client.id, result = "deleted", by = "operator", "client");
         Ok(())
     }
 
     /// Refuses the target of an unfinished rotation.
     async fn may_delete(&self, place: &Key, now: Timestamp) -> Answer<()> {
-        let mut update = self.portal.backend.records.update(place, now);
+        let mut update = self.backend.records.update(place, now);
         loop {
             let client: Client = update.load().await?.ok_or(ClientRefusal::NoApiKey)?;
             if self.check_not_rotation_target(&client, now).await? {
@@ -195,7 +195,7 @@ impl Clients {
 
     /// Deletes all records with this name.
     pub(super) async fn delete_named(&self, name: &str, now: Timestamp) -> Result<(), InternalError> {
-        let store = &self.portal.backend.store;
+        let store = &self.backend.store;
         for slot in store.slots(name, now).await? {
             store.delete(&Key::new(slot, name), Expect::Anything, now).await?;
         }

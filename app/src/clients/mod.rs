@@ -26,7 +26,9 @@ use std::sync::Arc;
 
 use subtle::ConstantTimeEq as _;
 
-use crate::portal::Portal;
+use crate::backend::Backend;
+use crate::email::EmailQueue;
+use crate::holders::Holders;
 use postern_core::engine::InternalError;
 use postern_core::model::{Client, Secret, Timestamp};
 use postern_core::port::{Expect, Key, Revision, SideEffects};
@@ -48,14 +50,16 @@ pub use webauthn::{KeyPassed, RelyingUser, Wish};
 /// The use cases of clients.
 #[derive(Clone)]
 pub struct Clients {
-    portal: Arc<Portal>,
+    backend: Arc<Backend>,
+    holders: Holders,
+    emails: EmailQueue,
     /// The secret that requests for API keys must contain, if an operator requires a gateway.
     gateway: Option<Arc<Secret<String>>>,
 }
 
 impl Clients {
-    pub const fn new(portal: Arc<Portal>) -> Self {
-        Self { portal, gateway: None }
+    pub fn new(holders: Holders, emails: EmailQueue) -> Self {
+        Self { backend: Arc::clone(&holders.backend), holders, emails, gateway: None }
     }
 
     /// Requires this secret in requests for API keys, if there is one.
@@ -75,11 +79,11 @@ impl Clients {
     }
 
     fn now(&self) -> Timestamp {
-        self.portal.backend.clock.now()
+        self.backend.clock.now()
     }
 
     async fn load(&self, place: &Key, now: Timestamp) -> Result<Option<(Client, Revision)>, InternalError> {
-        self.portal.backend.records.load(place, now).await
+        self.backend.records.load(place, now).await
     }
 
     /// Changes a client; `None` if it does not exist.
@@ -89,7 +93,7 @@ impl Clients {
         mut change: impl FnMut(&mut Client) -> Result<T, ClientRefusal>,
         now: Timestamp,
     ) -> Answer<Option<T>> {
-        let mut update = self.portal.backend.records.update(place, now);
+        let mut update = self.backend.records.update(place, now);
         loop {
             let Some(mut client) = update.load::<Client>().await? else { return Ok(None) };
             let done = change(&mut client)?;
@@ -101,12 +105,8 @@ impl Clients {
 
     /// Writes a client; `false` on conflict.
     async fn write(&self, place: &Key, client: &Client, expect: Expect, now: Timestamp) -> Result<bool, InternalError> {
-        let written = self
-            .portal
-            .backend
-            .records
-            .write(place, expect, client, expires_at(client), SideEffects::default(), now)
-            .await?;
+        let written =
+            self.backend.records.write(place, expect, client, expires_at(client), SideEffects::default(), now).await?;
         Ok(written.is_some())
     }
 }

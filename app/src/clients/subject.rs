@@ -9,7 +9,6 @@ use super::caller::Caller;
 use super::errors::{Answer, ClientRefusal, UseCaseError};
 use super::keys::UserKind;
 use super::usage::Counter;
-use crate::portal::Portal;
 use postern_core::engine::{self, Committed, InternalError, Records, Update, VerificationContext, Verified};
 use postern_core::factor::Factors;
 use postern_core::figures;
@@ -23,7 +22,7 @@ const REMOVED_STAYS: Duration = Duration::from_mins(10);
 
 /// The context in which the engine verifies a factor of a client's user.
 pub(super) struct Subject<'a> {
-    pub portal: &'a Portal,
+    pub factors: &'a Factors,
     pub caller: &'a Caller,
     pub place: Key,
 }
@@ -39,7 +38,7 @@ impl VerificationContext for Subject<'_> {
     }
 
     fn factors(&self) -> &Factors {
-        &self.portal.factors
+        self.factors
     }
 
     fn place(&self) -> &Key {
@@ -93,7 +92,7 @@ impl Clients {
 
     /// As [`subject`](Self::subject), without moving a record.
     pub(super) fn new_subject<'a>(&'a self, caller: &'a Caller, kind: UserKind, id: &SubjectId) -> Subject<'a> {
-        Subject { portal: &self.portal, caller, place: caller.keys.user(&caller.client, kind, id) }
+        Subject { factors: &self.holders.factors, caller, place: caller.keys.user(&caller.client, kind, id) }
     }
 
     /// Returns the record of a user. Refuses with [`Refusal::NotEnrolled`] if there is none. Users of other clients
@@ -113,7 +112,7 @@ impl Clients {
         match self.load(&subject.caller.place, now).await? {
             Some((client, _)) if client.rotated.is_none() && client.disabled_at.is_none() => Ok(()),
             _ => {
-                self.portal.backend.store.delete(&subject.place, Expect::Anything, now).await?;
+                self.backend.store.delete(&subject.place, Expect::Anything, now).await?;
                 Err(ClientRefusal::NoClient.into())
             }
         }
@@ -166,7 +165,7 @@ impl Clients {
             _ => update.delete().await?,
         };
         if is_removed {
-            let reset = self.portal.backend.store.reset_attempts(&engine::tries(&subject.place, kind)).await;
+            let reset = self.backend.store.reset_attempts(&engine::tries(&subject.place, kind)).await;
             figures::follow_up("count of a removed user", reset);
         }
         Ok(is_removed)

@@ -28,9 +28,9 @@ impl Clients {
         label: Option<&str>,
     ) -> Answer<ClientTotp> {
         let issuer =
-            issuer.map_or_else(|| Ok(self.portal.name().to_owned()), |issuer| checked_label_name("issuer", issuer))?;
+            issuer.map_or_else(|| Ok(self.backend.name().to_owned()), |issuer| checked_label_name("issuer", issuer))?;
         let label = label.map_or_else(|| Ok("user".to_owned()), |label| checked_label_name("label", label))?;
-        let (now, entropy) = (self.now(), &self.portal.backend.entropy);
+        let (now, entropy) = (self.now(), &self.backend.entropy);
         let secret = setting.algorithm.new_secret(|bytes| entropy.fill(bytes));
         let state = State::new(setting, secret, label);
         let id: SubjectId = entropy.id();
@@ -44,7 +44,7 @@ impl Clients {
 
     /// Verifies a code. The first right code confirms the secret.
     pub async fn answer_totp(&self, caller: &Caller, id: &SubjectId, code: &Code) -> Answer<()> {
-        self.portal.check_codes_expired(self.now())?;
+        self.backend.check_codes_expired(self.now())?;
         let (now, subject) = (self.now(), self.subject(caller, UserKind::Totp, id).await?);
         let outcome = engine::answer(&subject, &KIND, &Submission::Code(code), now).await;
         self.note_wait(caller, &subject.place, &outcome, now).await;
@@ -68,7 +68,7 @@ impl Clients {
     pub async fn unblock_totp(&self, caller: &Caller, id: &SubjectId) -> Answer<()> {
         let (now, subject) = (self.now(), self.subject(caller, UserKind::Totp, id).await?);
         self.find(&subject, now).await?;
-        self.portal.backend.store.reset_attempts(&engine::tries(&subject.place, &KIND)).await?;
+        self.backend.store.reset_attempts(&engine::tries(&subject.place, &KIND)).await?;
         tracing::info!(target: "postern::auth", client = %caller.client.id, factor = %KIND, result = "unblocked", network = %caller.network);
         Ok(())
     }

@@ -33,7 +33,7 @@ pub struct U2fSignChallenge {
 impl Clients {
     /// Begins the registration of a U2F key for a new user.
     pub async fn begin_u2f(&self, caller: &Caller, app_id: AppId) -> Answer<U2fChallenge> {
-        let id: SubjectId = self.portal.backend.entropy.id();
+        let id: SubjectId = self.backend.entropy.id();
         let subject = self.new_subject(caller, UserKind::SecurityKeys, &id);
         self.add(&subject, &Holder::of_client(id), self.now()).await?;
         let challenge =

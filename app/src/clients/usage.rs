@@ -33,7 +33,7 @@ impl Clients {
     /// Returns the counters of the client at `place`.
     pub(super) async fn usage(&self, place: &Key, now: Timestamp) -> Result<Usage, InternalError> {
         // Earlier versions stored all counters in one record. Its values are added once.
-        if let Some(earlier) = self.portal.backend.records.take::<Usage>(&Key::new(place.slot(), "usage"), now).await? {
+        if let Some(earlier) = self.backend.records.take::<Usage>(&Key::new(place.slot(), "usage"), now).await? {
             for (counter, sum) in Counter::ALL.into_iter().zip([earlier.totp, earlier.keys, earlier.failures]) {
                 self.count_usage(place, counter, i64::try_from(sum).unwrap_or(i64::MAX)).await?;
             }
@@ -45,7 +45,7 @@ impl Clients {
     /// Adds `by` to a counter in one atomic step of the store, and returns the sum.
     pub(super) async fn count_usage(&self, client: &Key, counter: Counter, by: i64) -> Result<u64, InternalError> {
         let tally = Tally { key: Key::new(client.slot(), counter.name()), by, most: u64::MAX };
-        Ok(self.portal.backend.store.tally(&tally).await?.unwrap_or_default())
+        Ok(self.backend.store.tally(&tally).await?.unwrap_or_default())
     }
 
     /// As [`count_usage`](Self::count_usage), after a completed change. A failure is logged and not returned.
@@ -55,7 +55,7 @@ impl Clients {
 
     /// Sets all counters of a client to zero.
     pub(super) async fn forget_usage(&self, client: &Key, now: Timestamp) -> Result<(), InternalError> {
-        self.portal.backend.store.delete(&Key::new(client.slot(), "usage"), Expect::Anything, now).await?;
+        self.backend.store.delete(&Key::new(client.slot(), "usage"), Expect::Anything, now).await?;
         for counter in Counter::ALL {
             self.count_usage(client, counter, i64::MIN).await?;
         }

@@ -42,9 +42,9 @@ impl Clients {
 
     async fn add_wait(&self, client: &Key, user: &str, now: Timestamp) -> Result<(), InternalError> {
         let log = log_of(client);
-        let value = self.portal.backend.records.seal(&log, &user)?;
+        let value = self.backend.records.seal(&log, &user)?;
         let entry = LogEntry { log, value, most: MOST, ends: Some(now + SUBJECT.longest_escalated) };
-        Ok(self.portal.backend.store.append(entry, now).await?)
+        Ok(self.backend.store.append(entry, now).await?)
     }
 
     /// Returns the slots of the users in a client's log who still wait, with their counts.
@@ -53,7 +53,7 @@ impl Clients {
         client: &Key,
         now: Timestamp,
     ) -> Result<Vec<(String, ThrottleState)>, InternalError> {
-        let (log, backend) = (log_of(client), &self.portal.backend);
+        let (log, backend) = (log_of(client), &self.backend);
         let logged = backend.store.recent(&log, MOST, now).await?;
         let users: BTreeSet<String> =
             logged.iter().map(|entry| backend.records.open(&log, entry)).collect::<Result<_, _>>()?;

@@ -82,7 +82,7 @@ impl Clients {
             };
             (id, subject, keys)
         } else {
-            let id = self.portal.backend.entropy.id();
+            let id = self.backend.entropy.id();
             let subject = self.new_subject(caller, UserKind::SecurityKeys, &id);
             self.add(&subject, &Holder::of_client(id), now).await?;
             (id, subject, Vec::new())
@@ -153,7 +153,7 @@ impl Clients {
     /// Adds a verified key to its user. Refuses one that another user of the client has.
     pub(super) async fn enrol(&self, subject: &Subject<'_>, key: State) -> Answer<KeyPassed> {
         let (caller, now) = (subject.caller, self.now());
-        let factor = self.portal.backend.entropy.id();
+        let factor = self.backend.entropy.id();
         self.reserve(caller, &subject.place, &Credential::of(&key), now).await?;
         let is_first = self
             .change_subject(subject, |holder, now| {
@@ -296,7 +296,7 @@ impl Clients {
     /// Returns a challenge of 32 random bytes.
     pub(super) fn challenge(&self) -> Vec<u8> {
         let mut challenge = vec![0; 32];
-        self.portal.backend.entropy.fill(&mut challenge);
+        self.backend.entropy.fill(&mut challenge);
         challenge
     }
 }

@@ -17,7 +17,7 @@ use std::sync::Arc;
 
 use leptos::prelude::AnyView;
 
-use crate::portal::FactorMethod;
+use crate::holders::FactorMethod;
 use crate::web::factor::{FactorCatalog, FactorDisplay};
 use crate::web::form::FormRoute;
 use postern_core::factor::{hotp::Hotp, recovery_codes::RecoveryCodes, security_key::SecurityKey, totp::Totp};
@@ -57,7 +57,7 @@ impl FactorModules {
         self.0.iter().map(AsRef::as_ref)
     }
 
-    /// Returns the kinds as [`Portal::open`](crate::portal::Portal::open) takes them.
+    /// Returns the kinds as [`Services::open`](crate::Services::open) takes them.
     pub fn methods(&self) -> Vec<Arc<dyn FactorMethod>> {
         self.0.iter().map(|module| Arc::clone(module) as Arc<dyn FactorMethod>).collect()
     }

@@ -40,9 +40,9 @@ impl Gate {
     /// `start` is the value of its [`START_COOKIE`]. The address has https, whatever was reported: `start` may be that of
     /// somebody who sent the browser here and reads what it sends without encryption.
     pub async fn hand_over(&self, target: &Target, pass: PassCookie, start: &str) -> Result<String, InternalError> {
-        let (code, now) = (self.random(), self.portal.now());
+        let (code, now) = (self.random(), self.backend.now());
         let content = HandOver { start: start.to_owned(), pass, address: target.to_string() };
-        let (place, records) = (keys::code(&self.portal.backend.lookup, &code), &self.portal.backend.records);
+        let (place, records) = (keys::code(&self.backend.lookup, &code), &self.backend.records);
         records.write(&place, Expect::Absent, &content, Some(now + LOOP_PERIOD), SideEffects::default(), now).await?;
         Ok(target.clone().at(&format!("{HAND_OVER}{code}")).over_https().to_string())
     }
@@ -55,8 +55,8 @@ impl Gate {
         mut starts: impl Iterator<Item = String>,
     ) -> Result<Option<(PassCookie, Target)>, InternalError> {
         let Some(code) = target.path().strip_prefix(HAND_OVER) else { return Ok(None) };
-        let place = keys::code(&self.portal.backend.lookup, code);
-        let content: Option<HandOver> = self.portal.backend.records.take(&place, self.portal.now()).await?;
+        let place = keys::code(&self.backend.lookup, code);
+        let content: Option<HandOver> = self.backend.records.take(&place, self.backend.now()).await?;
         Ok(content.and_then(|HandOver { start, pass, address }| {
             let is_here =
                 self.settings().cookie_domain(target.host()) == Some(&pass.domain) && starts.any(|own| own == start);
@@ -70,6 +70,6 @@ impl Gate {
     }
 
     fn random(&self) -> String {
-        BASE64URL_NOPAD.encode(&self.portal.backend.entropy.id::<[u8; 16]>())
+        BASE64URL_NOPAD.encode(&self.backend.entropy.id::<[u8; 16]>())
     }
 }

@@ -11,6 +11,7 @@
 //! | `programs` | app passwords, by which the gate recognises programs |
 //! | `return_address` | where a browser goes back to after signing in |
 
+mod app_passwords;
 mod errors;
 mod hand_over;
 mod keys;
@@ -22,7 +23,8 @@ mod return_address;
 use std::cmp::Reverse;
 use std::sync::{Arc, PoisonError, RwLock};
 
-use crate::portal::{Portal, RecordCache, VisitState};
+use crate::backend::Backend;
+use crate::holders::{Holders, RecordCache, VisitState};
 use pass::Pass;
 use postern_core::model::{GroupName, MailAddress, Network, Timestamp};
 use postern_core::rules::gate::{Method, Requirement, Rules, SessionProofs, Target, Unmatched, is_within};
@@ -58,7 +60,8 @@ pub enum RemoteUser {
 /// The use cases of the gate.
 #[derive(Clone)]
 pub struct Gate {
-    portal: Arc<Portal>,
+    backend: Arc<Backend>,
+    holders: Holders,
     settings: Arc<RwLock<Arc<GateSettings>>>,
     /// The host of the portal.
     own_host: Arc<str>,
@@ -101,10 +104,16 @@ fn check_each<T>(requirements: &[&Requirement], check: impl Fn(&Requirement) -> 
 }
 
 impl Gate {
-    pub fn new(portal: Arc<Portal>, settings: GateSettings) -> Self {
-        let own = format!("{}/", portal.settings.origin).parse::<Target>();
+    pub fn new(holders: Holders, settings: GateSettings) -> Self {
+        let own = format!("{}/", holders.backend.settings.origin).parse::<Target>();
         let own_host = own.map_or_else(|_| Arc::from(""), |own| own.host().into());
-        Self { portal, settings: Arc::new(RwLock::new(Arc::new(settings))), own_host, pass_cache: Arc::default() }
+        Self {
+            backend: Arc::clone(&holders.backend),
+            holders,
+            settings: Arc::new(RwLock::new(Arc::new(settings))),
+            own_host,
+            pass_cache: Arc::default(),
+        }
     }
 
     /// Replaces the settings of this gate and its clones. Requests in progress keep the old rules.
@@ -125,7 +134,7 @@ impl Gate {
         };
         let pass = self.open_pass(domain, request.passes).map_err(GateRefusal::SignIn)?;
         let ended = GateRefusal::SignIn(PassState::Invalid);
-        let admitted = self.portal.admit(&pass.visit(request.network)).await;
+        let admitted = self.holders.admit(&pass.visit(request.network)).await;
         let state = admitted.map_err(|error| error.map_refusal(|_| ended))?.ok_or(ended)?;
         // A pass is worth what the session had proved when it was issued, so that one that was stolen gains nothing.
         let level = state.level.min(pass.level);

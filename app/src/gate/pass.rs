@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::return_address::PassState;
 use super::{Gate, keys};
-use crate::portal::VisitState;
+use crate::holders::VisitState;
 use postern_core::engine::InternalError;
 use postern_core::model::{Browser, HolderId, Network, Session, SessionHandle, SessionKind, Timestamp, Visit};
 use postern_core::port::Key;
@@ -64,7 +64,7 @@ impl Gate {
                 return Some(pass);
             }
             let sealed = BASE64URL_NOPAD.decode(value.as_bytes()).ok()?;
-            let pass: Pass = self.portal.backend.records.open(&keys::pass(domain), &sealed).ok()?;
+            let pass: Pass = self.backend.records.open(&keys::pass(domain), &sealed).ok()?;
             self.pass_cache.keep(&known, Vec::new(), &pass);
             Some(pass)
         };
@@ -84,7 +84,7 @@ impl Gate {
     pub(super) fn issue_pass(&self, domain: &str, state: &VisitState) -> Result<PassCookie, InternalError> {
         let Session { handle, holder, begun_at, ends_at, .. } = state.session;
         let pass = Pass { holder, handle, begun_at, level: state.level, issued_at: state.now };
-        let value = BASE64URL_NOPAD.encode(&self.portal.backend.records.seal(&keys::pass(domain), &pass)?);
+        let value = BASE64URL_NOPAD.encode(&self.backend.records.seal(&keys::pass(domain), &pass)?);
         Ok(PassCookie { value, domain: domain.to_owned(), max_age_secs: state.now.secs_until(ends_at) })
     }
 }

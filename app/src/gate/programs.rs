@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use super::app_passwords::NewAppPassword;
 use super::{Answer, Gate, GateRequest, Identity, ProgramRefusal, check_each, check_session};
-use crate::portal::{self, NewAppPassword, VisitState};
+use crate::holders::VisitState;
 use postern_core::model::{AppPassword, AppPasswordValue, Refusal, Secret, Visit};
 use postern_core::port::Count;
 use postern_core::rules::gate::{Access, HostPattern};
@@ -71,7 +72,7 @@ impl Gate {
         visit: &Visit,
         state: &VisitState,
         access: ProgramAccess<'_>,
-    ) -> portal::Answer<Secret<String>> {
+    ) -> postern_core::engine::Answer<Secret<String>> {
         let mut hosts = self.offered_hosts(state);
         hosts.retain(|offered| access.hosts.contains(&offered.host));
         let level_at =
@@ -81,7 +82,7 @@ impl Gate {
             return Err(Refusal::BadSetting("host".to_owned()).into());
         }
         let new = NewAppPassword { name: access.name, levels, lasts: access.lasts };
-        self.portal.create_app_password(visit, &new).await
+        self.store_app_password(visit, &new).await
     }
 
     /// As [`check`](Self::check), for a program that sends the app password `sent`. Cookies do not count then. Reads
@@ -95,7 +96,7 @@ impl Gate {
         let level_of = |password: &AppPassword| level_for_host(password, request.target.host());
         let value = sent.parse::<AppPasswordValue>().ok();
         let state = match &value {
-            Some(value) => self.portal.admit_program(value, request.network, level_of).await?,
+            Some(value) => self.admit_program(value, request.network, level_of).await?,
             None => None,
         };
         let Some(state) = state else {
@@ -108,8 +109,8 @@ impl Gate {
     }
 
     async fn refuse_program<T>(&self, request: GateRequest<'_>, id: &str) -> Answer<T, ProgramRefusal> {
-        let backend = &self.portal.backend;
-        let counted = backend.count_refusal(request.network, "app-password-refusals", id, self.portal.now()).await?;
+        let backend = &self.backend;
+        let counted = backend.count_refusal(request.network, "app-password-refusals", id, self.backend.now()).await?;
         if let Count::Over(until) = counted {
             return Err(ProgramRefusal::TooMany { until }.into());
         }

@@ -51,14 +51,14 @@ impl Gate {
         start: Option<String>,
     ) -> Result<String, InternalError> {
         let address = target.clone().shortened(LONGEST_RETURN_PATH).to_string();
-        let address = ReturnAddress { address, pass, at: self.portal.now(), start };
-        Ok(BASE64URL_NOPAD.encode(&self.portal.backend.records.seal(&keys::return_address(), &address)?))
+        let address = ReturnAddress { address, pass, at: self.backend.now(), start };
+        Ok(BASE64URL_NOPAD.encode(&self.backend.records.seal(&keys::return_address(), &address)?))
     }
 
     /// Returns the return address in a ticket; `None` if the gate did not issue it, or more than an hour ago.
     pub fn read_ticket(&self, ticket: &str) -> Option<ReturnAddress> {
         let sealed = BASE64URL_NOPAD.decode(ticket.as_bytes()).ok()?;
-        let address: ReturnAddress = self.portal.backend.records.open(&keys::return_address(), &sealed).ok()?;
-        (self.portal.now() < address.at + RETURN_ADDRESS_LIFETIME).then_some(address)
+        let address: ReturnAddress = self.backend.records.open(&keys::return_address(), &sealed).ok()?;
+        (self.backend.now() < address.at + RETURN_ADDRESS_LIFETIME).then_some(address)
     }
 }

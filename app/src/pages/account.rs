@@ -12,8 +12,8 @@ use super::views::account::{
     SessionRow, TrustedRow, account, required,
 };
 use super::{app_password, recovery};
+use crate::holders::VisitState;
 use crate::pages::parts::NoteView;
-use crate::portal::{Answer, VisitState};
 use crate::web::context::RequestContext;
 use crate::web::factor::{FactorCatalog, FactorDisplay};
 use crate::web::flash::{FlashMessage, Outcome};
@@ -21,6 +21,7 @@ use crate::web::form::{FormFields, FormResponse, FormRoute};
 use crate::web::path::{EXPORT_ACCOUNT, NEW_RECOVERY_CODES, Page};
 use crate::words::account::{outcome, words};
 use crate::words::refusals::{General, describe};
+use postern_core::engine::Answer;
 use postern_core::factor;
 use postern_core::model::{
     FactorRecord, Grade, Refusal, SessionEntry, SessionOrigin, Timestamp, TrustedBrowser, summarize,
@@ -64,7 +65,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
     }
     // After a message, as then the sign-in or the new factor led here and not back to the application.
     let application = if note.is_some() { waiting_application(&context).await? } else { None };
-    let events = portal.activity_of(visit.session.holder, state.now).await?;
+    let events = portal.holders.activity.list(visit.session.holder, state.now).await?;
     let codes = state.recovery_codes_left()?;
     let factors = &context.app.factors;
     let view = AccountView {
@@ -90,9 +91,9 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
         }),
         sessions: sessions(&state),
         events: summarize(&events, EVENTS, MAX_EVENTS_PER_KIND).into_iter().map(|one| event(one, factors)).collect(),
-        trusted: portal.trusted_browsers(&state).into_iter().map(trusted).collect(),
+        trusted: portal.accounts.trusted_browsers(&state).into_iter().map(trusted).collect(),
         app_passwords: app_password::section(&context, &state),
-        passkeys: portal.passkey_details(&state)?,
+        passkeys: portal.security_keys.passkey_details(&state)?,
     };
     Ok(account(view).into_any())
 }
@@ -189,14 +190,14 @@ fn event(event: &postern_core::model::Event, factors: &FactorCatalog) -> EventVi
 
 async fn rename(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let factor = fields.text("factor").parse().map_err(|_| Refusal::NotEnrolled)?;
-    context.portal().rename_factor(&context.visit, factor, fields.text("name")).await?;
+    context.portal().holders.rename_factor(&context.visit, factor, fields.text("name")).await?;
     Ok((Outcome::Renamed, HERE))
 }
 
 async fn end_session(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     // An invalid handle is treated like that of a session that has ended.
     if let Ok(handle) = fields.text("session").parse() {
-        context.portal().end_session(&context.visit, handle).await?;
+        context.portal().accounts.end_session(&context.visit, handle).await?;
     }
     Ok((Outcome::SessionEnded, HERE))
 }
@@ -205,12 +206,12 @@ async fn distrust(context: RequestContext, fields: FormFields) -> Answer<(Outcom
     let session = fields.optional("browser").map(str::parse).transpose();
     // An invalid handle is treated like that of a browser that is not trusted any more.
     if let Ok(session) = session {
-        context.portal().distrust(&context.visit, session).await?;
+        context.portal().accounts.revoke_browser_trust(&context.visit, session).await?;
     }
     Ok((Outcome::TrustEnded, HERE))
 }
 
 /// Returns the account's data as a JSON file.
 async fn export(context: RequestContext, _: FormFields) -> Answer<FormResponse> {
-    Ok(FormResponse::file("postern-account.json", &context.portal().export(&context.visit).await?))
+    Ok(FormResponse::file("postern-account.json", &context.portal().accounts.export(&context.visit).await?))
 }

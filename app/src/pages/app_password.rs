@@ -10,13 +10,14 @@ use super::views::app_password::{
     CREATED_SCRIPTS, CreatedView, NewAppPasswordView, SCRIPTS, created, new_app_password,
 };
 use crate::gate::{OfferedHost, ProgramAccess};
-use crate::portal::{Answer, NAME_MEMBER, VisitState, checked_name};
+use crate::holders::{NAME_MEMBER, VisitState, checked_name};
 use crate::web::context::RequestContext;
 use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormResponse, FormRoute};
 use crate::web::path::Page;
 use crate::words::app_password::{AppPasswordWording, words};
 use crate::words::refusals::describe;
+use postern_core::engine::Answer;
 use postern_core::model::{AppPassword, Refusal, Secret};
 
 const HERE: Page = Page::NewAppPassword;
@@ -98,7 +99,7 @@ fn duration(days: &str) -> Result<Option<Duration>, Refusal> {
 async fn remove(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     // An invalid id is treated like that of an app password that was removed already.
     if let Ok(id) = fields.text("app_password").parse() {
-        context.portal().remove_app_password(&context.visit, id).await?;
+        context.portal().accounts.remove_app_password(&context.visit, id).await?;
     }
     Ok((Outcome::AppPasswordRemoved, Page::Account))
 }

@@ -2,7 +2,8 @@
 
 use super::views::challenge::{ChallengeView, ChoiceView, Current, MailChallenge, MailStage};
 use super::views::email_code_cards::Sent;
-use crate::portal::{Choice, EmailCode, FactorAnswer};
+use crate::factors::email::EmailCode;
+use crate::holders::{Choice, FactorAnswer};
 use crate::web::context::RequestContext;
 use crate::web::factor::{ChallengeRequest, FactorCatalog};
 use crate::web::flash::FlashMessage;

@@ -10,8 +10,8 @@ use super::views::delete_account::{self, DeleteAccountView};
 use super::views::email_code_cards::{Actions, AddressForm, Sent};
 use super::views::end_sessions::{self, EndSessionsView};
 use super::views::remove_factor::{self, RemoveFactorView};
+use crate::holders::VisitState;
 use crate::letter::CodeForm;
-use crate::portal::{Answer, UseCaseError, VisitState};
 use crate::web::context::{RequestContext, query};
 use crate::web::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
@@ -21,6 +21,7 @@ use crate::words;
 use crate::words::delete_account::DeleteWording;
 use crate::words::refusals::describe;
 use postern_core::assurance;
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::is_second;
 use postern_core::model::{FactorId, FactorRecord, Grade, Refusal};
@@ -102,7 +103,7 @@ async fn remove_factor(context: RequestContext, fields: FormFields) -> Answer<(O
     let state = signed_in(&context).await?;
     let id: FactorId = fields.text("factor").parse().map_err(|_| Refusal::NotEnrolled)?;
     let name = removable(&state, id).ok_or(Refusal::NotEnrolled)?.name.clone();
-    context.portal().remove_factor(&context.visit, id).await?;
+    context.portal().holders.remove_factor(&context.visit, id).await?;
     Ok(outcome_with_name(&context, Outcome::Removed, name, Page::Account).await)
 }
 
@@ -129,7 +130,7 @@ async fn load_end(context: RequestContext) -> Answer<AnyView> {
 }
 
 async fn end_other_sessions(context: RequestContext, _: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().end_other_sessions(&context.visit).await?;
+    context.portal().accounts.end_other_sessions(&context.visit).await?;
     Ok((Outcome::OthersEnded, Page::Account))
 }
 
@@ -141,7 +142,7 @@ async fn load_address(context: RequestContext) -> Answer<AnyView> {
     let state = signed_in(&context).await?;
     let note = context.message(Page::ChangeAddress).await?;
     let is_typed = note.as_ref().is_some_and(|note| note.typed("address").is_some());
-    let waiting = context.portal().email_code(&context.visit, Purpose::ChangeAddress).await?;
+    let waiting = context.portal().email_codes.pending(&context.visit, Purpose::ChangeAddress).await?;
     let stage = if let Some(waiting) = waiting.filter(|_| !is_typed) {
         change_address::Stage::Sent(Sent::new(&waiting, note.as_ref(), state.now))
     } else {
@@ -156,22 +157,22 @@ async fn load_address(context: RequestContext) -> Answer<AnyView> {
 }
 
 async fn address_send(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    let sent = context.portal().send_change_code(&context.visit, fields.required("address")?).await;
+    let sent = context.portal().accounts.begin_address_change(&context.visit, fields.required("address")?).await;
     show_on_account_page(&context, sent.map(|_| (Outcome::NoMessage, Page::ChangeAddress))).await
 }
 
 async fn address_resend(context: RequestContext, _: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().resend_email_code(&context.visit, CodeForm::ChangeAddress).await?;
+    context.portal().email_codes.resend(&context.visit, CodeForm::ChangeAddress).await?;
     Ok((Outcome::CodeSentAnew, Page::ChangeAddress))
 }
 
 async fn address_another(context: RequestContext, _: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().drop_email_code(&context.visit, Purpose::ChangeAddress).await?;
+    context.portal().email_codes.cancel(&context.visit, Purpose::ChangeAddress).await?;
     Ok((Outcome::NoMessage, Page::ChangeAddress))
 }
 
 async fn address_check(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    let outcome = match context.portal().answer_change_code(&context.visit, &fields.code("code")?).await {
+    let outcome = match context.portal().accounts.finish_address_change(&context.visit, &fields.code("code")?).await {
         Ok(address) => {
             Ok(outcome_with_name(&context, Outcome::AddressChanged, address.to_string(), Page::Account).await)
         }
@@ -203,7 +204,7 @@ async fn load_delete(context: RequestContext) -> Answer<AnyView> {
 async fn delete(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let releases_address = fields.optional("release").is_some();
     if let Err(error) =
-        context.portal().delete_account(&context.visit, fields.required("address")?, releases_address).await
+        context.portal().accounts.delete(&context.visit, fields.required("address")?, releases_address).await
     {
         return show_on_account_page(&context, Err(error)).await;
     }

@@ -5,12 +5,13 @@ use leptos::prelude::*;
 use super::document::page;
 use super::views::outbox::{self, LetterView, OutboxView};
 use super::views::phone::{self, Actions, EntryMoves, EntryView, PhoneNote, PhoneView, WaitingCodes};
-use crate::portal::{Answer, Moves, PhoneCode};
+use crate::walkthrough::{Moves, PhoneCode};
 use crate::web::context::RequestContext;
 use crate::web::flash::Outcome;
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::Page;
 use crate::words::{outbox as outbox_words, phone as phone_words};
+use postern_core::engine::Answer;
 use postern_core::factor::{hotp, totp};
 use postern_core::model::{FactorId, Refusal, Timestamp};
 
@@ -31,7 +32,7 @@ pub fn outbox_page() -> impl IntoView {
 }
 
 async fn load_outbox(context: RequestContext) -> Answer<AnyView> {
-    let letters = context.portal().letters(&context.visit).await?.into_iter().map(|letter| LetterView {
+    let letters = context.portal().demo.outbox(&context.visit).await?.into_iter().map(|letter| LetterView {
         subject: letter.subject.expose().clone(),
         to: letter.to.to_string(),
         at: letter.written_at,
@@ -53,7 +54,7 @@ async fn load_phone(context: RequestContext) -> Answer<AnyView> {
     let portal = context.portal();
     let note = context.message(Page::Phone).await?;
     let state = context.state().await?;
-    let codes = portal.phone_codes(&context.visit).await?;
+    let codes = portal.demo.phone_codes(&context.visit).await?;
     let waits = |kind| {
         let mut waiting = state.factors().filter(|factor| factor.kind == kind && factor.confirmed_at.is_none());
         waiting.any(|factor| codes.iter().all(|code| code.factor != factor.id))
@@ -68,7 +69,7 @@ async fn load_phone(context: RequestContext) -> Answer<AnyView> {
             hotp: Page::Hotp.path(),
         },
         waiting: WaitingCodes { totp: waits(totp::KIND), hotp: waits(hotp::KIND) },
-        entries: codes.into_iter().map(|code| entry(code, portal.name(), state.now)).collect(),
+        entries: codes.into_iter().map(|code| entry(code, portal.backend.name(), state.now)).collect(),
         note: note.and_then(|note| match (note.done(), note.refusal()) {
             (Some(Outcome::Scanned), _) => Some(PhoneNote::Scanned),
             (_, Some(Refusal::NotEnrolled)) => Some(PhoneNote::NothingToScan),
@@ -94,17 +95,17 @@ fn entry(code: PhoneCode, issuer: &str, now: Timestamp) -> EntryView {
 }
 
 async fn scan(context: RequestContext, _: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().phone_scan(&context.visit).await?;
+    context.portal().demo.phone_scan(&context.visit).await?;
     Ok((Outcome::Scanned, Page::Phone))
 }
 
 async fn press(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().phone_press(&context.visit, entry_id(&fields)?).await?;
+    context.portal().demo.phone_press(&context.visit, entry_id(&fields)?).await?;
     Ok((Outcome::NoMessage, Page::Phone))
 }
 
 async fn forget(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().phone_forget(&context.visit, entry_id(&fields)?).await?;
+    context.portal().demo.phone_remove(&context.visit, entry_id(&fields)?).await?;
     Ok((Outcome::NoMessage, Page::Phone))
 }
 

@@ -12,13 +12,14 @@ use super::parts::{
     VisitorSession,
 };
 use super::views::message::{self as message_view, Message, MessageLinks};
-use crate::portal::{Answer, InternalError, UseCaseError, VisitState};
+use crate::holders::VisitState;
 use crate::web::context::{AppState, RequestContext};
 use crate::web::flash::Outcome;
 use crate::web::path::{API_REFERENCE, BEGIN_SESSION, END_SESSION, Page, SIGN_OUT, VAULT_MANIFEST};
 use crate::web::submission::provide_token;
 use crate::web::{refusal_mark, reply};
 use crate::words::{labels, shell};
+use postern_core::engine::{Answer, InternalError, UseCaseError};
 use postern_core::factor::email_code;
 use postern_core::model::{FactorKind, Refusal, Timestamp};
 use postern_core::rules::limits;
@@ -106,7 +107,7 @@ fn document(
         (words.api, Page::Clients),
     ];
     let frame = Frame {
-        name: app.portal.name(),
+        name: app.portal.backend.name(),
         title,
         assets: &app.assets,
         social_card: format!("{}{}", app.origin, app.assets.social_card),

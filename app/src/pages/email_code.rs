@@ -6,13 +6,15 @@ use super::document::{beside, next_step, page};
 use super::email_code_forms;
 use super::views::email_code::{Actions, EmailCodeView, SCRIPTS, Stage, email_code};
 use super::views::email_code_cards::{AddressForm, Sent};
+use crate::factors::email::EmailCode;
+use crate::holders::VisitState;
 use crate::letter::CodeForm;
-use crate::portal::{Answer, EmailCode, VisitState};
 use crate::web::context::RequestContext;
 use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::FormRoute;
 use crate::web::path::Page;
 use crate::words::email_code::{AddressWording, words};
+use postern_core::engine::Answer;
 use postern_core::factor::email_code::{KIND, Purpose};
 use postern_core::model::Refusal;
 
@@ -45,7 +47,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
     let portal = context.portal();
     let note = context.message(HERE).await?;
     let state = context.state().await?;
-    let waiting = portal.email_code(&context.visit, Purpose::Prove).await?;
+    let waiting = portal.email_codes.pending(&context.visit, Purpose::Prove).await?;
     let stage = stage(&state, waiting, note.as_ref())?;
     let actions = Actions { send: SEND, check: CHECK, resend: RESEND, another: ANOTHER };
     let next = next_step(&context, &state, HERE);

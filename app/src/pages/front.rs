@@ -6,10 +6,10 @@ use super::document::page;
 use super::overview;
 use super::views::front::{FrontView, front};
 use super::views::overview::SCRIPTS;
-use crate::portal::Answer;
 use crate::web::context::RequestContext;
 use crate::web::path::Page;
 use crate::words::front::words;
+use postern_core::engine::Answer;
 
 pub fn front_page() -> impl IntoView {
     page(Page::Overview, words().title, SCRIPTS, load)
@@ -20,7 +20,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
         return overview::load(context).await;
     }
     let view = FrontView {
-        portal: context.portal().name().to_owned(),
+        portal: context.portal().backend.name().to_owned(),
         is_signed_in: context.visit.is_signed_in(),
         sign_in: Page::SignIn.path(),
         account: Page::Account.path(),

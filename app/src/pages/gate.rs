@@ -5,7 +5,7 @@ use http::StatusCode;
 
 use super::notice::{Notice, StyledPage, render_notice};
 use crate::gate::{GateRefusal, LOOP_PERIOD, PassCookie, PassState, RETURN_ADDRESS_LIFETIME, ReturnAddress};
-use crate::portal::{Answer, InternalError, UseCaseError, VisitState};
+use crate::holders::VisitState;
 use crate::web::context::{AppState, RequestContext};
 use crate::web::flash::EchoedFields;
 use crate::web::path::Page;
@@ -13,6 +13,7 @@ use crate::web::reply::{INTENT, Intent, RefusedForm};
 use crate::words::gate::words;
 use crate::words::recovery;
 use postern_core::assurance;
+use postern_core::engine::{Answer, InternalError, UseCaseError};
 use postern_core::model::{Grade, Refusal, Timestamp};
 use postern_core::rules::gate::{Shortfall, Target, Unmatched};
 
@@ -39,13 +40,13 @@ pub async fn open_application(context: &RequestContext, ticket: Option<&str>, ha
     let (app, portal, visit) = (&context.app, context.portal(), &context.visit);
     let address = match ticket {
         Some(ticket) => app.gate.read_ticket(ticket),
-        None => portal.read_note::<ReturnAddress>(visit, RETURN).await?,
+        None => portal.notes.get::<ReturnAddress>(visit, RETURN).await?,
     };
     let Some((address, target)) = address.and_then(|address| address.target().map(|target| (address, target))) else {
         return Ok(notice(app, StatusCode::GONE, &expired(app)));
     };
     if !visit.is_signed_in() {
-        portal.leave_note_for(visit, RETURN, &address, RETURN_ADDRESS_LIFETIME).await?;
+        portal.notes.put_with_ttl(visit, RETURN, &address, RETURN_ADDRESS_LIFETIME).await?;
         context.set_return_page(Page::Gate).await?;
         return Ok(GatePage::Redirect(Page::SignIn));
     }
@@ -57,16 +58,16 @@ pub async fn open_application(context: &RequestContext, ticket: Option<&str>, ha
     };
     if let Some(PassCookie { domain, .. }) = &pass {
         // A valid pass that was worth too little is replaced by this one.
-        let last: Option<(Timestamp, String)> = portal.read_note(visit, ISSUED).await?;
+        let last: Option<(Timestamp, String)> = portal.notes.get(visit, ISSUED).await?;
         let is_lost = ticket.is_some() && address.pass != PassState::Valid;
         if is_lost && last.is_some_and(|(at, of)| at <= address.at && of == *domain) {
-            portal.delete_note(visit, ISSUED).await?;
+            portal.notes.delete(visit, ISSUED).await?;
             return Ok(notice(app, StatusCode::OK, &lost(&target, address.pass, has_pass)));
         }
-        portal.leave_note_for(visit, ISSUED, &(state.now, domain), LOOP_PERIOD).await?;
+        portal.notes.put_with_ttl(visit, ISSUED, &(state.now, domain), LOOP_PERIOD).await?;
     }
     if ticket.is_none() {
-        portal.delete_note(visit, RETURN).await?;
+        portal.notes.delete(visit, RETURN).await?;
     }
     let (href, pass) = match pass {
         Some(pass) if !app.gate.is_own(&pass.domain) => {
@@ -101,20 +102,20 @@ async fn refused(
         GateRefusal::Session(Shortfall::Fresh(grade)) => grade,
     };
     let portal = context.portal();
-    portal.leave_note_for(&context.visit, RETURN, address, RETURN_ADDRESS_LIFETIME).await?;
+    portal.notes.put_with_ttl(&context.visit, RETURN, address, RETURN_ADDRESS_LIFETIME).await?;
     let with = assurance::kinds_with_grade(state.holder(), needed);
     if with.is_empty() {
         return Ok(notice(app, StatusCode::FORBIDDEN, &add_factor(app, state, needed, target.host())));
     }
     let typed: EchoedFields = vec![("host".into(), target.host().to_owned())];
     let form = RefusedForm { path: Page::Gate.to_string(), runs_once: false, is_whole: false, page: Page::Gate, typed };
-    portal.leave_note(&context.visit, INTENT, &Intent { form, with, is_confirmed: false }).await?;
+    portal.notes.put(&context.visit, INTENT, &Intent { form, with, is_confirmed: false }).await?;
     Ok(GatePage::Redirect(Page::StepUp))
 }
 
 /// Returns the host of the application that the browser came from, if it was not led back yet.
 pub(super) async fn waiting_application(context: &RequestContext) -> Result<Option<String>, InternalError> {
-    let address: Option<ReturnAddress> = context.portal().read_note(&context.visit, RETURN).await?;
+    let address: Option<ReturnAddress> = context.portal().notes.get(&context.visit, RETURN).await?;
     Ok(address.and_then(|address| address.target()).map(|target| target.host().to_owned()))
 }
 

@@ -4,7 +4,8 @@ use leptos::prelude::*;
 
 use super::document::page;
 use super::views::keep::{KeepRefusal, KeepView, KeptState, KeptView, SCRIPTS, keep};
-use crate::portal::{Answer, ClaimableFactor, VisitState};
+use crate::account::ClaimableFactor;
+use crate::holders::VisitState;
 use crate::web::context::RequestContext;
 use crate::web::factor::{FactorCatalog, FactorDisplay};
 use crate::web::flash::{FlashMessage, Outcome};
@@ -12,6 +13,7 @@ use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::Page;
 use crate::web::reply::see_other;
 use crate::words::keep::words;
+use postern_core::engine::Answer;
 use postern_core::factor::email_code;
 use postern_core::model::{FactorId, Refusal};
 
@@ -35,7 +37,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
     }
     let state = context.state().await?;
     let note = context.message(HERE).await?;
-    let kept = portal.claimable_factors(visit, &state);
+    let kept = portal.accounts.claimable_factors(visit, &state);
     let mail_lately = kept.iter().any(|one| one.record.kind == email_code::KIND && one.lately);
     let address = state.address()?.map(|address| address.to_string());
     let refusal = match (note.as_ref().and_then(FlashMessage::refusal), &address) {
@@ -72,7 +74,7 @@ fn shown(claimable: ClaimableFactor, state: &VisitState, factors: &FactorCatalog
 async fn keep_visit(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let ticked: Result<Vec<FactorId>, _> = fields.all("keep").iter().map(|id| id.parse()).collect();
     let ticked = ticked.map_err(|_| Refusal::NotPassedLately)?;
-    let signed_in = context.portal().create_account_from_visit(&context.visit, &ticked).await?;
+    let signed_in = context.portal().accounts.create_from_visit(&context.visit, &ticked).await?;
     context.signed_in(signed_in).await?;
     Ok((Outcome::AccountMade, Page::Account))
 }

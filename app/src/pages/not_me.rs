@@ -6,13 +6,15 @@ use leptos::prelude::*;
 use super::activity::account_event_of;
 use super::document::page;
 use super::views::not_me::{NotMeView, SCRIPTS, Stage, not_me};
-use crate::portal::{Answer, ReportEffects, TicketDetails, UseCaseError};
+use crate::account::TicketDetails;
+use crate::holders::ReportEffects;
 use crate::web::context::{RequestContext, query};
 use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::{Page, REPORT_CHANGE, RESTORE_ADDRESS};
 use crate::web::reply::redirect_with_outcome;
 use crate::words::not_me::words;
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::figures;
 use postern_core::model::Refusal;
 
@@ -35,7 +37,7 @@ pub fn not_me_page() -> impl IntoView {
 async fn load(context: RequestContext) -> Answer<AnyView> {
     let (portal, visit) = (context.portal(), &context.visit);
     let (ticket, stage) = if let Some(ticket) = query("ticket") {
-        let stage = match portal.read_ticket(visit, &ticket).await {
+        let stage = match portal.reports.preview(visit, &ticket).await {
             Ok(TicketDetails { what, at, network, effects }) => {
                 Stage::Ask { what: account_event_of(what, words().a_factor), at, from: network, effects }
             }
@@ -47,13 +49,13 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
         (String::new(), dead_link(refusal))
     } else {
         // The result has no ticket in its URL. It is shown again if the page is reloaded.
-        let report: Option<(String, ReportEffects)> = portal.read_note(visit, REPORT).await?;
+        let report: Option<(String, ReportEffects)> = portal.notes.get(visit, REPORT).await?;
         report.map_or((String::new(), Stage::Expired), |(ticket, effects)| (ticket, Stage::Done(effects)))
     };
     let restore = match stage {
         Stage::Expired => None,
         _ if ticket.is_empty() => None,
-        _ => match portal.address_restore_requirement(visit, &ticket).await {
+        _ => match portal.reports.address_restore_requirement(visit, &ticket).await {
             Err(UseCaseError::Refused(_)) => None,
             other => other?,
         },
@@ -68,9 +70,9 @@ const fn dead_link(refusal: &Refusal) -> Stage {
 /// Restores the address, or continues on the sign-in page, which asks for an older factor.
 async fn restore_address(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let ticket = fields.text("ticket");
-    context.portal().address_restore_requirement(&context.visit, ticket).await?.ok_or(Refusal::TicketOver)?;
+    context.portal().reports.address_restore_requirement(&context.visit, ticket).await?.ok_or(Refusal::TicketOver)?;
     let context = context.start_over().await?;
-    match context.portal().begin_address_restore(&context.visit, ticket).await? {
+    match context.portal().reports.begin_address_restore(&context.visit, ticket).await? {
         Some(session) => context.save_session(&session).await?,
         None => _ = redirect_with_outcome(&context, Outcome::AddressRestored, Page::SignIn).await,
     }
@@ -78,16 +80,16 @@ async fn restore_address(context: RequestContext, fields: FormFields) -> Answer<
 }
 
 async fn report_unauthorized(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    let report = context.portal().report_unauthorized(&context.visit, fields.text("ticket")).await?;
+    let report = context.portal().reports.report(&context.visit, fields.text("ticket")).await?;
     // The report may also have ended the session of this browser. The result is then shown in a new session.
-    let context = if context.portal().load_visit_state(&context.visit).await.is_ok() {
+    let context = if context.portal().holders.load_visit_state(&context.visit).await.is_ok() {
         context
     } else {
         context.replace_with_visitor_session().await?
     };
     figures::follow_up(
         "report",
-        context.portal().leave_note(&context.visit, REPORT, &(fields.text("ticket"), report)).await,
+        context.portal().notes.put(&context.visit, REPORT, &(fields.text("ticket"), report)).await,
     );
     Ok((Outcome::NoMessage, HERE))
 }

@@ -37,7 +37,7 @@ pub struct StyledPage {
 }
 
 pub fn render_notice(app: &AppState, notice: &Notice) -> StyledPage {
-    let page = Document { language: language::current().tag(), portal: app.portal.name(), notice };
+    let page = Document { language: language::current().tag(), portal: app.portal.backend.name(), notice };
     let html = page.render().unwrap_or_default();
     // The text between the tags of the template's only style element.
     let style = html.split("style>").nth(1).and_then(|inside| inside.strip_suffix("</")).unwrap_or_default();

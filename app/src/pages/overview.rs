@@ -5,10 +5,10 @@ use leptos::prelude::*;
 use super::document::{cards, page, session_of};
 use super::session::START_OVER;
 use super::views::overview::{OverviewView, SCRIPTS, overview};
-use crate::portal::Answer;
 use crate::web::context::RequestContext;
 use crate::web::path::Page;
 use crate::words::overview::words;
+use postern_core::engine::Answer;
 
 pub fn walkthrough_page() -> impl IntoView {
     page(Page::Walkthrough, words().title, SCRIPTS, load)

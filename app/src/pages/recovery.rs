@@ -5,7 +5,6 @@ use leptos::prelude::*;
 
 use super::document::page;
 use super::parts::{Card, Heading, OneButton, Plain};
-use crate::portal::{Answer, UseCaseError};
 use crate::web::context::{RequestContext, query};
 use crate::web::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
@@ -13,6 +12,7 @@ use crate::web::path::{Page, RECOVER};
 use crate::web::reply::{leave_outcome, outcome_with_name};
 use crate::words::recovery::words;
 use crate::words::{challenge, message, not_me};
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::model::Refusal;
 
 pub(super) const KEEP_FACTOR: &str = "/forms/account/keep-factor";
@@ -34,7 +34,7 @@ pub fn recovery_page() -> impl IntoView {
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
     let ticket = query("ticket").unwrap_or_default();
-    let content = match context.portal().read_recovery_link(&ticket).await {
+    let content = match context.portal().sign_in.read_recovery_link(&ticket).await {
         Ok(address) => view! {
             <Heading title=words().title lede=(words().lede)(&address.masked()) />
             <Card>
@@ -56,9 +56,9 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
 /// Sends the email code and continues on the sign-in page.
 async fn recover(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let ticket = fields.text("ticket");
-    context.portal().read_recovery_link(ticket).await?;
+    context.portal().sign_in.read_recovery_link(ticket).await?;
     let context = context.start_over().await?;
-    match context.portal().begin_recovery(&context.visit, ticket).await {
+    match context.portal().sign_in.begin_recovery(&context.visit, ticket).await {
         Ok(_) => {}
         Err(UseCaseError::Refused(refusal)) => {
             let message = FlashMessage::new(FlashContent::Refused(refusal.into()), EchoedFields::new());
@@ -71,16 +71,16 @@ async fn recover(context: RequestContext, fields: FormFields) -> Answer<(Outcome
 
 async fn keep_factor(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let id = fields.text("factor").parse().map_err(|_| Refusal::NotEnrolled)?;
-    let name = context.portal().keep_factor(&context.visit, id).await?;
+    let name = context.portal().accounts.keep_factor(&context.visit, id).await?;
     Ok(outcome_with_name(&context, Outcome::FactorAdded, name, Page::Account).await)
 }
 
 async fn approve_key(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().approve_key(&context.visit, fields.text("fingerprint")).await?;
+    context.portal().accounts.approve_key(&context.visit, fields.text("fingerprint")).await?;
     Ok((Outcome::KeyApproved, Page::Account))
 }
 
 async fn release_address(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().release_former_address(&context.visit, fields.required("address")?).await?;
+    context.portal().accounts.release_former_address(&context.visit, fields.required("address")?).await?;
     Ok((Outcome::AddressReleased, Page::Account))
 }

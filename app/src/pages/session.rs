@@ -1,10 +1,10 @@
 //! The forms that end the session of a visitor.
 
-use crate::portal::Answer;
 use crate::web::context::RequestContext;
 use crate::web::flash::Outcome;
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::{END_SESSION, Page};
+use postern_core::engine::Answer;
 
 /// The target of the form that replaces the session with a new one.
 pub const START_OVER: &str = "/forms/session/start-over";
@@ -26,6 +26,6 @@ async fn end_session(context: RequestContext, _: FormFields) -> Answer<(Outcome,
 async fn start_over(context: RequestContext, _: FormFields) -> Answer<(Outcome, Page)> {
     let ended = context.visit.clone();
     context.replace_with_visitor_session().await?;
-    context.portal().leave(&ended).await?;
+    context.portal().holders.end_visit(&ended).await?;
     Ok((Outcome::NoMessage, context.app.walkthrough()))
 }

@@ -9,7 +9,7 @@ use super::parts::{NoteView, TRUST_FIELD};
 use super::views::email_code_cards::{Actions, AddressForm, Sent};
 use super::views::sign_in::{SCRIPTS, SignInView, Stage, sign_in};
 use crate::letter::CodeForm;
-use crate::portal::{Answer, SignIn, UseCaseError};
+use crate::sign_in::SignInOutcome;
 use crate::web::context::{RequestContext, query};
 use crate::web::factor::{FactorCatalog, SoleChallengeRequest};
 use crate::web::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
@@ -18,6 +18,7 @@ use crate::web::path::{Page, SIGN_OUT};
 use crate::web::reply::{leave_outcome, see_other};
 use crate::words::recovery;
 use crate::words::sign_in::{SignInWording, words};
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AssertionAnswer;
 use postern_core::factor::{is_second, recovery_codes};
@@ -89,8 +90,8 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
 
 async fn stage(context: &RequestContext, note: Option<&FlashMessage>) -> Answer<Stage> {
     let (portal, visit) = (context.portal(), &context.visit);
-    let (refusal, now) = (note.and_then(FlashMessage::refusal), portal.now());
-    if let Some(waiting) = portal.pending_sign_in_state(visit).await? {
+    let (refusal, now) = (note.and_then(FlashMessage::refusal), portal.backend.now());
+    if let Some(waiting) = portal.sign_in.pending(visit).await? {
         if waiting.needs_recovery {
             return Ok(Stage::NeedsRecovery { support: context.app.support.clone() });
         }
@@ -102,7 +103,7 @@ async fn stage(context: &RequestContext, note: Option<&FlashMessage>) -> Answer<
             mail_resend: RESEND,
         };
         let (choices, with) = (waiting.choices, query(WITH));
-        let trust_days = portal.browser_trust_days();
+        let trust_days = portal.sign_in.browser_trust_days();
         let page = ChallengePage { here: HERE, paths, choices, with, flash: note, mail: None, trust_days, now };
         let (address, challenge) = (waiting.address.to_string(), Box::new(challenge(context, page)));
         return Ok(Stage::Second { address, mail_at: waiting.proved_at, challenge });
@@ -112,7 +113,7 @@ async fn stage(context: &RequestContext, note: Option<&FlashMessage>) -> Answer<
         return Ok(Stage::NoAccount { address: address.to_owned(), support });
     }
     let typed = note.and_then(|note| note.typed("address"));
-    if let (Some(waiting), None) = (portal.email_code(visit, Purpose::SignIn).await?, typed) {
+    if let (Some(waiting), None) = (portal.email_codes.pending(visit, Purpose::SignIn).await?, typed) {
         return Ok(Stage::Sent(Sent::new(&waiting, note, now)));
     }
     let form = AddressForm::new(note, now, &SignInWording);
@@ -131,7 +132,7 @@ async fn stage(context: &RequestContext, note: Option<&FlashMessage>) -> Answer<
         origin: &context.app.origin,
     };
     let passkey = context.app.factors.iter().find_map(|factor| factor.sole_challenge(&request));
-    let creates_account = portal.is_sign_up_open();
+    let creates_account = portal.sign_in.is_sign_up_open();
     let has_factors = context.state().await?.enrolled().any(is_second);
     let save = (creates_account && has_factors).then(|| Page::Keep.path());
     Ok(Stage::Ask { form, passkey, creates_account, save })
@@ -147,7 +148,7 @@ async fn send(context: RequestContext, fields: FormFields) -> Answer<(Outcome, P
     if context.visit.session.pending.is_some() {
         abandon(&context).await?;
     }
-    context.portal().send_email_code(&context.visit, CodeForm::SignIn, address).await?;
+    context.portal().email_codes.send(&context.visit, CodeForm::SignIn, address).await?;
     Ok((Outcome::NoMessage, HERE))
 }
 
@@ -157,13 +158,13 @@ async fn by_passkey(context: RequestContext, fields: FormFields) -> Answer<(Outc
         return Ok((Outcome::AlreadySignedIn, Page::Account));
     }
     let answer = AssertionAnswer::read(fields.text("answer")).map_err(Refusal::BadAssertion)?;
-    let (_, signed_in) = context.portal().sign_in_with_passkey(&context.visit, &answer).await?;
+    let (_, signed_in) = context.portal().security_keys.sign_in_with_passkey(&context.visit, &answer).await?;
     context.signed_in(signed_in).await?;
     on(&context, Outcome::NoMessage).await
 }
 
 async fn resend(context: RequestContext, _: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().resend_email_code(&context.visit, CodeForm::SignIn).await?;
+    context.portal().email_codes.resend(&context.visit, CodeForm::SignIn).await?;
     Ok((Outcome::CodeSentAnew, HERE))
 }
 
@@ -174,20 +175,20 @@ async fn another(context: RequestContext, _: FormFields) -> Answer<(Outcome, Pag
 
 /// Gives up the sign-in that is in progress.
 async fn abandon(context: &RequestContext) -> Answer<()> {
-    let session = context.portal().abandon_sign_in(&context.visit).await?;
+    let session = context.portal().sign_in.cancel(&context.visit).await?;
     Ok(context.save_session(&session).await?)
 }
 
 async fn check(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let code = fields.code("code")?;
-    let waiting = context.portal().email_code(&context.visit, Purpose::SignIn).await?;
-    let signed_in = match context.portal().answer_sign_in_code(&context.visit, &code).await {
-        Ok(SignIn::Second(session)) => {
+    let waiting = context.portal().email_codes.pending(&context.visit, Purpose::SignIn).await?;
+    let signed_in = match context.portal().sign_in.verify_email_code(&context.visit, &code).await {
+        Ok(SignInOutcome::Second(session)) => {
             context.rotate_if_level_rose(true).await?;
             context.save_session(&session).await?;
             return Ok((Outcome::NoMessage, HERE));
         }
-        Ok(SignIn::In(signed_in)) => signed_in,
+        Ok(SignInOutcome::In(signed_in)) => signed_in,
         Err(error) => return no_account(&context, error, waiting.map(|waiting| waiting.to.to_string())).await,
     };
     let done = if signed_in.is_new { Outcome::AccountMade } else { Outcome::NoMessage };
@@ -207,7 +208,7 @@ async fn no_account(context: &RequestContext, error: UseCaseError, address: Opti
 /// Verifies the second factor.
 async fn answer(context: RequestContext, fields: FormFields, kind: FactorKind) -> Answer<(Outcome, Page)> {
     let (answer, trusts_browser) = (read_answer(&kind, &fields)?, fields.optional(TRUST_FIELD).is_some());
-    let signed_in = context.portal().answer_sign_in(&context.visit, &answer, trusts_browser).await?;
+    let signed_in = context.portal().sign_in.verify_second_factor(&context.visit, &answer, trusts_browser).await?;
     context.signed_in(signed_in).await?;
     let recovered = kind == recovery_codes::KIND;
     on(&context, if recovered { Outcome::RecoveryUsed } else { Outcome::NoMessage }).await

@@ -7,8 +7,8 @@ use super::document::page;
 use super::views::challenge::ChallengeView;
 use super::views::step_up::{SCRIPTS, Stage, StepUpView, step_up};
 use super::{account, app_password, confirmations, recovery};
+use crate::holders::VisitState;
 use crate::letter::CodeForm;
-use crate::portal::{Answer, UseCaseError, VisitState};
 use crate::web::context::{RequestContext, query};
 use crate::web::factor::FactorCatalog;
 use crate::web::flash::{FlashContent, FlashMessage, Outcome};
@@ -16,6 +16,7 @@ use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::{EXPORT_ACCOUNT, KEEP_RECOVERY_CODES, NEW_RECOVERY_CODES, Page};
 use crate::web::reply::{INTENT, Intent, RefusedForm, resume_after_step_up};
 use crate::words::step_up::{PendingAction, words};
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::email_code::{self, Purpose};
 use postern_core::factor::security_key;
 use postern_core::model::{FactorKind, Refusal};
@@ -49,7 +50,7 @@ pub fn step_up_page() -> impl IntoView {
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
     let (portal, visit) = (context.portal(), &context.visit);
-    let intent: Option<Intent> = portal.read_note(visit, INTENT).await?;
+    let intent: Option<Intent> = portal.notes.get(visit, INTENT).await?;
     let state = context.state().await?;
     if state.account().is_none() {
         return Err(Refusal::NoSession.into());
@@ -61,7 +62,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
     let has_unapproved_key = state.enrolled().any(|factor| factor.provenance.needs_approval);
     let needs_approved_key = has_unapproved_key && kinds == [security_key::KIND];
     let stage = match intent {
-        Some(Intent { form, is_confirmed: true, .. }) if portal.check_may_manage(visit, &state).is_ok() => {
+        Some(Intent { form, is_confirmed: true, .. }) if portal.holders.check_may_manage(visit, &state).is_ok() => {
             Stage::Confirmed(form)
         }
         _ => Stage::Ask(Box::new(ask(&context, &state, &kinds).await?)),
@@ -73,10 +74,10 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
 async fn ask(context: &RequestContext, state: &VisitState, kinds: &[FactorKind]) -> Answer<ChallengeView> {
     let (portal, visit) = (context.portal(), &context.visit);
     let note = context.message(HERE).await?;
-    let mut choices = portal.step_up_choices(state).await?;
+    let mut choices = portal.sign_in.step_up_choices(state).await?;
     choices.retain(|choice| kinds.is_empty() || kinds.contains(&choice.kind));
     let mail = match state.address()?.filter(|_| !state.has_second_factor()) {
-        Some(address) => Some((address, portal.email_code(visit, Purpose::Prove).await?)),
+        Some(address) => Some((address, portal.email_codes.pending(visit, Purpose::Prove).await?)),
         None => None,
     };
     let paths = Paths {
@@ -141,7 +142,7 @@ async fn stay(context: RequestContext, kind: FactorKind, outcome: Answer<(Outcom
 async fn answer(context: RequestContext, fields: FormFields, kind: FactorKind) -> Answer<(Outcome, Page)> {
     let passed = async {
         let answer = read_answer(&kind, &fields)?;
-        context.after(context.portal().answer_step_up(&context.visit, &answer).await?).await?;
+        context.after(context.portal().sign_in.step_up(&context.visit, &answer).await?).await?;
         Ok((Outcome::NoMessage, resume_after_step_up(&context).await))
     };
     let passed = passed.await;
@@ -151,7 +152,7 @@ async fn answer(context: RequestContext, fields: FormFields, kind: FactorKind) -
 async fn send(context: RequestContext, _: FormFields) -> Answer<(Outcome, Page)> {
     let sent = async {
         let address = context.state().await?.address()?.ok_or(Refusal::NoSession)?;
-        context.portal().send_email_code(&context.visit, CodeForm::StepUp, &address.to_string()).await?;
+        context.portal().email_codes.send(&context.visit, CodeForm::StepUp, &address.to_string()).await?;
         Ok((Outcome::NoMessage, HERE))
     };
     let sent = sent.await;
@@ -159,13 +160,13 @@ async fn send(context: RequestContext, _: FormFields) -> Answer<(Outcome, Page)>
 }
 
 async fn resend(context: RequestContext, _: FormFields) -> Answer<(Outcome, Page)> {
-    let sent = context.portal().resend_email_code(&context.visit, CodeForm::StepUp).await;
+    let sent = context.portal().email_codes.resend(&context.visit, CodeForm::StepUp).await;
     stay(context, email_code::KIND, sent.map(|_| (Outcome::CodeSentAnew, HERE))).await
 }
 
 async fn check(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let passed = async {
-        context.after(context.portal().answer_email_code(&context.visit, &fields.code("code")?).await?).await?;
+        context.after(context.portal().email_codes.verify(&context.visit, &fields.code("code")?).await?).await?;
         Ok((Outcome::NoMessage, resume_after_step_up(&context).await))
     };
     let passed = passed.await;

@@ -4,10 +4,10 @@ use leptos::prelude::*;
 
 use super::document::{page, without_session};
 use super::views::vault::{self, SCRIPTS, VaultView};
-use crate::portal::Answer;
 use crate::web::context::{AppState, RequestContext};
 use crate::web::path::Page;
 use crate::words::vault::words;
+use postern_core::engine::Answer;
 
 pub fn vault_page() -> impl IntoView {
     page(Page::Vault, words().title, SCRIPTS, load)
@@ -24,9 +24,9 @@ pub fn offline_vault_page(app: &AppState) -> String {
 
 fn view(app: &AppState) -> AnyView {
     let view = VaultView {
-        portal: app.portal.name().to_owned(),
+        portal: app.portal.backend.name().to_owned(),
         origin: app.origin.clone(),
-        now: app.portal.now(),
+        now: app.portal.backend.now(),
         unused_days: app.vaults.unused_days(),
     };
     vault::vault(view).into_any()

@@ -2,12 +2,12 @@
 
 use super::cards::{account_session, walk};
 use super::{at, document, label};
+use crate::factors::webauthn::PasskeyDetails;
 use crate::pages::parts::{FactorCardState, NoteView};
 use crate::pages::views::account::{
     self as view, AccountView, Actions, AddLink, AppPasswordRow, AppPasswordsView, ApplicationLink, BadName, CodesView,
     EventView, FactorView, RequiredView, SessionRow, TrustedRow,
 };
-use crate::portal::PasskeyDetails;
 use crate::web::flash::Outcome;
 use crate::words::account::{outcome, words};
 use crate::words::activity::AccountEvent as Event;

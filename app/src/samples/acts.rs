@@ -2,7 +2,9 @@
 
 use super::sign_in::{NOT_AN_ADDRESS, address_form, sent, too_many_sends, wrong_code};
 use super::{at, document, label};
+use crate::account::RestoreRequirement;
 use crate::factors::recovery::{self, RecoveryCodesView};
+use crate::holders::ReportEffects;
 use crate::pages::views::change_address::{self, ChangeAddressView};
 use crate::pages::views::delete_account::{self, DeleteAccountView};
 use crate::pages::views::email_code_cards::Actions;
@@ -10,7 +12,6 @@ use crate::pages::views::end_sessions::{self, EndSessionsView};
 use crate::pages::views::keep::{self, KeepRefusal, KeepView, KeptState, KeptView};
 use crate::pages::views::not_me::{self, NotMeView};
 use crate::pages::views::remove_factor::{self, RemoveFactorView};
-use crate::portal::{ReportEffects, RestoreRequirement};
 use crate::words::activity::AccountEvent;
 use crate::words::change_address::NewAddressWording;
 use crate::words::delete_account::DeleteWording;

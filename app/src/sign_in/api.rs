@@ -40,7 +40,7 @@ async fn begin(State(app): State<AppState>, Extension(visit): Extension<Visit>) 
     if visit.is_signed_in() {
         return Err(already_signed_in());
     }
-    Ok(Json(app.portal.begin_passkey_sign_in(&visit).await?))
+    Ok(Json(app.portal.security_keys.begin_passkey_sign_in(&visit).await?))
 }
 
 /// Sign in with a passkey
@@ -70,7 +70,7 @@ async fn finish(
     if visit.is_signed_in() {
         return Err(already_signed_in());
     }
-    let (id, signed_in) = app.portal.sign_in_with_passkey(&visit, &answer).await?;
+    let (id, signed_in) = app.portal.security_keys.sign_in_with_passkey(&visit, &answer).await?;
     session::replace(&stored, &change, &signed_in.session).await?;
     let device = browser::cookie(&signed_in.devices, app.is_https()).map(|cookie| (header::SET_COOKIE, cookie));
     Ok((HeaderMap::from_iter(device), Json(Verified { status: true, id: id.to_string() })))

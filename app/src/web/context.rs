@@ -15,11 +15,13 @@ use super::factor::FactorCatalog;
 use super::flash::FlashMessage;
 use super::path::Page;
 use super::session::{self, CookieChange};
+use crate::Services;
 use crate::clients::Clients;
 use crate::gate::Gate;
-use crate::portal::{Answer, InternalError, Passed, Portal, SignedIn, VisitState};
+use crate::holders::{Passed, SignedIn, VisitState};
 use crate::quorum::Quorum;
 use crate::vault::Vaults;
+use postern_core::engine::{Answer, InternalError};
 use postern_core::model::{Session, Visit};
 
 /// The key of the note with the message of the session's last form.
@@ -35,7 +37,7 @@ pub struct AppState(Arc<AppServices>);
 
 /// The use cases of all products, and the settings of the pages.
 pub struct AppServices {
-    pub portal: Arc<Portal>,
+    pub portal: Arc<Services>,
     pub clients: Clients,
     pub vaults: Vaults,
     pub quorum: Quorum,
@@ -152,7 +154,7 @@ impl RequestContext {
         Ok(Self { app, visit, stored, change, device_cookie: Arc::default(), loaded, has_left_message: Arc::default() })
     }
 
-    pub fn portal(&self) -> &Portal {
+    pub fn portal(&self) -> &Services {
         &self.app.portal
     }
 
@@ -161,7 +163,7 @@ impl RequestContext {
     pub async fn state(&self) -> Answer<Arc<VisitState>> {
         match &self.loaded {
             Some(LoadedState(state)) => Ok(Arc::clone(state)),
-            None => Ok(Arc::new(self.portal().load_visit_state(&self.visit).await?)),
+            None => Ok(Arc::new(self.portal().holders.load_visit_state(&self.visit).await?)),
         }
     }
 
@@ -169,12 +171,12 @@ impl RequestContext {
     /// a second request shows it too: after a double click, a reload or a change of the language.
     pub async fn leave_message(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
         self.has_left_message.store(true, Ordering::Relaxed);
-        self.portal().leave_note_for(&self.visit, MESSAGE, &(page, message), MESSAGE_LIFETIME).await
+        self.portal().notes.put_with_ttl(&self.visit, MESSAGE, &(page, message), MESSAGE_LIFETIME).await
     }
 
     /// Returns the message for a page.
     pub async fn message(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
-        let found: Option<(Page, FlashMessage)> = self.portal().read_note(&self.visit, MESSAGE).await?;
+        let found: Option<(Page, FlashMessage)> = self.portal().notes.get(&self.visit, MESSAGE).await?;
         Ok(found.filter(|(named, _)| *named == page).map(|(_, message)| message))
     }
 
@@ -183,7 +185,7 @@ impl RequestContext {
         if self.has_left_message.load(Ordering::Relaxed) {
             return Ok(());
         }
-        self.portal().delete_note(&self.visit, MESSAGE).await
+        self.portal().notes.delete(&self.visit, MESSAGE).await
     }
 
     /// Gives the session a new id if its level rose.
@@ -218,7 +220,7 @@ impl RequestContext {
 
     /// Ends the session, and everything enrolled in it if it is a visitor's.
     pub async fn end_session(&self) -> Answer<()> {
-        self.portal().leave(&self.visit).await?;
+        self.portal().holders.end_visit(&self.visit).await?;
         Ok(session::end(&self.stored, &self.change).await?)
     }
 
@@ -238,13 +240,13 @@ impl RequestContext {
 
     /// Ends this session, and returns the context of a new visitor's session under a new id.
     pub async fn start_over(&self) -> Answer<Self> {
-        self.portal().leave(&self.visit).await?;
+        self.portal().holders.end_visit(&self.visit).await?;
         self.replace_with_visitor_session().await
     }
 
     /// Replaces this session by that of a new visitor, and returns its context.
     pub async fn replace_with_visitor_session(&self) -> Answer<Self> {
-        let session = self.portal().begin_visit(self.visit.network).await?;
+        let session = self.portal().holders.begin_visit(self.visit.network).await?;
         session::replace(&self.stored, &self.change, &session).await?;
         Ok(Self { visit: Visit { session, ..self.visit.clone() }, loaded: None, ..self.clone() })
     }

@@ -7,7 +7,7 @@ use leptos::prelude::AnyView;
 
 use super::answer::AnswerState;
 use super::path::Page;
-use crate::portal::{Choice, FactorMethod};
+use crate::holders::{Choice, FactorMethod};
 use crate::words::labels::{self, FactorLabel};
 use crate::words::note::NoteView;
 use postern_core::factor::email_code;

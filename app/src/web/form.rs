@@ -17,7 +17,7 @@ use super::flash::{EchoedFields, FormRefusal, Outcome};
 use super::path::Page;
 use super::reply::{RefusedForm, redirect_with_outcome, refused};
 use super::submission::FIELD;
-use crate::portal::{Answer, UseCaseError};
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::figures;
 use postern_core::model::{Code, Refusal, Secret};
 

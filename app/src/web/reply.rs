@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::context::RequestContext;
 use super::flash::{EchoedFields, FlashContent, FlashMessage, FormRefusal, Outcome, shown_again};
 use super::path::Page;
-use crate::portal::InternalError;
+use postern_core::engine::InternalError;
 use postern_core::figures;
 use postern_core::model::{FactorKind, Refusal};
 use postern_core::port::WorkError;
@@ -63,7 +63,7 @@ pub async fn refused(context: &RequestContext, form: RefusedForm, refusal: FormR
     match refusal {
         FormRefusal::Shared(Refusal::StepUp { with }) => {
             let form = RefusedForm { typed: shown_again(form.typed), ..form };
-            context.portal().leave_note(&context.visit, INTENT, &Intent { form, with, is_confirmed: false }).await?;
+            context.portal().notes.put(&context.visit, INTENT, &Intent { form, with, is_confirmed: false }).await?;
             Ok(Page::StepUp)
         }
         // The session of an account has ended: the next request reports it.
@@ -98,14 +98,14 @@ pub struct Intent {
 /// Continues with the stored form after a factor was passed, and returns the page to go to. That page offers to send
 /// the form again or, if some fields were not stored, to fill it in again.
 pub async fn resume_after_step_up(context: &RequestContext) -> Page {
-    let taken = context.portal().take_note(&context.visit, INTENT).await;
+    let taken = context.portal().notes.take(&context.visit, INTENT).await;
     let intent: Option<Intent> = figures::follow_up("intent", taken).flatten();
     let Some(Intent { form, with, .. }) = intent else {
         return redirect_with_outcome(context, Outcome::SteppedUp, Page::Account).await;
     };
     if form.is_whole {
         let intent = Intent { form, with, is_confirmed: true };
-        figures::follow_up("intent", context.portal().leave_note(&context.visit, INTENT, &intent).await);
+        figures::follow_up("intent", context.portal().notes.put(&context.visit, INTENT, &intent).await);
         return Page::StepUp;
     }
     leave_outcome(context, form.page, &FlashMessage::new(FlashContent::Done(Outcome::SteppedUp), form.typed)).await;

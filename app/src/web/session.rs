@@ -15,7 +15,7 @@ use tower_sessions::session::{Error, Id};
 use tower_sessions::session_store;
 
 use super::path::Page;
-use crate::portal::InternalError;
+use postern_core::engine::InternalError;
 use postern_core::figures;
 use postern_core::model::{Session, SessionKind};
 use postern_core::port::StoreFault;

@@ -2,7 +2,7 @@
 
 use leptos::prelude::{provide_context, use_context};
 
-use crate::portal::Portal;
+use crate::Services;
 
 /// The name of the hidden field.
 pub const FIELD: &str = "submission";
@@ -12,8 +12,8 @@ pub const FIELD: &str = "submission";
 struct PageToken(String);
 
 /// Creates a token for the page that is about to be rendered.
-pub fn provide_token(portal: &Portal) {
-    provide_context(PageToken(portal.submission_token().as_str().to_owned()));
+pub fn provide_token(portal: &Services) {
+    provide_context(PageToken(portal.submissions.new_token().as_str().to_owned()));
 }
 
 /// Returns the token of the page that is being rendered; `None` if it was given none.

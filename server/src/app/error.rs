@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use postern_app::portal::OpenError;
+use postern_app::maintenance::OpenError;
 use postern_core::port::StoreFault;
 
 use crate::cli::health_check::NotAlive;

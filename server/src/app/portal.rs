@@ -2,8 +2,10 @@
 
 use std::sync::Arc;
 
+use postern_app::Services;
+use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
-use postern_app::portal::{self, Checked, OpenError, Portal, PortalServices, Settings};
+use postern_app::maintenance::{Checked, OpenError};
 use postern_core::seal::MasterBytes;
 
 use super::{Platform, ServeError};
@@ -21,7 +23,7 @@ pub(super) async fn masters(
     if let Some(masters) = config.known_master_keys()? {
         return Ok(masters);
     }
-    match portal::check(&*opened.store(), &[], None, platform.clock.now()).await {
+    match postern_app::maintenance::check(&*opened.store(), &[], None, platform.clock.now()).await {
         Ok(_) => Ok(config.master_keys(&*platform.entropy)?),
         Err(OpenError::NoMasterKey) => Err(config.no_master_keys().into()),
         Err(cannot) => Err(cannot.into()),
@@ -36,8 +38,8 @@ pub(super) async fn over(
     masters: &[MasterBytes],
     factors: &FactorModules,
     on_email_queued: Arc<dyn Fn() + Send + Sync>,
-) -> Result<Arc<Portal>, ServeError> {
-    let outside = PortalServices {
+) -> Result<Arc<Services>, ServeError> {
+    let outside = Adapters {
         store: opened.store(),
         clock: Arc::clone(&platform.clock),
         entropy: Arc::clone(&platform.entropy),
@@ -45,7 +47,7 @@ pub(super) async fn over(
         on_email_queued,
     };
     let settings = Settings { expected_store: store::read_marker(&config.data_dir)?, ..settings(config) };
-    let portal = Portal::open(outside, masters, settings, factors.methods()).await.map_err(|why| match why {
+    let portal = Services::open(outside, masters, settings, factors.methods()).await.map_err(|why| match why {
         OpenError::StoreEmptied(_) | OpenError::OtherStore { .. } => {
             ServeError::OtherStore { why, marker: store::marker_path(&config.data_dir) }
         }
@@ -54,16 +56,15 @@ pub(super) async fn over(
     Ok(Arc::new(portal))
 }
 
-/// Opens the portal for a command. Its emails are sent by the serving process, and only that one creates or upgrades a
+/// Opens the portal for a command. Its emails are sent by the serving process, and only that one creates a
 /// store.
-pub async fn portal(config: &Config) -> Result<Arc<Portal>, ServeError> {
+pub async fn portal(config: &Config) -> Result<Arc<Services>, ServeError> {
     let platform = Platform::default();
     let masters = config.known_master_keys()?.ok_or_else(|| config.no_master_keys())?;
     let opened = store::open(config).await?;
-    match portal::check(&*opened.store(), &masters, None, platform.clock.now()).await? {
+    match postern_app::maintenance::check(&*opened.store(), &masters, None, platform.clock.now()).await? {
         Checked::Empty => return Err(CommandError::EmptyStore.into()),
-        Checked::Opens { is_older: true, .. } => return Err(CommandError::OlderStore.into()),
-        Checked::Opens { is_older: false, .. } => {}
+        Checked::Opens { .. } => {}
     }
     portal_on(config, &opened, &masters).await
 }
@@ -73,7 +74,7 @@ pub async fn portal_on(
     config: &Config,
     opened: &OpenStore,
     masters: &[MasterBytes],
-) -> Result<Arc<Portal>, ServeError> {
+) -> Result<Arc<Services>, ServeError> {
     let platform = Platform::default();
     over(config, opened, &platform, masters, &factors(config, &platform), Arc::new(|| {})).await
 }

@@ -17,7 +17,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::Duration;
 
-use postern_app::portal::{BackupSealer, SAME_STORE};
+use postern_app::maintenance::{BackupSealer, SAME_STORE};
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock as _, Key, LogEntry};
 use serde::{Deserialize, Serialize};

@@ -24,8 +24,10 @@ use std::collections::BTreeMap;
 use std::io;
 
 use futures::TryStreamExt as _;
-use postern_app::portal::{Answer, Portal, Restorer};
+use postern_app::Services;
+use postern_app::maintenance::Restorer;
 use postern_app::vault::Vaults;
+use postern_core::engine::Answer;
 use postern_core::port::Clock as _;
 use tokio::sync::mpsc;
 
@@ -44,7 +46,7 @@ pub struct Contents {
 }
 
 /// Writes a backup to a file, which the caller then finishes.
-pub async fn write_file(portal: &Portal, file: &mut BackupFile, is_move: bool) -> io::Result<Contents> {
+pub async fn write_file(portal: &Services, file: &mut BackupFile, is_move: bool) -> io::Result<Contents> {
     let (sender, mut pieces) = mpsc::channel(1);
     let writing = async move { write(portal, &sender, is_move).await };
     // Owns the receiver, so that `writing` ends when the file cannot be written.
@@ -60,23 +62,23 @@ pub async fn write_file(portal: &Portal, file: &mut BackupFile, is_move: bool) -
 }
 
 /// Sends a backup in pieces.
-pub async fn write(portal: &Portal, pieces: &mpsc::Sender<Vec<u8>>, is_move: bool) -> Answer<Contents> {
-    let vaults = Vaults::new(portal.backend());
+pub async fn write(portal: &Services, pieces: &mpsc::Sender<Vec<u8>>, is_move: bool) -> Answer<Contents> {
+    let vaults = Vaults::new(portal.backend.clone());
     // Otherwise a scan could miss both forms of a vault that is converted meanwhile.
     vaults.convert_all_of_layout_1(SystemClock.now()).await?;
     let now = SystemClock.now();
-    let (position, values) = portal.backup().await?;
+    let (position, values) = portal.maintenance.backup().await?;
     let header = Header {
         version: env!("CARGO_PKG_VERSION").to_owned(),
         store_version: Restorer::STORE_VERSION,
         created: now.rfc3339(),
         created_at: now,
-        identity: portal.store_identity().to_owned(),
+        identity: portal.maintenance.store_identity().to_owned(),
         position,
         is_move,
     };
     let (mut encoder, head) = format::Encoder::begin(&header);
-    let (sealer, mut count, mut values) = (portal.backup_sealer(), 0, std::pin::pin!(values));
+    let (sealer, mut count, mut values) = (portal.maintenance.backup_sealer(), 0, std::pin::pin!(values));
     let master_keys = sealer.master_keys();
     let mut sealed = vec![0; master_keys.len()];
     // Sending fails only if the receiver has gone, who then knows that the backup is incomplete.

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::path::Path;
 
-use postern_app::portal::{SAME_STORE, is_account_key};
+use postern_app::maintenance::{SAME_STORE, is_account_key};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Key, LoadedRecord, LogEntry, Revision, StoredValue};
 

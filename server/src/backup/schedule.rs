@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::portal::Portal;
+use postern_app::Services;
 use postern_core::port::Clock as _;
 use url::Url;
 
@@ -25,7 +25,7 @@ const CHECK: Duration = Duration::from_mins(10);
 /// Makes backups of a portal, if that is configured.
 pub struct BackupSchedule {
     settings: Option<BackupSettings>,
-    portal: Arc<Portal>,
+    portal: Arc<Services>,
     figures: Option<PortalMetrics>,
     /// What the journal contains. Only the embedded store has one.
     recorded: Option<Recorded>,
@@ -36,11 +36,11 @@ impl BackupSchedule {
     pub fn new(
         settings: Option<BackupSettings>,
         opened: &OpenStore,
-        portal: Arc<Portal>,
+        portal: Arc<Services>,
         figures: Option<PortalMetrics>,
     ) -> io::Result<Self> {
         let recorded = settings.as_ref().zip(opened.last_commit()).map(|(settings, last)| {
-            let (journal, recorded) = Journal::start(&settings.folder, portal.backup_sealer(), last)?;
+            let (journal, recorded) = Journal::start(&settings.folder, portal.maintenance.backup_sealer(), last)?;
             opened.record_changes(Box::new(journal));
             Ok::<_, io::Error>(recorded)
         });
@@ -102,7 +102,7 @@ impl BackupSchedule {
             figures.record_backup(age);
         }
         let header = read_header(&newest).ok();
-        if header.as_ref().is_some_and(|header| header.identity != self.portal.store_identity()) {
+        if header.as_ref().is_some_and(|header| header.identity != self.portal.maintenance.store_identity()) {
             let why = "has backups of another portal; give each portal a folder of its own, or move them away";
             return Err(io::Error::other(format!("{} {why}", settings.folder.display())));
         }

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use std::io;
 use std::path::Path;
 
-use postern_app::portal::{self, Checked};
+use postern_app::maintenance::Checked;
 
 use crate::app::{Platform, ServeError};
 use crate::config::{CertificateFiles, CertificateSource, Config, Mail, TlsSettings};
@@ -49,7 +49,7 @@ pub async fn store(config: &Config) -> Result<String, ServeError> {
     let masters = config.known_master_keys()?.unwrap_or_default();
     let now = Platform::default().clock.now();
     let expected = store::read_marker(&config.data_dir)?;
-    let checked = portal::check(&*opened.store(), &masters, expected.as_deref(), now).await?;
+    let checked = postern_app::maintenance::check(&*opened.store(), &masters, expected.as_deref(), now).await?;
     let about = opened.about().await;
     let kind = if about.is_shared { "Redis" } else { "the embedded store" };
     let version = about.version.map(|version| format!(" {version}")).unwrap_or_default();
@@ -66,7 +66,7 @@ pub async fn store(config: &Config) -> Result<String, ServeError> {
 /// portal is running.
 async fn check_running_portal(config: &Config) -> Result<Option<String>, ServeError> {
     let masters = config.known_master_keys()?.unwrap_or_default();
-    let sealed = portal::seal_canary(&masters, &*Platform::default().entropy);
+    let sealed = postern_app::maintenance::seal_canary(&masters, &*Platform::default().entropy);
     let request = Request::Check { sealed };
     let replies = operator::ask(&config.data_dir, &request).await.map_err(operator::CommandError::Io)?;
     let Some(replies) = replies else { return Ok(None) };

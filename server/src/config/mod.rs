@@ -35,8 +35,8 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use ipnet::IpNet;
+use postern_app::admin::Admin;
 use postern_app::gate::GateSettings;
-use postern_app::portal::operator::Admin;
 use postern_core::model::Secret;
 use postern_core::rules::sign_up::SignUp;
 

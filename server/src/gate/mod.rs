@@ -26,7 +26,6 @@ use postern_app::gate::{
     COOKIE, GateRefusal, GateRequest, HAND_OVER, Identity, PassState, ProgramRefusal, START_COOKIE, UseCaseError,
 };
 use postern_app::pages;
-use postern_app::portal::{self};
 use postern_app::web::context::AppState;
 use postern_app::web::cookies;
 use postern_app::web::path::Page;
@@ -71,7 +70,7 @@ enum Decision {
     },
     /// Refused to a program with an app password.
     RefusedToProgram(Target, ProgramRefusal),
-    Failed(portal::UseCaseError),
+    Failed(postern_core::engine::UseCaseError),
 }
 
 /// A family of proxies.

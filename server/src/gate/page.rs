@@ -6,11 +6,11 @@ use axum::response::{IntoResponse, Redirect, Response};
 use http::header;
 use postern_app::gate::COOKIE;
 use postern_app::pages::{self, GatePage};
-use postern_app::portal::{Answer, UseCaseError};
 use postern_app::web::context::{AppState, RequestContext};
 use postern_app::web::path::Page;
 use postern_app::web::session::CookieChange;
 use postern_app::web::{browser, cookies};
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::model::{Network, Refusal, Visit};
 use tower_sessions::Session as StoredSession;
 

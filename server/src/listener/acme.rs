@@ -10,7 +10,9 @@ use instant_acme::{
     Account, AuthorizationStatus, CertificateIdentifier, ChallengeType, Identifier, NewAccount, NewOrder, Order,
     OrderStatus, RetryPolicy, SuggestedWindow,
 };
-use postern_app::portal::{AuthorityAccount, OrderedCertificate, Portal, UseCaseError};
+use postern_app::Services;
+use postern_app::maintenance::{AuthorityAccount, OrderedCertificate};
+use postern_core::engine::UseCaseError;
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Clock as _, Entropy as _};
 use rcgen::{CertificateParams, CustomExtension, KeyPair};
@@ -91,7 +93,7 @@ impl From<UseCaseError> for AcmeError {
 /// Orders and renews the certificate.
 pub struct CertificateOrders {
     pub settings: AcmeSettings,
-    pub portal: Arc<Portal>,
+    pub portal: Arc<Services>,
     pub current: Arc<CurrentCertificate>,
     pub suggestion: Option<Suggestion>,
     /// For the log line about a missing certificate.
@@ -132,7 +134,7 @@ impl CertificateOrders {
         let is_ours =
             |ordered: &OrderedCertificate| ordered.host == host && ordered.directory == self.settings.directory;
         let (mut is_valid, mut pause) = (false, ORDERS_APART);
-        if let Some(ordered) = self.portal.ordered_certificate().await?.filter(is_ours) {
+        if let Some(ordered) = self.portal.certificates.load().await?.filter(is_ours) {
             let certificate = parse(&ordered)?;
             is_valid = now < certificate.expires;
             if is_valid {
@@ -147,11 +149,11 @@ impl CertificateOrders {
                 return Ok(now.until(renewal).min(LOOK));
             }
         }
-        if self.portal.begin_certificate_order(pause).await? {
+        if self.portal.certificates.begin_order(pause).await? {
             tracing::info!(host, "ordering a certificate");
             let ordered = timeout(ORDER_LASTS, self.order(host)).await.map_err(|_| AcmeError::Late)??;
             let certificate = parse(&ordered)?;
-            self.portal.save_certificate(&ordered, pause_after(&certificate)).await?;
+            self.portal.certificates.save(&ordered, pause_after(&certificate)).await?;
             current.replace(certificate);
             return Ok(LOOK_WITHOUT);
         }
@@ -214,7 +216,7 @@ impl CertificateOrders {
             let mut challenge = challenge.ok_or_else(|| AcmeError::NoChallenge(host.to_owned(), port))?;
             let answer = challenge.key_authorization();
             let place = if over_tls { IN_HANDSHAKE } else { &challenge.token };
-            self.portal.save_certificate_challenge(place, answer.as_str()).await?;
+            self.portal.certificates.save_challenge(place, answer.as_str()).await?;
             challenge.set_ready().await?;
         }
         if order.poll_ready(&PATIENCE).await? != OrderStatus::Ready {
@@ -232,7 +234,7 @@ impl CertificateOrders {
             Some(path) => Account::builder_with_root(path)?,
             None => Account::builder()?,
         };
-        let known = self.portal.authority_account().await?.filter(|known| known.directory == *directory);
+        let known = self.portal.certificates.authority_account().await?.filter(|known| known.directory == *directory);
         if let Some(known) = known.filter(|_| !anew) {
             return Ok(builder.from_credentials(serde_json::from_str(known.credentials.expose())?).await?);
         }
@@ -241,7 +243,7 @@ impl CertificateOrders {
         let (account, credentials) = builder.create(&new, directory.clone(), None).await?;
         let credentials = Secret::new(serde_json::to_string(&credentials)?);
         let known = AuthorityAccount { directory: directory.clone(), credentials };
-        self.portal.save_authority_account(&known).await?;
+        self.portal.certificates.save_authority_account(&known).await?;
         Ok(account)
     }
 }
@@ -275,14 +277,14 @@ fn moment_in(window: &SuggestedWindow, random: u32) -> Timestamp {
 
 /// The answers to challenges in the handshake.
 pub struct HandshakeChallenges {
-    pub portal: Arc<Portal>,
+    pub portal: Arc<Services>,
     pub host: String,
 }
 
 #[async_trait]
 impl ChallengeSource for HandshakeChallenges {
     async fn answer(&self) -> Option<Arc<ServerConfig>> {
-        let answer = self.portal.certificate_challenge(IN_HANDSHAKE).await.ok()??;
+        let answer = self.portal.certificates.challenge(IN_HANDSHAKE).await.ok()??;
         proof(&self.host, &answer).inspect_err(|error| tracing::error!(error, "no proof for the authority")).ok()
     }
 }

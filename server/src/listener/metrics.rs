@@ -9,7 +9,7 @@ use axum::extract::State;
 use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use http::header::{CACHE_CONTROL, CONTENT_TYPE, X_CONTENT_TYPE_OPTIONS};
-use postern_app::portal::Portal;
+use postern_app::Services;
 use tokio::net::TcpListener;
 
 use crate::config::ConnectionLimits;
@@ -35,7 +35,7 @@ pub struct MetricsListener {
 #[derive(Clone)]
 pub struct Watched {
     pub mail: Arc<MailHealth>,
-    pub portal: Arc<Portal>,
+    pub portal: Arc<Services>,
     /// `None` when another subscriber writes the logs.
     pub telemetry: Option<Telemetry>,
 }
@@ -88,7 +88,7 @@ impl MetricsListener {
 async fn show(State(MetricsState { figures, watched }): State<MetricsState>) -> Response {
     let lost_lines = watched.telemetry.map_or(0, |telemetry| telemetry.lost_lines());
     figures.record(watched.mail.is_up(), lost_lines);
-    if let Some(time) = watched.portal.store_emptied_at() {
+    if let Some(time) = watched.portal.maintenance.store_emptied_at() {
         figures.record_emptied_store(time);
     }
     let headers = [

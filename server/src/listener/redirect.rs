@@ -9,7 +9,7 @@ use axum::middleware::map_response;
 use axum::response::{IntoResponse as _, Redirect, Response};
 use axum::routing::get;
 use http::{Method, StatusCode};
-use postern_app::portal::Portal;
+use postern_app::Services;
 use tokio::net::TcpListener;
 
 use crate::config::{ConnectionLimits, PublicOrigin};
@@ -20,7 +20,7 @@ use crate::http::headers;
 const CONNECTIONS: usize = 256;
 
 /// Redirects until `stop`.
-pub async fn serve(socket: TcpListener, origin: PublicOrigin, portal: Arc<Portal>, stop: impl Future<Output = ()>) {
+pub async fn serve(socket: TcpListener, origin: PublicOrigin, portal: Arc<Services>, stop: impl Future<Output = ()>) {
     let (bounds, proxies) = (Bounds::within_descriptors(CONNECTIONS), TrustedProxies::new(&[]));
     let router = Router::new()
         .route("/.well-known/acme-challenge/{token}", get(challenge).with_state(portal))
@@ -34,8 +34,8 @@ pub async fn serve(socket: TcpListener, origin: PublicOrigin, portal: Arc<Portal
 }
 
 /// Answers a challenge (RFC 8555 8.3).
-async fn challenge(State(portal): State<Arc<Portal>>, Path(token): Path<String>) -> Result<String, StatusCode> {
-    let answer = portal.certificate_challenge(&token).await.map_err(|_| StatusCode::SERVICE_UNAVAILABLE)?;
+async fn challenge(State(portal): State<Arc<Services>>, Path(token): Path<String>) -> Result<String, StatusCode> {
+    let answer = portal.certificates.challenge(&token).await.map_err(|_| StatusCode::SERVICE_UNAVAILABLE)?;
     answer.ok_or(StatusCode::NOT_FOUND)
 }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use postern_app::portal::Portal;
+use postern_app::Services;
 use postern_core::model::Letter;
 use postern_core::port::{DeliveryError, Mailer};
 
@@ -11,11 +11,11 @@ use super::Carrier;
 
 /// Delivers emails to the page `/outbox`.
 pub struct Outbox {
-    portal: Arc<Portal>,
+    portal: Arc<Services>,
 }
 
 impl Outbox {
-    pub const fn new(portal: Arc<Portal>) -> Self {
+    pub const fn new(portal: Arc<Services>) -> Self {
         Self { portal }
     }
 }
@@ -27,7 +27,7 @@ impl Mailer for Outbox {
             tracing::info!(to = ?letter.to, "the demo dropped an email that no session caused");
             return Ok(());
         }
-        self.portal.keep_letter(letter).await.map_err(|fault| DeliveryError::Transient(fault.to_string()))
+        self.portal.demo.deliver(letter).await.map_err(|fault| DeliveryError::Transient(fault.to_string()))
     }
 }
 

@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use postern_app::portal::{InternalError, Portal};
+use postern_app::Services;
+use postern_core::engine::InternalError;
 use postern_core::model::{Letter, Timestamp};
 use postern_core::port::{Lane, LeasedJob};
 
@@ -41,22 +42,22 @@ impl From<InternalError> for LetterError {
 }
 
 /// Decrypts the emails of a portal.
-pub struct PortalLetters(pub Arc<Portal>);
+pub struct PortalLetters(pub Arc<Services>);
 
 #[async_trait]
 impl LetterSource for PortalLetters {
     async fn open(&self, job: &LeasedJob) -> Result<Option<Letter>, LetterError> {
         if job.id.lane == Lane::Bulk
-            && let Some(until) = self.0.next_bulk_email_at().await?
+            && let Some(until) = self.0.emails.next_bulk_email_at().await?
         {
             return Err(LetterError::NotBefore(until));
         }
-        Ok(self.0.open_letter(job).await?)
+        Ok(self.0.emails.open_job(job).await?)
     }
 
     async fn sent(&self, job: &LeasedJob) {
         if job.id.lane == Lane::Bulk
-            && let Err(fault) = self.0.count_bulk().await
+            && let Err(fault) = self.0.emails.count_bulk().await
         {
             tracing::warn!(%fault, "a delivered email could not be counted");
         }

@@ -38,7 +38,7 @@ pub async fn answer(
     headers: HeaderMap,
 ) -> Result<Json<Arrival>, StatusCode> {
     let proof = headers.get(PROOF).and_then(|proof| BASE64URL_NOPAD.decode(proof.as_bytes()).ok());
-    if !proof.is_some_and(|proof| app.portal.opens_canary(&proof)) {
+    if !proof.is_some_and(|proof| app.portal.maintenance.opens_canary(&proof)) {
         return Err(StatusCode::NOT_FOUND);
     }
     let lines = headers.get_all(FORWARDED_FOR).iter();

@@ -49,13 +49,13 @@ pub async fn choose(
         match session::load(&stored).await? {
             Some(session) if session.kind == SessionKind::Account => {
                 let visit = Visit { session, network, browser: Browser::default() };
-                app.portal.choose_language(&visit, language).await
+                app.portal.accounts.set_language(&visit, language).await
             }
             _ => Ok(()),
         }
     };
     // Refusals are ignored: if the session of the account has ended, the language is still stored in the cookie.
-    if let Err(error @ postern_app::portal::UseCaseError::InternalError(_)) = chosen.await {
+    if let Err(error @ postern_core::engine::UseCaseError::InternalError(_)) = chosen.await {
         return outcome::error_page(&error, &app, "/");
     }
     let mut response = Redirect::to(page).into_response();

@@ -12,9 +12,9 @@ use http::{HeaderValue, StatusCode, header};
 use postern_app::api::{Problem, set_retry_after};
 use postern_app::pages::views::message::Message;
 use postern_app::pages::{self, StyledPage};
-use postern_app::portal::UseCaseError;
 use postern_app::web::context::AppState;
 use postern_app::web::reply::{FaultKind, FaultReport, REFERENCE};
+use postern_core::engine::UseCaseError;
 use postern_core::model::{Network, Refusal};
 use tracing::Instrument as _;
 
@@ -41,7 +41,7 @@ pub async fn layer(
         let (response, trouble) = watched(next.run(request)).await;
         let store_failed = trouble == Some(SessionStoreError::StoreFailed);
         let mut response = explain_error(response, store_failed, &app, &path, audience);
-        set_retry_after(&mut response, app.portal.now());
+        set_retry_after(&mut response, app.portal.backend.now());
         response.headers_mut().insert(request_id::HEADER, id.header());
         let (status, duration_ms) = (response.status().as_u16(), milliseconds(begun.elapsed()));
         tracing::info!(target: "postern::http", method, route, status, %network, duration_ms, "request");
@@ -162,7 +162,7 @@ pub fn page(message: &Message, status: StatusCode, app: &AppState, path: &str) -
 pub fn error_page(error: &UseCaseError, app: &AppState, path: &str) -> Response {
     match error {
         UseCaseError::Refused(Refusal::TooManySessions { until }) => {
-            let wait_secs = app.portal.now().secs_until(*until);
+            let wait_secs = app.portal.backend.now().secs_until(*until);
             page(&Message::TooMany { wait_secs }, StatusCode::TOO_MANY_REQUESTS, app, path)
         }
         UseCaseError::Refused(_) => page(&Message::Refused, StatusCode::FORBIDDEN, app, path),

@@ -15,12 +15,11 @@ use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use postern_app::api::media_type;
 use postern_app::pages::views::message::Message;
-use postern_app::portal::{
-    Answer, Begun, InternalError, LARGEST_OUTCOME, Lease, Submission, SubmissionToken, Submitter,
-};
+use postern_app::session::{Begun, LARGEST_OUTCOME, Lease, Submission, SubmissionToken, Submitter};
 use postern_app::web::context::AppState;
 use postern_app::web::session;
 use postern_app::web::submission::FIELD;
+use postern_core::engine::{Answer, InternalError};
 use postern_core::model::{Network, SessionHandle};
 use serde::{Deserialize, Serialize};
 use tower_sessions::SessionStore;
@@ -59,7 +58,7 @@ pub async fn layer<S: SessionStore + Clone>(
     let request = Request::from_parts(parts, Body::from(body.clone()));
     let Some(token) = token else { return next.run(request).await };
     let app = submissions.app.clone();
-    if token.is_too_old(app.portal.now()) {
+    if token.is_too_old(app.portal.backend.now()) {
         return outcome::page(&Message::PageTooOld, StatusCode::CONFLICT, &app, &path);
     }
     let submission = match submissions.submission(&headers, network, &path, &body).await {
@@ -129,18 +128,18 @@ impl<S: SessionStore + Clone> Submissions<S> {
         if !self.of_sessions {
             // Only the page that sends the form knows the token in its body. Cookies are ignored, since they may change
             // between two submissions.
-            return Ok(network.map(|network| portal.submission(Submitter::Network(network), path, body)));
+            return Ok(network.map(|network| portal.submissions.identify(Submitter::Network(network), path, body)));
         }
         let ids = self.ids(headers);
         for id in &ids {
             if let Some(handle) = self.live(id).await? {
-                portal.remember_submitter(&id.to_string(), handle).await?;
-                return Ok(Some(portal.submission(Submitter::Session(handle), path, body)));
+                portal.submissions.remember_submitter(&id.to_string(), handle).await?;
+                return Ok(Some(portal.submissions.identify(Submitter::Session(handle), path, body)));
             }
         }
         for id in &ids {
-            if let Some(handle) = portal.recall_submitter(&id.to_string()).await? {
-                return Ok(Some(portal.submission(Submitter::Session(handle), path, body)));
+            if let Some(handle) = portal.submissions.recall_submitter(&id.to_string()).await? {
+                return Ok(Some(portal.submissions.identify(Submitter::Session(handle), path, body)));
             }
         }
         Ok(None)
@@ -161,7 +160,7 @@ impl<S: SessionStore + Clone> Submissions<S> {
     async fn wait(&self, submission: &Submission) -> Answer<Begun> {
         let (times, pause) = POLL;
         for _ in 0..times {
-            match self.app.portal.begin_submission(submission).await? {
+            match self.app.portal.submissions.begin(submission).await? {
                 Begun::Running => tokio::time::sleep(pause).await,
                 begun => return Ok(begun),
             }
@@ -186,12 +185,12 @@ impl<S: SessionStore + Clone> Submissions<S> {
 async fn store_response(app: &AppState, submission: &Submission, lease: Lease, response: Response) -> Response {
     let status = response.status();
     if !(status.is_success() || status.is_redirection()) {
-        report(app.portal.give_up_submission(submission, lease).await);
+        report(app.portal.submissions.release(submission, lease).await);
         return response;
     }
     let fits = response.body().size_hint().exact().is_some_and(|size| size <= LARGEST_OUTCOME as u64);
     if !fits {
-        report(app.portal.finish_submission(submission, lease, None).await);
+        report(app.portal.submissions.finish(submission, lease, None).await);
         return response;
     }
     let (parts, body) = response.into_parts();
@@ -203,7 +202,7 @@ async fn store_response(app: &AppState, submission: &Submission, lease: Lease, r
     let text = String::from_utf8(body.to_vec()).ok();
     let kept = text.map(|body| StoredResponse { status: status.as_u16(), headers, body });
     let kept = kept.and_then(|kept| rmp_serde::to_vec_named(&kept).ok());
-    report(app.portal.finish_submission(submission, lease, kept.as_deref()).await);
+    report(app.portal.submissions.finish(submission, lease, kept.as_deref()).await);
     Response::from_parts(parts, Body::from(body))
 }
 

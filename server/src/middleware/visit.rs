@@ -9,13 +9,14 @@ use axum::response::{IntoResponse, Response};
 use http::{Method, StatusCode};
 use postern_app::api::Problem;
 use postern_app::api::ToProblem as _;
+use postern_app::holders::VisitState;
 use postern_app::pages::views::message::Message;
-use postern_app::portal::{Answer, UseCaseError, VisitState};
 use postern_app::web::browser;
 use postern_app::web::context::{AppState, LoadedState};
 use postern_app::web::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS};
 use postern_app::web::session::{self, CookieChange};
 use postern_app::words::language::{self, Locale};
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::figures;
 use postern_core::model::{Browser, Network, Refusal, Session, SessionKind, Visit};
 use tower_sessions::Session as StoredSession;
@@ -56,7 +57,7 @@ pub async fn layer(
     };
     // A page that was requested during an id rotation must not overwrite the browser's new cookie.
     if let Some(id) = presented_id.filter(|_| change.is_allowed() && request.method().is_safe()) {
-        match app.portal.was_just_rotated(&id.to_string()).await {
+        match app.portal.notes.was_just_rotated(&id.to_string()).await {
             Ok(true) => change.hold_back(),
             Ok(false) => {}
             Err(error) => return error_response(audience, &error.into(), &app, request.uri().path()),
@@ -72,7 +73,7 @@ pub async fn layer(
         None => next.run(request).await,
     };
     if let Some(id) = change.outgoing() {
-        figures::follow_up("id rotation marker", app.portal.mark_rotated(&id.to_string()).await);
+        figures::follow_up("id rotation marker", app.portal.notes.mark_rotated(&id.to_string()).await);
     }
     response
 }
@@ -112,9 +113,9 @@ async fn load_visit(
 ) -> Answer<Result<(Visit, Option<VisitState>), Message>> {
     let known = session::load(stored).await?;
     let kind = known.as_ref().map(|session| session.kind);
-    if let Some(session) = known.filter(|session| session.check_live(app.portal.now()).is_ok()) {
+    if let Some(session) = known.filter(|session| session.check_live(app.portal.backend.now()).is_ok()) {
         let visit = Visit { session, network, browser: browser.clone() };
-        match app.portal.admit(&visit).await {
+        match app.portal.holders.admit(&visit).await {
             Err(UseCaseError::Refused(_)) => {}
             state => return Ok(Ok((visit, state?))),
         }
@@ -123,7 +124,7 @@ async fn load_visit(
         return Ok(Err(if kind == Some(SessionKind::Account) { Message::SignedOut } else { Message::TimeOver }));
     };
     // A session id that the client sent is never used for a new session, which prevents session fixation.
-    let session = app.portal.begin_visit(network).await?;
+    let session = app.portal.holders.begin_visit(network).await?;
     match kind {
         Some(_) => session::replace(stored, change, &session).await?,
         None => session::begin(stored, change, &session).await?,

@@ -7,8 +7,9 @@ use std::time::Duration;
 
 use data_encoding::BASE64;
 use futures::TryStreamExt as _;
-use postern_app::clients::{Answer, ClientRefusal, Clients, Pair, UseCaseError};
-use postern_app::portal::{OLDER_KEYS_LAST, Portal, Resealed};
+use postern_app::Services;
+use postern_app::clients::{Answer, ClientRefusal, Pair, UseCaseError};
+use postern_app::maintenance::{OLDER_KEYS_LAST, Resealed};
 use postern_core::model::Refusal;
 use tokio::sync::mpsc;
 
@@ -21,7 +22,7 @@ const PASSES: usize = 5;
 
 /// Runs and logs a request. `user` is the caller according to the operating system. A long list is sent as several
 /// replies; see [`Reply::join`].
-pub async fn act(portal: &Arc<Portal>, request: &Request, user: &str, replies: mpsc::Sender<Reply>) {
+pub async fn act(portal: &Arc<Services>, request: &Request, user: &str, replies: mpsc::Sender<Reply>) {
     let outcome = attempt(portal, request, &replies).await;
     let (result, problem) = match &outcome {
         Ok(_) => ("done", None),
@@ -41,19 +42,19 @@ pub async fn act(portal: &Arc<Portal>, request: &Request, user: &str, replies: m
     let _ = replies.send(reply).await;
 }
 
-async fn attempt(portal: &Arc<Portal>, request: &Request, replies: &mpsc::Sender<Reply>) -> Answer<Reply> {
-    let clients = || Clients::new(Arc::clone(portal));
+async fn attempt(portal: &Arc<Services>, request: &Request, replies: &mpsc::Sender<Reply>) -> Answer<Reply> {
+    let clients = || portal.clients.clone();
     Ok(match request {
         Request::Check { sealed } => {
-            portal.ping_store().await?;
-            if sealed.as_ref().is_some_and(|sealed| portal.opens_canary(sealed)) {
+            portal.maintenance.ping_store().await?;
+            if sealed.as_ref().is_some_and(|sealed| portal.maintenance.opens_canary(sealed)) {
                 Reply::Done
             } else {
                 Reply::NotDone("it has another master key than this configuration".to_owned())
             }
         }
         Request::List => {
-            let mut pages = pin!(portal.accounts().await?);
+            let mut pages = pin!(portal.admin.list_accounts().await?);
             while let Some(page) = pages.try_next().await? {
                 if replies.send(Reply::Accounts(page)).await.is_err() {
                     break;
@@ -61,25 +62,24 @@ async fn attempt(portal: &Arc<Portal>, request: &Request, replies: &mpsc::Sender
             }
             Reply::Accounts(Vec::new())
         }
-        Request::Show { address } => Reply::Account(portal.account(address).await?),
-        Request::Why { address, from } => Reply::Why(portal.why(address, *from).await?),
-        Request::Unblock { address } => done(portal.unblock(address).await?),
-        Request::ResetFactors { address } => done(portal.reset_factors(address).await?),
-        Request::RecoveryLink { address } => Reply::RecoveryLink(portal.issue_recovery_link(address).await?),
-        Request::ApproveKey { address, fingerprint } => {
-            done(portal.approve_key_for_operator(address, fingerprint).await?)
+        Request::Show { address } => Reply::Account(portal.admin.account(address).await?),
+        Request::Why { address, from } => Reply::Why(portal.admin.diagnose(address, *from).await?),
+        Request::Unblock { address } => done(portal.admin.unblock(address).await?),
+        Request::ResetFactors { address } => done(portal.admin.reset_factors(address).await?),
+        Request::RecoveryLink { address } => Reply::RecoveryLink(portal.admin.issue_recovery_link(address).await?),
+        Request::ApproveKey { address, fingerprint } => done(portal.admin.approve_key(address, fingerprint).await?),
+        Request::RemoveFactor { address, id } => done(portal.admin.remove_factor(address, *id).await?),
+        Request::SetAddress { address, new_address } => done(portal.admin.set_address(address, new_address).await?),
+        Request::ReleaseAddress { address } => done(portal.admin.release_address(address).await?),
+        Request::EndSessions { address } => done(portal.admin.end_all_sessions(address).await?),
+        Request::Delete { address } => done(portal.admin.delete_account(address).await?),
+        Request::Invite { address, language } => Reply::Invited(portal.admin.invite(address, *language).await?),
+        Request::SetGroup { address, group, is_member } => {
+            done(portal.admin.set_group(address, group, *is_member).await?)
         }
-        Request::RemoveFactor { address, id } => done(portal.remove_factor_for_operator(address, *id).await?),
-        Request::SetAddress { address, new_address } => {
-            done(portal.set_address_for_operator(address, new_address).await?)
-        }
-        Request::ReleaseAddress { address } => done(portal.release_address(address).await?),
-        Request::EndSessions { address } => done(portal.end_all_sessions(address).await?),
-        Request::Delete { address } => done(portal.delete_for_operator(address).await?),
-        Request::Invite { address, language } => Reply::Invited(portal.invite(address, *language).await?),
-        Request::SetGroup { address, group, is_member } => done(portal.set_group(address, group, *is_member).await?),
         Request::ListGroups => {
-            let (mut groups, mut pages) = (BTreeMap::<_, BTreeSet<_>>::new(), pin!(portal.accounts().await?));
+            let (mut groups, mut pages) =
+                (BTreeMap::<_, BTreeSet<_>>::new(), pin!(portal.admin.list_accounts().await?));
             while let Some(page) = pages.try_next().await? {
                 for account in page {
                     for group in account.groups {
@@ -125,11 +125,11 @@ async fn attempt(portal: &Arc<Portal>, request: &Request, replies: &mpsc::Sender
 }
 
 /// Seals all records again, until a whole pass finds nothing to change. Only then nothing needs the older keys any more.
-async fn rotate_keys(portal: &Portal, drop_old: bool, replies: &mpsc::Sender<Reply>) -> Answer<Reply> {
+async fn rotate_keys(portal: &Services, drop_old: bool, replies: &mpsc::Sender<Reply>) -> Answer<Reply> {
     let grace = if drop_old { Duration::ZERO } else { OLDER_KEYS_LAST };
     let mut changed = 0;
     for _ in 0..PASSES {
-        let (mut pass, mut pages) = (Resealed::default(), pin!(portal.reseal(grace).await?));
+        let (mut pass, mut pages) = (Resealed::default(), pin!(portal.maintenance.reseal(grace).await?));
         while let Some(page) = pages.try_next().await? {
             pass += page;
             // Continues without its caller, who may have ended the command.
@@ -139,7 +139,7 @@ async fn rotate_keys(portal: &Portal, drop_old: bool, replies: &mpsc::Sender<Rep
         if pass.changed + pass.contended == 0 {
             // A damaged record is no reason to keep a leaked key.
             if drop_old || pass.unreadable == 0 {
-                portal.retire_older_keys(grace).await?;
+                portal.maintenance.retire_older_keys(grace).await?;
             }
             let total = Resealed { changed, newest: pass.newest.saturating_sub(changed), ..pass };
             return Ok(if drop_old { Reply::KeysDropped(total) } else { Reply::Resealed(total) });

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::Args;
-use postern_app::portal::Portal;
+use postern_app::Services;
 use postern_core::model::typed_text::token_chars;
 use postern_core::model::{ApiKey, ApiSecret, Secret};
 
@@ -40,7 +40,7 @@ impl ClientPair {
 pub async fn export<E: From<CommandError>>(
     config: &Config,
     pair: &ClientPair,
-    open_portal: impl AsyncFnOnce(&Config) -> Result<Arc<Portal>, E>,
+    open_portal: impl AsyncFnOnce(&Config) -> Result<Arc<Services>, E>,
 ) -> Result<(), E> {
     let request = Request::ExportClient { key: pair.api_key.clone(), secret: pair.secret()? };
     let mut replies = super::send(config, request, open_portal).await?;

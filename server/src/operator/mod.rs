@@ -14,7 +14,8 @@ mod text;
 use std::io::{self, BufRead, IsTerminal, Write};
 use std::sync::Arc;
 
-use postern_app::portal::{Portal, UseCaseError};
+use postern_app::Services;
+use postern_core::engine::UseCaseError;
 use tokio::sync::mpsc;
 
 use crate::config::Config;
@@ -52,8 +53,6 @@ pub enum CommandError {
     NoStore(String),
     #[error("the store is empty: no portal has run over it yet")]
     EmptyStore,
-    #[error("the store is of an older version: start this version of the portal first, which upgrades it")]
-    OlderStore,
     #[error(transparent)]
     Io(#[from] io::Error),
 }
@@ -72,7 +71,7 @@ impl From<UseCaseError> for CommandError {
 pub async fn run<E: From<CommandError>>(
     config: &Config,
     command: OperatorCommand,
-    open_portal: impl AsyncFnOnce(&Config) -> Result<Arc<Portal>, E>,
+    open_portal: impl AsyncFnOnce(&Config) -> Result<Arc<Services>, E>,
 ) -> Result<(), E> {
     let OperatorCommand { request, json, yes } = command;
     if !yes && let Some(act) = request.irreversible() {
@@ -102,7 +101,7 @@ pub async fn run<E: From<CommandError>>(
 pub async fn send<E: From<CommandError>>(
     config: &Config,
     request: Request,
-    open_portal: impl AsyncFnOnce(&Config) -> Result<Arc<Portal>, E>,
+    open_portal: impl AsyncFnOnce(&Config) -> Result<Arc<Services>, E>,
 ) -> Result<mpsc::Receiver<Reply>, E> {
     if !store::is_shared(config) {
         if let Some(replies) = ask(&config.data_dir, &request).await.map_err(CommandError::Io)? {

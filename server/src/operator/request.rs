@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;
 
+use postern_app::admin::{AccountLine, AccountView, Invited, IssuedRecoveryLink, Why};
 use postern_app::clients::{ClientLine, Imported, PortableClient, PortableUser};
-use postern_app::portal::Resealed;
-use postern_app::portal::operator::{AccountLine, AccountView, Invited, IssuedRecoveryLink, Why};
+use postern_app::maintenance::Resealed;
 use postern_core::model::{ApiKey, FactorId, GroupName, Language, MailAddress, Secret};
 use serde::{Deserialize, Serialize};
 use serde_json::json;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use data_encoding::BASE64;
 use nix::unistd::Uid;
-use postern_app::portal::Portal;
+use postern_app::Services;
 use postern_core::port::Clock as _;
 use tokio::sync::mpsc;
 
@@ -24,7 +24,7 @@ pub async fn save<E: From<CommandError>>(
     config: &Config,
     target: &Path,
     moves: bool,
-    open_portal: impl AsyncFn(&Config) -> Result<Arc<Portal>, E>,
+    open_portal: impl AsyncFn(&Config) -> Result<Arc<Services>, E>,
 ) -> Result<(), E> {
     let mut file = BackupFile::create(target, SystemClock.now()).map_err(CommandError::Io)?;
     let values = if moves {
@@ -62,11 +62,11 @@ async fn receive(mut replies: mpsc::Receiver<Reply>, file: &mut BackupFile) -> R
 
 /// Writes the backup of a move and marks the store as moved. The file gets its name only afterwards, so it never exists
 /// beside a store that can still change. Returns the number of values.
-async fn write_and_close(config: &Config, portal: &Portal, file: &mut BackupFile) -> Result<u64, CommandError> {
+async fn write_and_close(config: &Config, portal: &Services, file: &mut BackupFile) -> Result<u64, CommandError> {
     let contents = backup::write_file(portal, file, true).await?;
     // An instance may have started on Redis meanwhile.
     check_stopped(config).await?;
-    portal.mark_moved().await?;
+    portal.maintenance.mark_moved().await?;
     let user = process::own_user();
     tracing::info!(target: "postern::operator", command = "backup --move", user, result = "done", "command");
     println!("The store here is marked as moved, and no portal opens it any more.");

@@ -9,7 +9,7 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::portal::Portal;
+use postern_app::Services;
 use postern_core::model::Secret;
 use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use tokio::net::{UnixListener, UnixStream};
@@ -81,7 +81,7 @@ impl OperatorSocket {
     }
 
     /// Serves until `stop`, then lets commands in progress finish.
-    pub async fn serve(self, portal: Arc<Portal>, stop: impl Future<Output = ()>) {
+    pub async fn serve(self, portal: Arc<Services>, stop: impl Future<Output = ()>) {
         let mut stop = pin!(stop);
         let mut in_hand = JoinSet::new();
         loop {
@@ -121,7 +121,7 @@ fn listen(draft: &Path, path: &Path) -> io::Result<UnixListener> {
     Ok(listener)
 }
 
-async fn answer(stream: UnixStream, portal: Arc<Portal>) {
+async fn answer(stream: UnixStream, portal: Arc<Services>) {
     let user = stream.peer_cred().map_or_else(|_| "unknown".to_owned(), |peer| process::user_name(peer.uid()));
     let mut stream = BufReader::new(stream);
     let mut line = String::new();

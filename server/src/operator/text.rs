@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use postern_app::admin::{AccountLine, AccountView, FactorView, Reason, ShownAddress, Why};
 use postern_app::clients::ClientLine;
-use postern_app::portal::operator::{AccountLine, AccountView, FactorView, Reason, ShownAddress, Why};
-use postern_app::portal::{OLDER_KEYS_LAST, Resealed};
+use postern_app::maintenance::{OLDER_KEYS_LAST, Resealed};
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{GroupName, SendLimit};
 

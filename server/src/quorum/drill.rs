@@ -6,9 +6,9 @@ use axum::routing::get;
 use axum::{Extension, Router};
 use http::HeaderMap;
 use postern_app::pages::quorum::{self as pages, DrillAnswer, DrillForm, DrillOutcome, Flash, Over};
-use postern_app::portal::InternalError;
 use postern_app::quorum::DrillId;
 use postern_app::web::context::AppState;
+use postern_core::engine::InternalError;
 use postern_core::model::Network;
 
 use super::{Nothing, Typed, answer, append, cookie, page_of_form, redirect, redirect_with, shown};

@@ -13,10 +13,10 @@ use http::{HeaderMap, HeaderValue, StatusCode, Uri, header};
 use postern_app::pages::quorum::{
     self as pages, AskForm, AskOutcome, DealForm, Flash, Over, RedealForm, ShareForm, ShareOutcome, Shown, Viewer,
 };
-use postern_app::portal::InternalError;
 use postern_app::quorum::{SessionId, UseCaseError};
 use postern_app::web::context::AppState;
 use postern_app::web::path::Page;
+use postern_core::engine::InternalError;
 use postern_core::model::{Network, Secret};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
@@ -104,7 +104,7 @@ fn begun(asked: Result<AskOutcome, InternalError>, app: &AppState, from: Page) -
         Ok(AskOutcome::Refused(page)) => return answer(page),
         Err(error) => return outcome::error_page(&error.into(), app, from.path()),
     };
-    let lasts = app.portal.now().secs_until(asked.ends_at);
+    let lasts = app.portal.backend.now().secs_until(asked.ends_at);
     let path = path_of(&asked.id);
     redirect(&path, &[cookie::PRIVATE.set(&path, asked.private.expose(), lasts, app.is_https())])
 }

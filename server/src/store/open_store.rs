@@ -7,7 +7,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern_app::portal::Portal;
+use postern_app::Services;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock, Store, StoreFault};
 use tower_sessions::session::{Id, Record};
@@ -157,7 +157,7 @@ impl OpenStore {
 
     /// Returns the session store. Records are encrypted, and stored in Redis directly or in the embedded store through
     /// its port.
-    pub fn sessions(&self, portal: &Arc<Portal>, clock: &Arc<dyn Clock>) -> Sessions {
+    pub fn sessions(&self, portal: &Arc<Services>, clock: &Arc<dyn Clock>) -> Sessions {
         let Adapter::Redis(redis) = &self.adapter else { return Sessions::in_store(self.store(), portal, clock) };
         let records = RedisSessions::new(redis, Arc::clone(clock));
         match &self.figures {
@@ -234,11 +234,11 @@ pub struct Sessions(Arc<dyn SessionStore>);
 
 impl Sessions {
     /// Stores sessions in any store, through its port.
-    pub fn in_store(store: Arc<dyn Store>, portal: &Arc<Portal>, clock: &Arc<dyn Clock>) -> Self {
+    pub fn in_store(store: Arc<dyn Store>, portal: &Arc<Services>, clock: &Arc<dyn Clock>) -> Self {
         Self::sealed(PortSessions::new(store, Arc::clone(clock)), portal, clock)
     }
 
-    fn sealed(inner: impl SessionStore, portal: &Arc<Portal>, clock: &Arc<dyn Clock>) -> Self {
+    fn sealed(inner: impl SessionStore, portal: &Arc<Services>, clock: &Arc<dyn Clock>) -> Self {
         let seal = Arc::new(PortalSeal(Arc::clone(portal)));
         Self(Arc::new(SealedSessions::new(inner, seal, Arc::clone(clock))))
     }
@@ -264,15 +264,15 @@ impl SessionStore for Sessions {
 }
 
 /// Encrypts sessions with the keys of the portal.
-struct PortalSeal(Arc<Portal>);
+struct PortalSeal(Arc<Services>);
 
 impl SessionSeal for PortalSeal {
     fn seal(&self, plain: &[u8], place: &[u8; 16]) -> Vec<u8> {
-        self.0.seal_session(plain, place)
+        self.0.session_sealer.seal(plain, place)
     }
 
     fn open(&self, sealed: &[u8], place: &[u8; 16]) -> Option<Vec<u8>> {
-        self.0.open_session(sealed, place)
+        self.0.session_sealer.open(sealed, place)
     }
 }
 

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::portal::Portal;
+use postern_app::Services;
 
 use crate::telemetry::Telemetry;
 
@@ -11,13 +11,13 @@ use crate::telemetry::Telemetry;
 const LOOK: Duration = Duration::from_secs(5);
 
 /// Applies new filters until `stop`. Those from before the start of this process do not count.
-pub async fn follow(portal: Arc<Portal>, telemetry: Telemetry, stop: impl Future<Output = ()>) {
+pub async fn follow(portal: Arc<Services>, telemetry: Telemetry, stop: impl Future<Output = ()>) {
     let following = async {
-        let mut last = portal.now();
+        let mut last = portal.backend.now();
         loop {
             tokio::time::sleep(LOOK).await;
             // A fault of the store is reported elsewhere.
-            if let Ok(Some(set)) = portal.log_filter().await
+            if let Ok(Some(set)) = portal.admin.log_filter().await
                 && last < set.set_at
             {
                 last = set.set_at;

@@ -8,10 +8,11 @@ use std::time::Duration;
 
 use data_encoding::{BASE32_NOPAD, BASE64};
 use postern::platform::{SystemClock, SystemEntropy};
-use postern_app::clients::Clients;
+use postern_app::Services;
+use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
 use postern_app::letter::CodeForm;
-use postern_app::portal::{Portal, PortalServices, Settings, SignIn};
+use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{Browser, Code, Network, Secret, Timestamp, Visit};
 use postern_core::port::{Clock, Lane, Store};
@@ -56,9 +57,9 @@ impl Postern {
         self.redis.as_ref().expect("a portal over Redis").cli(&["dbsize"])
     }
 
-    async fn portal(&self) -> (Portal, Arc<dyn Store>) {
+    async fn portal(&self) -> (Services, Arc<dyn Store>) {
         let store = self.process.store().await;
-        let outside = PortalServices {
+        let outside = Adapters {
             store: Arc::clone(&store),
             clock: Arc::new(SystemClock),
             entropy: Arc::new(SystemEntropy),
@@ -66,7 +67,7 @@ impl Postern {
             on_email_queued: Arc::new(|| {}),
         };
         let portal =
-            Portal::open(outside, &[Secret::new(MASTER)], Settings::default(), FactorModules::built_in(1).methods())
+            Services::open(outside, &[Secret::new(MASTER)], Settings::default(), FactorModules::built_in(1).methods())
                 .await
                 .expect("it opens");
         (portal, store)
@@ -76,23 +77,25 @@ impl Postern {
     pub async fn with_ada(self) -> Self {
         let (portal, store) = self.portal().await;
         let now = SystemClock.now();
-        let session = portal.begin_visit(Network::LOCAL).await.expect("a session");
+        let session = portal.holders.begin_visit(Network::LOCAL).await.expect("a session");
         let browser = Browser { name: "Firefox on Linux".to_owned(), ..Browser::default() };
         let mut visit = Visit { session, network: Network::LOCAL, browser };
-        portal.send_email_code(&visit, CodeForm::SignIn, ADA).await.expect("a letter");
+        portal.email_codes.send(&visit, CodeForm::SignIn, ADA).await.expect("a letter");
         let until = now + Duration::from_mins(1);
         let job = store.lease(Lane::Urgent, until, SystemClock.now()).await.expect("a store").expect("a job");
         store.finish(job.id).await.expect("a store");
-        let letter = portal.open_letter(&job).await.expect("a letter").expect("something to say");
+        let letter = portal.emails.open_job(&job).await.expect("a letter").expect("something to say");
         let code = letter.text.expose().lines().find_map(|line| line.parse::<Code>().ok()).expect("a code");
-        let SignIn::In(inside) = portal.answer_sign_in_code(&visit, &code).await.expect("in") else { panic!("second") };
+        let SignInOutcome::In(inside) = portal.sign_in.verify_email_code(&visit, &code).await.expect("in") else {
+            panic!("second")
+        };
         visit.session = inside.session;
-        let enrolment = portal.begin_totp(&visit, Setting::default(), None).await.expect("an enrolment");
+        let enrolment = portal.totp.begin_enrolment(&visit, Setting::default(), None).await.expect("an enrolment");
         let secret = BASE32_NOPAD.decode(enrolment.provisioning.key.expose().as_bytes()).expect("base32");
         let app = State::new(Setting::default(), Secret::new(secret), String::new());
         let code = |digits: &str| digits.parse::<Code>().expect("a code");
         let right = app.code_at(SystemClock.now());
-        portal.answer_totp(&visit, &code(right.expose())).await.expect("it is right");
+        portal.totp.verify(&visit, &code(right.expose())).await.expect("it is right");
         let near = (-120..=120).step_by(30).map(|secs: i64| {
             let at = Timestamp::from_millis(now.as_millis() + secs * 1_000);
             app.code_at(at).expose().clone()
@@ -100,7 +103,7 @@ impl Postern {
         let near: Vec<_> = near.collect();
         let wrong = (0..20).map(|n| format!("{n:06}")).find(|code| !near.contains(code)).expect("one is wrong");
         for _ in 0..5 {
-            portal.answer_totp(&visit, &code(&wrong)).await.expect_err("wrong");
+            portal.totp.verify(&visit, &code(&wrong)).await.expect_err("wrong");
         }
         drop((portal, store));
         self
@@ -109,7 +112,7 @@ impl Postern {
     /// A service has a user with an authenticator app; answers its key and secret.
     pub async fn with_client(self) -> (Self, String, String) {
         let (portal, store) = self.portal().await;
-        let clients = Clients::new(Arc::new(portal));
+        let clients = portal.clients.clone();
         clients.ask_key(Network::LOCAL, ADA, None).await.expect("a letter");
         let key = clients.list().await.expect("a list").remove(0).key;
         let secret = clients.activate(Network::LOCAL, ADA, &key).await.expect("a secret").to_text().expose().clone();
@@ -122,7 +125,7 @@ impl Postern {
     /// Whether a key and a secret open anything, over a store that no portal has open.
     pub async fn knows(&self, key: &str, secret: &str) -> bool {
         let (portal, _store) = self.portal().await;
-        Clients::new(Arc::new(portal)).caller(Network::LOCAL, key, secret).await.is_ok()
+        portal.clients.clone().caller(Network::LOCAL, key, secret).await.is_ok()
     }
 
     /// A command with other settings: its status, and all that it says.

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;
 
 use super::verifier::{Unreadable, read, write};
-use crate::model::{FactorKind, FactorState, Grade, Holder, MailAddress, Secret, Timestamp};
+use crate::model::{FactorKind, FactorState, Grade, MailAddress, Secret, Timestamp};
 
 /// The name of this kind.
 pub const KIND: FactorKind = FactorKind::new("email");
@@ -97,35 +97,9 @@ impl State {
     }
 }
 
-/// Sets the name of the email factor to its address. Earlier versions allowed renaming it, and the API returns the
-/// name.
-pub fn name_email_factor(holder: &mut Holder) -> Result<(), Unreadable> {
-    for factor in holder.factors.iter_mut().filter(|factor| factor.kind == KIND) {
-        factor.name = State::read(&factor.state)?.address.to_string();
-    }
-    Ok(())
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::{FactorId, FactorRecord};
-
-    #[test]
-    fn email_factor_that_was_renamed_is_called_by_its_address() {
-        let address: MailAddress = "ada@example.org".parse().expect("an address");
-        let at = Timestamp::from_secs(1);
-        let record = FactorRecord::confirmed(
-            FactorId::from([1; 16]),
-            KIND,
-            "eve@example.org".to_owned(),
-            State { address }.write(),
-            at,
-        );
-        let mut holder = Holder { factors: vec![record], ..Holder::default() };
-        name_email_factor(&mut holder).expect("a readable state");
-        assert_eq!(holder.factors[0].name, "ada@example.org");
-    }
 
     #[test]
     fn codes_have_their_length_and_biased_numbers_are_drawn_again() {

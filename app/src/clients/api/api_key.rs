@@ -154,7 +154,7 @@ async fn activate(
         Some(_) => {
             // The secret is shown only once, so a fault must not keep it back.
             let created_at = clients.asked_at(&api_key).await.ok().flatten().map(Timestamp::rfc3339);
-            let activated_at = clients.portal.now().rfc3339();
+            let activated_at = clients.backend.now().rfc3339();
             Some(AboutApiKey { email, api_key_value: api_key, activated_at, created_at })
         }
         None => None,

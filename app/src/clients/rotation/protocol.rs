@@ -102,7 +102,7 @@ fn seal_keys(holder: &Caller, of: &Caller) -> Result<Vec<u8>, InternalError> {
 impl Clients {
     fn open_keys(&self, holder: &Caller, of: ClientId, sealed: &[u8]) -> Result<ClientKeys, InternalError> {
         let material = holder.keys.records.open(&place_of_keys(holder.client.id, of), sealed)?;
-        Ok(ClientKeys::new(material, &self.portal))
+        Ok(ClientKeys::new(material, &self.backend))
     }
 
     /// Does steps 1 to 3, as far as they are necessary. `taken_back` is a disabled target from which all records were
@@ -196,7 +196,7 @@ impl Clients {
         is_meant: impl Fn(&IncomingRotation) -> bool,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let mut update = self.portal.backend.records.update(&target.place, now);
+        let mut update = self.backend.records.update(&target.place, now);
         loop {
             let Some(mut client) = update.load::<Client>().await? else { return Ok(()) };
             if client.incoming.take_if(|mark| is_meant(mark)).is_none()

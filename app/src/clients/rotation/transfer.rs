@@ -54,7 +54,7 @@ impl Clients {
         began: Timestamp,
     ) -> Answer<(u64, u64)> {
         let name = kind.name(&transfer.from.client);
-        let slots = self.portal.backend.store.slots(&name, began).await?;
+        let slots = self.backend.store.slots(&name, began).await?;
         let moves = slots.into_iter().map(|slot| {
             let place = Key::new(slot, &name);
             async move {
@@ -85,8 +85,8 @@ impl Clients {
     }
 
     async fn move_one(&self, transfer: &Transfer<'_>, kind: UserKind, place: Key) -> Answer<()> {
-        let (now, store) = (self.now(), &self.portal.backend.store);
-        let left = Subject { portal: &self.portal, caller: transfer.from, place };
+        let (now, store) = (self.now(), &self.backend.store);
+        let left = Subject { factors: &self.holders.factors, caller: transfer.from, place };
         let Some(Marked { holder, subject, revision }) = self.mark(&left, now).await? else { return Ok(()) };
         // A rotation that is given up removes all marks. If this mark was set after that, it stays.
         if !self.is_under_way(transfer, now).await? {
@@ -154,8 +154,8 @@ impl Clients {
         now: Timestamp,
     ) -> Result<(), InternalError> {
         let name = kind.name(&source.client);
-        for slot in self.portal.backend.store.slots(&name, now).await? {
-            let waiting = Subject { portal: &self.portal, caller: source, place: Key::new(slot, &name) };
+        for slot in self.backend.store.slots(&name, now).await? {
+            let waiting = Subject { factors: &self.holders.factors, caller: source, place: Key::new(slot, &name) };
             self.unmark(&waiting, now).await?;
         }
         Ok(())
@@ -185,7 +185,7 @@ impl Clients {
         factor: &FactorKind,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let store = &self.portal.backend.store;
+        let store = &self.backend.store;
         let count = engine::tries(to, factor);
         let failures = store.throttle_state(&engine::tries(from, factor), now).await?.failures.min(MOST_COUNTED);
         let counted = if failures > 0 { store.throttle_state(&count, now).await?.failures } else { 0 };

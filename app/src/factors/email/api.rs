@@ -4,11 +4,12 @@ use postern_core::model::{Refusal, Visit};
 use tower_sessions::Session as StoredSession;
 
 use crate::api::prelude::*;
+use crate::factors::email::Sent;
 use crate::factors::oath::api::{Otp, Status, status_of};
 use crate::letter::CodeForm;
-use crate::portal::{Sent, UseCaseError};
 use crate::web::context::AppState;
 use crate::web::session::CookieChange;
+use postern_core::engine::UseCaseError;
 
 pub fn routes() -> OpenApiRouter<AppState> {
     OpenApiRouter::new().routes(routes!(send)).routes(routes!(verify))
@@ -57,8 +58,8 @@ async fn send(
     Extension(visit): Extension<Visit>,
     Json(SendOtp { email }): Json<SendOtp>,
 ) -> ApiResult<impl IntoResponse> {
-    let sent = app.portal.send_email_code(&visit, CodeForm::ConfirmAddress, &email).await?;
-    let now = app.portal.now();
+    let sent = app.portal.email_codes.send(&visit, CodeForm::ConfirmAddress, &email).await?;
+    let now = app.portal.backend.now();
     let Sent { to, ends, resend_at } = sent;
     let body =
         OtpSent { sent_to: to.masked(), expires_in: now.secs_until(ends), retry_after: now.secs_until(resend_at) };
@@ -89,9 +90,9 @@ async fn verify(
     stored: StoredSession,
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
-    let verified = app.portal.answer_email_code(&visit, &otp.code()?).await;
+    let verified = app.portal.email_codes.verify(&visit, &otp.code()?).await;
     // Once a new code can be requested, an exhausted one is reported as missing.
-    if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= app.portal.now())
+    if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= app.portal.backend.now())
     {
         return Err(Refusal::NoCodeAsked.into());
     }

@@ -1,3 +1,6 @@
 //! One-time codes sent by email.
 
 pub mod api;
+mod service;
+
+pub use service::{EmailCode, EmailCodes, Sent};

@@ -6,9 +6,10 @@ use tower_sessions::Session as StoredSession;
 
 use crate::api::prelude::*;
 use crate::factors::oath::api::{Algorithm, Begun, Otp, code, status_of};
-use crate::portal::{Answer, Passed};
+use crate::holders::Passed;
 use crate::web::context::AppState;
 use crate::web::session::CookieChange;
+use postern_core::engine::Answer;
 
 pub fn routes() -> OpenApiRouter<AppState> {
     OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify)).routes(routes!(resync))
@@ -75,7 +76,7 @@ async fn begin(
 ) -> ApiResult<impl IntoResponse> {
     let BeginHotp { algorithm, digits, initial_count, resync_threshold, account } = asked;
     let setting = Setting::choose(algorithm.as_deref(), digits, initial_count, resync_threshold)?;
-    let begun = app.portal.begin_hotp(&visit, setting, account.as_deref()).await?;
+    let begun = app.portal.hotp.begin_enrolment(&visit, setting, account.as_deref()).await?;
     let body = HotpBegun { begun: Begun::of(&begun.provisioning), counter: begun.setting.initial_count };
     Ok((StatusCode::CREATED, Json(body)))
 }
@@ -104,7 +105,7 @@ async fn verify(
     stored: StoredSession,
     Json(otp): Json<Otp>,
 ) -> HotpResult {
-    hotp_result(app.portal.answer_hotp(&visit, &otp.code()?).await, &app, &visit, &stored, &change).await
+    hotp_result(app.portal.hotp.verify(&visit, &otp.code()?).await, &app, &visit, &stored, &change).await
 }
 
 /// Two consecutive codes.
@@ -142,7 +143,7 @@ async fn resync(
     stored: StoredSession,
     Json(TwoOtps { otp, next_otp }): Json<TwoOtps>,
 ) -> HotpResult {
-    hotp_result(app.portal.resync_hotp(&visit, &code(&otp)?, &code(&next_otp)?).await, &app, &visit, &stored, &change)
+    hotp_result(app.portal.hotp.resync(&visit, &code(&otp)?, &code(&next_otp)?).await, &app, &visit, &stored, &change)
         .await
 }
 
@@ -169,7 +170,7 @@ async fn hotp_result(
     change: &CookieChange,
 ) -> HotpResult {
     let status = status_of(verified, stored, change).await?;
-    Ok(Json(Status { status, counter: app.portal.hotp_counter(visit).await? }))
+    Ok(Json(Status { status, counter: app.portal.hotp.counter(visit).await? }))
 }
 
 /// Remove the counter token
@@ -184,6 +185,6 @@ async fn hotp_result(
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]
 async fn remove(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> ApiResult<StatusCode> {
-    app.portal.remove_hotp(&visit).await?;
+    app.portal.hotp.remove(&visit).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -3,7 +3,7 @@
 
 pub mod api;
 mod page;
-mod use_cases;
+mod service;
 mod view;
 pub mod words;
 
@@ -11,14 +11,15 @@ use leptos::prelude::*;
 
 use super::FactorModule;
 use super::oath::challenge::code;
-use crate::portal::FactorMethod;
+use crate::holders::FactorMethod;
 use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay};
 use crate::web::form::FormRoute;
 use crate::web::path::Page;
 use crate::words::labels::FactorLabel;
 use postern_core::factor::hotp::Hotp;
 
-pub use use_cases::{HotpEnrolment, HotpStatus};
+pub use service::HotpService;
+pub use service::{HotpEnrolment, HotpStatus};
 
 #[cfg(test)]
 pub use page::{PAIR, content};

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::use_cases::HotpStatus;
+use super::service::HotpStatus;
 use super::view::resync;
 use super::words::{outcome, words};
 use crate::factors::oath::page::{self, PageState, after_code};
@@ -12,13 +12,13 @@ use crate::factors::oath::view::{
 use crate::factors::oath::words::{CodeSettings, CodeWording};
 use crate::pages::document;
 use crate::pages::parts::{Fact, TextField};
-use crate::portal::Answer;
 use crate::web::answer::AnswerState;
 use crate::web::context::RequestContext;
 use crate::web::flash::Outcome;
 use crate::web::form::{FormFields, FormResponse, FormRoute};
 use crate::web::path::Page;
 use crate::words::Message;
+use postern_core::engine::Answer;
 use postern_core::factor::hotp::{INITIAL_COUNT, KIND, RESYNC_THRESHOLD, Setting};
 use postern_core::factor::oath::Algorithm;
 use postern_core::model::{Hint, Refusal};
@@ -49,7 +49,7 @@ pub fn forms() -> Vec<FormRoute> {
 
 pub fn view() -> impl IntoView {
     document::page(HERE, words().label.name, SCRIPTS, |context| {
-        page::load(context, HERE, KIND, |context, state, page| Ok(content(&context.portal().hotp_status(state)?, page)))
+        page::load(context, HERE, KIND, |context, state, page| Ok(content(&context.portal().hotp.status(state)?, page)))
     })
 }
 
@@ -192,17 +192,17 @@ async fn begin(context: RequestContext, fields: FormFields) -> Answer<(Outcome, 
         fields.number("counter", INITIAL_COUNT)?,
         fields.number("look_ahead", RESYNC_THRESHOLD)?,
     )?;
-    context.portal().begin_hotp(&context.visit, setting, None).await?;
+    context.portal().hotp.begin_enrolment(&context.visit, setting, None).await?;
     Ok((Outcome::NoMessage, HERE))
 }
 
 async fn check(context: RequestContext, fields: FormFields) -> Answer<FormResponse> {
-    let passed = context.portal().answer_hotp(&context.visit, &fields.code("code")?).await?;
+    let passed = context.portal().hotp.verify(&context.visit, &fields.code("code")?).await?;
     after_code(&context, HERE, passed, Outcome::FactorVerified).await
 }
 
 async fn resynchronize(context: RequestContext, fields: FormFields) -> Answer<FormResponse> {
     let (code, next) = (fields.code("code")?, fields.code("next_code")?);
-    let passed = context.portal().resync_hotp(&context.visit, &code, &next).await?;
+    let passed = context.portal().hotp.resync(&context.visit, &code, &next).await?;
     after_code(&context, HERE, passed, Outcome::FactorInStep).await
 }

@@ -5,8 +5,9 @@ use postern_core::model::{Code, Refusal};
 use tower_sessions::Session as StoredSession;
 
 use crate::api::prelude::*;
-use crate::portal::{Answer, Passed, UseCaseError};
+use crate::holders::Passed;
 use crate::web::session::{self, CookieChange};
+use postern_core::engine::{Answer, UseCaseError};
 
 /// A one-time code.
 #[derive(Deserialize, ToSchema)]

@@ -3,8 +3,9 @@
 pub(crate) mod api;
 pub mod challenge;
 pub mod page;
-mod use_cases;
+mod service;
 pub mod view;
 pub mod words;
 
-pub use use_cases::NewSecret;
+pub use service::NewSecret;
+pub use service::OathEnrolments;

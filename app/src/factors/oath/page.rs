@@ -2,13 +2,13 @@
 
 use leptos::prelude::AnyView;
 
-use super::use_cases::only;
+use super::service::only;
 use super::view::Actions;
 use crate::factors::recovery::after_setup;
+use crate::holders::{Passed, VisitState};
 use crate::pages::confirmations::to_removal;
 use crate::pages::document::{beside, next_step};
 use crate::pages::parts::{Link, NoteView};
-use crate::portal::{Answer, Passed, VisitState};
 use crate::web::answer::AnswerState;
 use crate::web::context::RequestContext;
 use crate::web::flash::{FlashMessage, Outcome};
@@ -16,6 +16,7 @@ use crate::web::form::{FormResponse, FormRoute};
 use crate::web::path::Page;
 use crate::words::Message;
 use crate::words::refusals::{Wording, describe};
+use postern_core::engine::Answer;
 use postern_core::model::{FactorKind, NextTry, Refusal, Timestamp};
 
 /// The state of the page besides the factor itself.
@@ -71,7 +72,7 @@ pub async fn load(
     content: impl FnOnce(&RequestContext, &VisitState, &PageState) -> Answer<AnyView>,
 ) -> Answer<AnyView> {
     let flash = context.message(here).await?;
-    let (state, next) = (context.state().await?, context.portal().next_attempt(&context.visit, &kind).await?);
+    let (state, next) = (context.state().await?, context.portal().holders.next_attempt(&context.visit, &kind).await?);
     let done = flash.as_ref().and_then(FlashMessage::done);
     let (is_account, next_step) = (state.account().is_some(), next_step(&context, &state, here));
     let page = PageState { flash, next, now: state.now, is_account, next_step };
@@ -87,7 +88,7 @@ pub fn forms(actions: Actions, here: Page, kind: &FactorKind) -> Vec<FormRoute> 
         FormRoute::new(actions.start_over, here, move |context: RequestContext, _| {
             let kind = dropped.clone();
             async move {
-                context.portal().abandon_enrolment(&context.visit, &kind).await?;
+                context.portal().holders.abandon_enrolment(&context.visit, &kind).await?;
                 Ok((Outcome::NoMessage, here))
             }
         }),
@@ -95,7 +96,7 @@ pub fn forms(actions: Actions, here: Page, kind: &FactorKind) -> Vec<FormRoute> 
             let kind = renamed.clone();
             async move {
                 let factor = only(&*context.state().await?, &kind)?;
-                context.portal().rename_factor(&context.visit, factor, fields.text("name")).await?;
+                context.portal().holders.rename_factor(&context.visit, factor, fields.text("name")).await?;
                 Ok((Outcome::Renamed, here))
             }
         })
@@ -110,7 +111,7 @@ async fn remove(context: RequestContext, here: Page, kind: FactorKind) -> Answer
     if context.visit.is_signed_in() {
         return to_removal(&context, factor).await;
     }
-    context.portal().remove_factor(&context.visit, factor).await?;
+    context.portal().holders.remove_factor(&context.visit, factor).await?;
     Ok((Outcome::Removed, here))
 }
 

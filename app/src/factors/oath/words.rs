@@ -140,7 +140,7 @@ impl Wording for CodeWording {
     }
 
     fn bad_setting(&self, member: &str) -> Message {
-        if member == crate::portal::NAME_MEMBER { bad_name() } else { self.bad_setting.clone() }
+        if member == crate::holders::NAME_MEMBER { bad_name() } else { self.bad_setting.clone() }
     }
 }
 

@@ -2,7 +2,7 @@
 //! verifies them.
 
 mod page;
-mod use_cases;
+mod service;
 mod view;
 pub mod words;
 
@@ -11,25 +11,27 @@ use leptos::prelude::*;
 
 use super::FactorModule;
 use super::oath::view::code_hint;
+use crate::holders::{FactorMethod, Holders, Passed, VerificationRequest};
 use crate::pages::parts::{Note, PostForm, Submit, TextField};
-use crate::portal::{Answer, FactorMethod, Passed, Portal, VerificationRequest};
 use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay};
 use crate::web::form::FormRoute;
 use crate::words::challenge;
 use crate::words::labels::FactorLabel;
+use postern_core::engine::Answer;
 use postern_core::factor::recovery_codes::{RecoveryCode, RecoveryCodes};
 use postern_core::model::Refusal;
 
 pub use page::after_setup;
-pub use use_cases::NewRecoveryCodes;
+pub use service::NewRecoveryCodes;
+pub use service::RecoveryCodeService;
 #[cfg(test)]
 pub use view::{RecoveryCodesView, recovery_codes};
 
 #[async_trait]
 impl FactorMethod for RecoveryCodes {
-    async fn verify(&self, portal: &Portal, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
+    async fn verify(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
         let code: RecoveryCode = answer.parse().map_err(|_| Refusal::NotARecoveryCode)?;
-        portal.verify_recovery_code(request, &code).await
+        RecoveryCodeService::new(holders.clone()).verify(request, &code).await
     }
 }
 

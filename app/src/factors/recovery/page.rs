@@ -4,13 +4,13 @@
 use super::view::{self, RecoveryCodesView};
 use super::words::words;
 use crate::pages::document::render_form_page;
-use crate::portal::{Answer, UseCaseError};
 use crate::web::context::RequestContext;
 use crate::web::flash::Outcome;
 use crate::web::form::{FormFields, FormResponse, FormRoute};
 use crate::web::path::{KEEP_RECOVERY_CODES, NEW_RECOVERY_CODES, Page};
 use crate::web::reply::outcome_with_name;
 use leptos::prelude::IntoAny;
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::figures;
 use postern_core::model::{FactorId, Refusal, Secret};
 
@@ -26,12 +26,12 @@ async fn make(context: RequestContext, _: FormFields) -> Answer<FormResponse> {
 
 /// Creates ten codes and returns the only page that shows them. `added` is the name of the factor that was just added.
 async fn show_new_codes(context: &RequestContext, added: Option<String>) -> Answer<FormResponse> {
-    let renewed = context.portal().renew_recovery_codes(&context.visit).await?;
+    let renewed = context.portal().recovery_codes.generate(&context.visit).await?;
     let address = context.state().await?.address()?;
     let codes = renewed.codes.iter().map(|code| code.expose().clone()).collect();
     let view = RecoveryCodesView {
         codes: Secret::new(codes),
-        portal: context.portal().name().to_owned(),
+        portal: context.portal().backend.name().to_owned(),
         origin: context.app.origin.clone(),
         address: address.map(|address| address.to_string()).unwrap_or_default(),
         made: renewed.made_at,
@@ -48,7 +48,7 @@ async fn show_new_codes(context: &RequestContext, added: Option<String>) -> Answ
 /// none.
 pub async fn after_setup(context: &RequestContext, factor: FactorId) -> Answer<FormResponse> {
     // Loaded again, because the state of the request does not contain the new factor.
-    let state = context.portal().load_visit_state(&context.visit).await?;
+    let state = context.portal().holders.load_visit_state(&context.visit).await?;
     let name = state.enrolled().find(|record| record.id == factor).map(|record| record.name.clone());
     let name = name.unwrap_or_default();
     let next = outcome_with_name(context, Outcome::FactorAdded, name.clone(), HERE).await;
@@ -69,6 +69,6 @@ pub async fn after_setup(context: &RequestContext, factor: FactorId) -> Answer<F
 /// Replaces the old codes with new ones after the owner has confirmed that the new codes are saved.
 async fn keep(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let set = fields.text("set").parse().map_err(|_| Refusal::NotConfirmed)?;
-    context.portal().keep_recovery_codes(&context.visit, set).await?;
+    context.portal().recovery_codes.activate(&context.visit, set).await?;
     Ok((Outcome::CodesRenewed, HERE))
 }

@@ -65,7 +65,8 @@ async fn begin(
     Json(asked): Json<BeginTotp>,
 ) -> ApiResult<impl IntoResponse> {
     let setting = Setting::choose(asked.algorithm.as_deref(), asked.digits, asked.interval)?;
-    let begun = app.portal.begin_named_totp(&visit, setting, asked.account.as_deref(), asked.name.as_deref()).await?;
+    let begun =
+        app.portal.totp.begin_named_enrolment(&visit, setting, asked.account.as_deref(), asked.name.as_deref()).await?;
     Ok((StatusCode::CREATED, Json(Begun::of(&begun.provisioning))))
 }
 
@@ -93,7 +94,7 @@ async fn verify(
     stored: StoredSession,
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
-    let verified = app.portal.answer_totp(&visit, &otp.code()?).await;
+    let verified = app.portal.totp.verify(&visit, &otp.code()?).await;
     Ok(Json(Status { status: status_of(verified, &stored, &change).await? }))
 }
 
@@ -109,6 +110,6 @@ async fn verify(
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]
 async fn remove(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> ApiResult<StatusCode> {
-    app.portal.remove_totp(&visit).await?;
+    app.portal.totp.remove(&visit).await?;
     Ok(StatusCode::NO_CONTENT)
 }

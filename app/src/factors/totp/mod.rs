@@ -2,14 +2,14 @@
 
 pub mod api;
 mod page;
-mod use_cases;
+mod service;
 pub mod words;
 
 use leptos::prelude::*;
 
 use super::FactorModule;
 use super::oath::challenge::code;
-use crate::portal::FactorMethod;
+use crate::holders::FactorMethod;
 use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay};
 use crate::web::form::FormRoute;
 use crate::web::path::Page;
@@ -17,7 +17,8 @@ use crate::words::labels::FactorLabel;
 use postern_core::factor::totp::Totp;
 use postern_core::rules::limits;
 
-pub use use_cases::{EnrolledApp, TotpEnrolment, TotpStatus};
+pub use service::TotpService;
+pub use service::{EnrolledApp, TotpEnrolment, TotpStatus};
 
 #[cfg(test)]
 pub use page::content;

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use super::use_cases::TotpStatus;
+use super::service::TotpStatus;
 use super::words::{outcome, words};
 use crate::factors::oath;
 use crate::factors::oath::page::{self, PageState, after_code};
@@ -12,11 +12,11 @@ use crate::factors::oath::view::{
 use crate::factors::oath::words::{CodeSettings, CodeWording};
 use crate::pages::document;
 use crate::pages::parts::{AtEnd, Countdown, Disclosure, Kind, PostForm, Submit, TextField};
-use crate::portal::Answer;
 use crate::web::context::RequestContext;
 use crate::web::flash::Outcome;
 use crate::web::form::{FormFields, FormResponse, FormRoute};
 use crate::web::path::Page;
+use postern_core::engine::Answer;
 use postern_core::factor::oath::Algorithm;
 use postern_core::factor::totp::{KIND, Setting};
 use postern_core::model::{Hint, Refusal, Timestamp};
@@ -43,7 +43,7 @@ pub fn forms() -> Vec<FormRoute> {
 
 pub fn view() -> impl IntoView {
     document::page(HERE, words().label.name, SCRIPTS, |context| {
-        page::load(context, HERE, KIND, |context, state, page| Ok(content(&context.portal().totp_status(state)?, page)))
+        page::load(context, HERE, KIND, |context, state, page| Ok(content(&context.portal().totp.status(state)?, page)))
     })
 }
 
@@ -177,15 +177,15 @@ fn wording(setting: Setting) -> CodeWording {
 async fn begin(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let (digits, period) = (fields.number("digits", "digits")?, fields.number("period", "interval")?);
     let setting = Setting::choose(fields.optional("algorithm"), digits, period)?;
-    context.portal().begin_named_totp(&context.visit, setting, None, fields.optional("app")).await?;
+    context.portal().totp.begin_named_enrolment(&context.visit, setting, None, fields.optional("app")).await?;
     Ok((Outcome::NoMessage, HERE))
 }
 
 async fn check(context: RequestContext, fields: FormFields) -> Answer<FormResponse> {
-    let passed = context.portal().answer_totp(&context.visit, &fields.code("code")?).await?;
+    let passed = context.portal().totp.verify(&context.visit, &fields.code("code")?).await?;
     // Another app may still wait for its first code.
     let is_other = !passed.confirmed_now
-        && matches!(context.portal().totp_status(&*context.state().await?)?, TotpStatus::Waiting(_));
+        && matches!(context.portal().totp.status(&*context.state().await?)?, TotpStatus::Waiting(_));
     let again = if is_other { Outcome::OtherAppVerified } else { Outcome::FactorVerified };
     after_code(&context, HERE, passed, again).await
 }

@@ -8,9 +8,9 @@ use tower_sessions::Session as StoredSession;
 use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationResponseJSON, RequestOptions};
 use crate::api::prelude::*;
 use crate::factors::webauthn::KeyAdded;
-use crate::portal::Answer;
 use crate::web::context::AppState;
 use crate::web::session::{self, CookieChange};
+use postern_core::engine::Answer;
 
 pub fn routes() -> OpenApiRouter<AppState> {
     OpenApiRouter::new()
@@ -51,7 +51,7 @@ async fn begin_registration(
     Extension(visit): Extension<Visit>,
     Json(BeginRegistration { name }): Json<BeginRegistration>,
 ) -> ApiResult<impl IntoResponse> {
-    let options = app.portal.begin_registration(&visit, name.as_deref()).await?;
+    let options = app.portal.security_keys.begin_registration(&visit, name.as_deref()).await?;
     Ok(Json(options))
 }
 
@@ -90,7 +90,7 @@ async fn finish_registration(
     stored: StoredSession,
     Json(answer): Json<RegistrationAnswer>,
 ) -> ApiResult<impl IntoResponse> {
-    let added = app.portal.finish_registration(&visit, &answer, None).await?;
+    let added = app.portal.security_keys.finish_registration(&visit, &answer, None).await?;
     session::rotate_after_rise(added.rose, &stored, &change).await?;
     let KeyAdded { id, name, .. } = added;
     Ok((StatusCode::CREATED, Json(Named { id: id.to_string(), name })))
@@ -114,7 +114,7 @@ async fn begin_authentication(
     State(app): State<AppState>,
     Extension(visit): Extension<Visit>,
 ) -> ApiResult<impl IntoResponse> {
-    Ok(Json(app.portal.begin_authentication(&visit).await?))
+    Ok(Json(app.portal.security_keys.begin_authentication(&visit).await?))
 }
 
 /// The verified key.
@@ -153,7 +153,7 @@ async fn finish_authentication(
     stored: StoredSession,
     Json(answer): Json<AssertionAnswer>,
 ) -> ApiResult<impl IntoResponse> {
-    let passed = app.portal.finish_authentication(&visit, &answer).await?;
+    let passed = app.portal.security_keys.finish_authentication(&visit, &answer).await?;
     session::rotate_after_rise(passed.rose, &stored, &change).await?;
     Ok(Json(Verified { status: true, id: passed.factor.to_string() }))
 }
@@ -191,7 +191,7 @@ async fn rename(
     Json(Rename { name }): Json<Rename>,
 ) -> ApiResult<impl IntoResponse> {
     let id = key(&id)?;
-    let name = app.portal.rename_key(&visit, id, &name).await?;
+    let name = app.portal.security_keys.rename(&visit, id, &name).await?;
     Ok(Json(Named { id: id.to_string(), name }))
 }
 
@@ -212,7 +212,7 @@ async fn remove(
     Extension(visit): Extension<Visit>,
     Path(id): Path<String>,
 ) -> ApiResult<StatusCode> {
-    app.portal.remove_key(&visit, key(&id)?).await?;
+    app.portal.security_keys.remove(&visit, key(&id)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -263,7 +263,7 @@ async fn list_vault_keys(
     State(app): State<AppState>,
     Extension(visit): Extension<Visit>,
 ) -> ApiResult<impl IntoResponse> {
-    let keys = app.portal.vault_keys(&visit).await?;
+    let keys = app.portal.security_keys.vault_keys(&visit).await?;
     Ok(Json(VaultKeys { keys: keys.into_iter().map(VaultKey::from).collect() }))
 }
 
@@ -304,6 +304,6 @@ async fn store_vault_id(
 ) -> ApiResult<StatusCode> {
     let wrapped = wrapped_vault_id.0.try_into();
     let wrapped = wrapped.map_err(|_| Refusal::BadSetting("wrapped_vault_id".to_owned()))?;
-    app.portal.store_vault_id(&visit, &credential_id.0, wrapped).await?;
+    app.portal.security_keys.store_vault_id(&visit, &credential_id.0, wrapped).await?;
     Ok(StatusCode::NO_CONTENT)
 }

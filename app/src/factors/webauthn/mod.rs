@@ -13,18 +13,20 @@ use async_trait::async_trait;
 use leptos::prelude::*;
 
 use super::FactorModule;
+use crate::holders::{FactorMethod, Holders, Passed, VerificationRequest};
 use crate::pages::parts::{Kind, Submit, TrustBrowser};
-use crate::portal::{Answer, FactorMethod, Passed, Portal, VerificationRequest};
 use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, SoleChallengeRequest};
 use crate::web::form::FormRoute;
 use crate::web::path::Page;
 use crate::words::labels::FactorLabel;
+use postern_core::engine::Answer;
 use postern_core::factor::security_key::{AssertionAnswer, SecurityKey};
 use postern_core::model::Refusal;
 use postern_core::rules::limits;
 use view::{CeremonyForm, NoteTemplates, ScriptNote, WithoutScripts};
 
 pub use use_cases::{Key, KeyAdded};
+pub use use_cases::{PasskeyDetails, SecurityKeys};
 
 #[cfg(test)]
 pub use view::{Actions, BadName, KeyView, SecurityKeysView, security_keys};
@@ -33,9 +35,9 @@ pub use words::{KeyWording, words};
 #[async_trait]
 impl FactorMethod for SecurityKey {
     /// `answer` is the `AuthenticationResponseJSON` of the browser (WebAuthn Level 3 §5.1).
-    async fn verify(&self, portal: &Portal, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
+    async fn verify(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
         let answer = AssertionAnswer::read(answer).map_err(Refusal::BadAssertion)?;
-        portal.verify_key(request, &answer).await
+        SecurityKeys::new(holders.clone()).verify_key(request, &answer).await
     }
 }
 

@@ -6,15 +6,16 @@ use super::use_cases::Key;
 use super::view::{Actions, BadName, KeyView, SCRIPTS, SecurityKeysView, security_keys};
 use super::words::{self, KeyWording, words};
 use crate::factors::recovery::after_setup;
+use crate::holders::checked_name;
 use crate::pages::confirmations::to_removal;
 use crate::pages::document::{self, beside, next_step};
 use crate::pages::parts::NoteView;
-use crate::portal::{Answer, checked_name};
 use crate::web::answer::AnswerState;
 use crate::web::context::RequestContext;
 use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormResponse, FormRoute};
 use crate::web::path::Page;
+use postern_core::engine::Answer;
 use postern_core::factor::security_key::{AssertionAnswer, KIND, RegistrationAnswer};
 use postern_core::model::{FactorId, NextTry, Refusal, Timestamp};
 use postern_core::rules::limits;
@@ -48,8 +49,8 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
     let portal = context.portal();
     let flash = context.message(HERE).await?;
     let state = context.state().await?;
-    let keys = portal.keys(&state)?;
-    let next = portal.next_attempt(&context.visit, &KIND).await?;
+    let keys = portal.security_keys.list(&state)?;
+    let next = portal.holders.next_attempt(&context.visit, &KIND).await?;
     let view = SecurityKeysView {
         actions: Actions { overview: context.app.walkthrough().path(), ..ACTIONS },
         next: next_step(&context, &state, HERE),
@@ -58,7 +59,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
         note: note(flash.as_ref(), &keys, next, state.now),
         bad_name: flash.as_ref().and_then(bad_name),
         keys: keys.into_iter().map(key_view).collect(),
-        passkeys: portal.passkey_details(&state)?,
+        passkeys: portal.security_keys.passkey_details(&state)?,
     };
     let done = flash.as_ref().and_then(FlashMessage::done);
     beside(&context, &state, HERE, done, security_keys(view))
@@ -114,9 +115,9 @@ fn key_id(fields: &FormFields) -> Result<FactorId, Refusal> {
 async fn register(context: RequestContext, fields: FormFields) -> Answer<FormResponse> {
     let name = checked_name(fields.text("name"))?;
     // Checked before a missing answer is refused: the script sends no answer if a factor has to be passed first.
-    context.portal().check_may_add(&context.visit, &*context.state().await?)?;
+    context.portal().holders.check_may_add(&context.visit, &*context.state().await?)?;
     let answer = RegistrationAnswer::read(fields.required("answer")?.trim()).map_err(Refusal::BadRegistration)?;
-    let key = context.portal().finish_registration(&context.visit, &answer, Some(&name)).await?;
+    let key = context.portal().security_keys.finish_registration(&context.visit, &answer, Some(&name)).await?;
     context.rotate_if_level_rose(key.rose).await?;
     if context.visit.is_signed_in() {
         return after_setup(&context, key.id).await;
@@ -126,13 +127,13 @@ async fn register(context: RequestContext, fields: FormFields) -> Answer<FormRes
 
 async fn authenticate(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let answer = AssertionAnswer::read(fields.required("answer")?.trim()).map_err(Refusal::BadAssertion)?;
-    let passed = context.portal().finish_authentication(&context.visit, &answer).await?;
+    let passed = context.portal().security_keys.finish_authentication(&context.visit, &answer).await?;
     context.after(passed).await?;
     Ok((Outcome::KeyPassed, HERE))
 }
 
 async fn rename(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().rename_key(&context.visit, key_id(&fields)?, fields.text("name")).await?;
+    context.portal().security_keys.rename(&context.visit, key_id(&fields)?, fields.text("name")).await?;
     Ok((Outcome::Renamed, HERE))
 }
 
@@ -141,6 +142,6 @@ async fn remove(context: RequestContext, fields: FormFields) -> Answer<(Outcome,
     if context.visit.is_signed_in() {
         return to_removal(&context, key).await;
     }
-    context.portal().remove_key(&context.visit, key).await?;
+    context.portal().security_keys.remove(&context.visit, key).await?;
     Ok((Outcome::Removed, HERE))
 }

@@ -1,20 +1,21 @@
 //! Signing in with a passkey alone. The key verifies its user, which counts as a second factor, so no email code is sent.
 
-use super::use_cases::{Key, keys_of};
-use crate::portal::{Answer, FoundAccount, Portal, SignedIn, UniqueKey, UseCaseError, VerificationRequest, logged};
+use super::use_cases::{Key, SecurityKeys, keys_of};
+use crate::holders::{FoundAccount, SignedIn, UniqueKey, VerificationRequest, logged};
 use postern_core::assurance;
-use postern_core::engine::{self, ceremony::CeremonyKind};
+use postern_core::engine::ceremony::CeremonyKind;
+use postern_core::engine::{self, Answer, UseCaseError};
 use postern_core::factor::Submission;
 use postern_core::factor::security_key::{
     AssertionAnswer, AuthenticationCeremony, KIND, RequestChallengeResponse, verify_assertion,
 };
 use postern_core::model::{FactorId, KeyFlaw, Refusal, Timestamp, Visit};
 
-impl Portal {
+impl SecurityKeys {
     /// Begins a sign-in with any passkey (WebAuthn Level 3 §7.2, step 1). It is not known yet whose it is.
     pub async fn begin_passkey_sign_in(&self, visit: &Visit) -> Answer<RequestChallengeResponse> {
         let (ceremony, options) = AuthenticationCeremony::begin_with_passkey(self.relying_party())?;
-        self.keep_authentication(visit, &ceremony, self.backend.clock.now()).await?;
+        self.keep_authentication(visit, &ceremony, self.backend.now()).await?;
         Ok(options)
     }
 
@@ -28,7 +29,7 @@ impl Portal {
 
     /// Anybody can send an answer, so nothing is counted or written for the account before the signature is verified.
     async fn verify_passkey(&self, visit: &Visit, answer: &AssertionAnswer) -> Answer<(Visit, FactorId, SignedIn)> {
-        let (refuse, now) = (Refusal::BadAssertion, self.now());
+        let (refuse, now) = (Refusal::BadAssertion, self.backend.now());
         let hash = answer.challenge_hash().map_err(refuse)?;
         let (found, key) = self.find_passkey(answer, now).await?;
         let ceremony = self.take_ceremony(visit, CeremonyKind::Authentication, &hash, now).await?;
@@ -40,11 +41,12 @@ impl Portal {
         if !assertion.verified || !assurance::can_sign_in_alone(&key.record)? {
             return Err(refuse(KeyFlaw::Unverified).into());
         }
-        let (inside, opening) = self.prepare_passkey_session(visit, &found, now).await?;
+        let (inside, opening) = self.holders.prepare_passkey_session(visit, &found, now).await?;
         let request = VerificationRequest::opening(&inside, &opening);
-        let loaded = engine::load_uncounted(&self.verification(request), now).await?;
-        let passed = self.judge(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
-        let signed_in = self.complete_sign_in(visit, &inside, opening.device, now).await;
+        let loaded = engine::load_uncounted(&self.holders.verification(request), now).await?;
+        let passed =
+            self.holders.verify_counted(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
+        let signed_in = self.holders.complete_sign_in(visit, &inside, opening.device, now).await;
         Ok((inside, passed.factor, signed_in))
     }
 
@@ -52,7 +54,8 @@ impl Portal {
     async fn find_passkey(&self, answer: &AssertionAnswer, now: Timestamp) -> Answer<(FoundAccount, Key)> {
         let refuse = Refusal::BadAssertion;
         let (id, user) = (answer.credential_id(), answer.user_handle().ok_or(refuse(KeyFlaw::NoUser))?);
-        let found = self.account_with(UniqueKey::Credential(id), now).await?.ok_or(refuse(KeyFlaw::UnknownKey))?;
+        let found =
+            self.holders.index.find(UniqueKey::Credential(id), now).await?.ok_or(refuse(KeyFlaw::UnknownKey))?;
         let mut keys = keys_of(found.holder.all_factors())?.into_iter();
         let key = keys.find(|key| key.state.credential_id == id && key.state.user_handle == user);
         Ok((found, key.ok_or(refuse(KeyFlaw::OtherUser))?))

@@ -1,21 +1,23 @@
 //! Use cases of security keys: register, verify, rename, remove. A ceremony is stored under the handle of its session.
 
+use std::sync::Arc;
+
+use data_encoding::BASE64URL_NOPAD;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use crate::portal::{
-    AccountAction, Answer, InternalError, Passed, Portal, Privileges, UniqueKey, UseCaseError, VerificationRequest,
-    VisitState, checked_name, logged,
-};
-use postern_core::assurance;
+use crate::backend::Backend;
+use crate::holders::{Holders, Passed, Privileges, UniqueKey, VerificationRequest, VisitState, checked_name, logged};
+use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
+use postern_core::engine::{Answer, InternalError, UseCaseError};
 use postern_core::factor::Submission;
 use postern_core::factor::security_key::{
     self, AssertionAnswer, AuthenticationCeremony, CreationChallengeResponse, KIND, KeyForm, RegistrationAnswer,
-    RegistrationCeremony, RelyingParty, RequestChallengeResponse, State, UserEntity,
+    RegistrationCeremony, RelyingParty, RequestChallengeResponse, State, UserEntity, all_keys_of,
 };
 use postern_core::model::{
-    EventKind, FactorId, FactorRecord, Holder, KeyFlaw, Proof, Refusal, SessionHandle, Timestamp, Visit,
+    EventKind, FactorId, FactorRecord, Holder, HolderId, KeyFlaw, Proof, Refusal, SessionHandle, Timestamp, Visit,
 };
 use postern_core::port::SideEffects;
 use postern_core::rules::limits;
@@ -43,12 +45,34 @@ struct NamedRegistration {
     name: Option<String>,
 }
 
-impl Portal {
+/// What password managers need to know to keep their passkeys in step with an account (WebAuthn Level 3, 5.1.10).
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PasskeyDetails {
+    /// The `user.id` of all keys of the account, in unpadded base64url.
+    pub user: String,
+    /// The name under which the passkeys are listed: the account's address.
+    pub name: String,
+    /// The credential ids of all keys, in unpadded base64url.
+    pub credentials: Vec<String>,
+}
+
+/// Registers and verifies security keys and passkeys.
+#[derive(Clone)]
+pub struct SecurityKeys {
+    pub(super) backend: Arc<Backend>,
+    pub(super) holders: Holders,
+}
+
+impl SecurityKeys {
+    pub(crate) fn new(holders: Holders) -> Self {
+        Self { backend: Arc::clone(&holders.backend), holders }
+    }
+
     /// Begins the registration of a key (WebAuthn Level 3 §7.1, step 1). `name` is stored with the ceremony.
     pub async fn begin_registration(&self, visit: &Visit, name: Option<&str>) -> Answer<CreationChallengeResponse> {
         let name = name.map(checked_name).transpose()?;
-        let state = self.load_visit_state(visit).await?;
-        self.authorize(AccountAction::AddFactor, visit, state.holder(), state.now)?;
+        let state = self.holders.load_visit_state(visit).await?;
+        self.holders.authorize(AccountAction::AddFactor, visit, state.holder(), state.now)?;
         // Registering again would overwrite a suspended passkey on its authenticator, so those are excluded too.
         let keys = keys_of(state.holder().all_factors())?;
         if keys.len() >= limits::max_keys(visit.is_signed_in()) {
@@ -84,7 +108,7 @@ impl Portal {
     async fn register(&self, visit: &Visit, answer: &RegistrationAnswer, name: Option<&str>) -> Answer<KeyAdded> {
         // Checked before the ceremony is used up: a name can be corrected, but a new ceremony needs another touch.
         let name = name.map(checked_name).transpose()?;
-        let now = self.backend.clock.now();
+        let now = self.backend.now();
         let hash = answer.challenge_hash().map_err(Refusal::BadRegistration)?;
         let begun = self.take_ceremony(visit, CeremonyKind::Registration, &hash, now).await?;
         let NamedRegistration { ceremony, name: asked_name } =
@@ -92,11 +116,11 @@ impl Portal {
         let state = security_key::verify_registration(&ceremony, answer)
             .map_err(|error| UseCaseError::of_key_answer(error, Refusal::BadRegistration))?;
         if visit.is_signed_in() {
-            self.reserve(UniqueKey::Credential(&state.credential_id), visit.session.holder, now).await?;
+            self.holders.index.reserve(UniqueKey::Credential(&state.credential_id), visit.session.holder, now).await?;
         }
         let (id, name) = (self.backend.entropy.id::<FactorId>(), name.or(asked_name));
-        let added = self.change_holder_and_notify(visit, |holder, now| {
-            let authorized_by = self.authorize(AccountAction::AddFactor, visit, holder, now)?;
+        let added = self.holders.update_and_notify(visit, |holder, now| {
+            let authorized_by = self.holders.authorize(AccountAction::AddFactor, visit, holder, now)?;
             let name = check_new_key(holder, &state, name.as_deref())?;
             let handle = visit.session.handle;
             let before = Privileges::of(holder, handle, now);
@@ -106,24 +130,24 @@ impl Portal {
                 holder.record_proof(handle, Proof::new(id, grade, now));
             }
             let rose = Privileges::of(holder, handle, now).exceed(before);
-            let event = Some(self.event(visit, EventKind::Enrolled, &KIND, now)?);
-            let told = self.notification(holder, visit, EventKind::Enrolled, &name, now)?;
+            let event = Some(self.holders.activity.event(visit, EventKind::Enrolled, &KIND, now)?);
+            let told = self.holders.notifier.prepare(holder, visit, EventKind::Enrolled, &name, now)?;
             Ok((KeyAdded { id, name, rose }, SideEffects::event(event), told))
         });
         let added = added.await?;
-        self.protect_addresses(visit).await;
+        self.holders.index.protect_addresses(visit).await;
         Ok(added)
     }
 
     /// Begins an authentication with any key of the session's holder (WebAuthn Level 3 §7.2, step 1).
     pub async fn begin_authentication(&self, visit: &Visit) -> Answer<RequestChallengeResponse> {
-        let state = self.load_visit_state(visit).await?;
+        let state = self.holders.load_visit_state(visit).await?;
         self.request_assertion(visit, state.factors(), state.now).await
     }
 
     /// Begins an authentication with any key of the account of the pending sign-in.
     pub async fn begin_sign_in_authentication(&self, visit: &Visit) -> Answer<RequestChallengeResponse> {
-        let (holder, now) = self.account_of_pending_sign_in(visit).await?;
+        let (holder, now) = self.holders.account_of_pending_sign_in(visit).await?;
         self.request_assertion(visit, holder.factors.iter(), now).await
     }
 
@@ -167,43 +191,44 @@ impl Portal {
     }
 
     async fn authenticate(&self, request: VerificationRequest<'_>, answer: &AssertionAnswer) -> Answer<Passed> {
-        let (visit, now) = (request.visit, self.backend.clock.now());
+        let (visit, now) = (request.visit, self.backend.now());
         let refuse = Refusal::BadAssertion;
         let hash = answer.challenge_hash().map_err(refuse)?;
         let place = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
-        let attempt = ceremony::begin_key_attempt(&self.verification(request), place, &hash, |_| true, now).await?;
+        let attempt =
+            ceremony::begin_key_attempt(&self.holders.verification(request), place, &hash, |_| true, now).await?;
         let KeyAttempt::<AuthenticationCeremony> { counted, keys, ceremony } = attempt;
         let named = keys.iter().find(|key| key.credential_id == answer.credential_id());
         let key = named.ok_or(refuse(KeyFlaw::UnknownKey))?;
         let assertion = security_key::verify_assertion(&ceremony, key, answer)
             .map_err(|error| UseCaseError::of_key_answer(error, refuse))?;
-        self.judge(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
+        self.holders.verify_counted(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
     }
 
     /// Renames a key and returns the name as it is stored.
-    pub async fn rename_key(&self, visit: &Visit, id: FactorId, name: &str) -> Answer<String> {
-        let state = self.load_visit_state(visit).await?;
+    pub async fn rename(&self, visit: &Visit, id: FactorId, name: &str) -> Answer<String> {
+        let state = self.holders.load_visit_state(visit).await?;
         // Checked first, so that a factor with a fixed name is refused for that reason, even if it is not a key.
-        if state.factors().any(|factor| factor.id == id && !self.has_own_name(&factor.kind)) {
+        if state.factors().any(|factor| factor.id == id && !self.holders.has_own_name(&factor.kind)) {
             return Err(Refusal::FixedName.into());
         }
         check_holds_key(&state, id)?;
-        self.rename_factor(visit, id, name).await
+        self.holders.rename_factor(visit, id, name).await
     }
 
-    pub async fn remove_key(&self, visit: &Visit, id: FactorId) -> Answer<()> {
-        check_holds_key(&self.load_visit_state(visit).await?, id)?;
-        self.remove_factor(visit, id).await
+    pub async fn remove(&self, visit: &Visit, id: FactorId) -> Answer<()> {
+        check_holds_key(&self.holders.load_visit_state(visit).await?, id)?;
+        self.holders.remove_factor(visit, id).await
     }
 
     /// Returns the keys of a visit, oldest first.
-    pub fn keys(&self, state: &VisitState) -> Answer<Vec<Key>> {
+    pub fn list(&self, state: &VisitState) -> Answer<Vec<Key>> {
         Ok(keys_of(state.factors())?)
     }
 
     /// Returns the portal as a relying party, at its own origin.
     pub(super) fn relying_party(&self) -> RelyingParty {
-        RelyingParty::of_origin(self.name(), &self.settings.origin)
+        RelyingParty::of_origin(self.backend.name(), &self.backend.settings.origin)
     }
 
     async fn keep_ceremony(
@@ -226,6 +251,24 @@ impl Portal {
         now: Timestamp,
     ) -> Result<Option<T>, InternalError> {
         ceremony::take(&self.backend.records, (&visit.session.handle.to_string(), what), challenge_hash, now).await
+    }
+
+    /// Returns the details of an account's passkeys; `None` for a visitor.
+    pub fn passkey_details(&self, state: &VisitState) -> Result<Option<PasskeyDetails>, InternalError> {
+        let Some(address) = state.address()?.filter(|_| state.account().is_some()) else { return Ok(None) };
+        // Password managers delete the passkeys that are not listed, but a suspended one may still be kept.
+        let keys = all_keys_of(state.holder())?;
+        Ok(Some(PasskeyDetails {
+            user: BASE64URL_NOPAD.encode(&self.user_handle(state.session.holder)),
+            name: address.to_string(),
+            credentials: keys.iter().map(|key| BASE64URL_NOPAD.encode(&key.credential_id)).collect(),
+        }))
+    }
+
+    /// Returns the `user.id` of all keys of a holder: a keyed hash of the holder's random id, which reveals nothing and
+    /// is the same in every tab.
+    pub(crate) fn user_handle(&self, holder: HolderId) -> Vec<u8> {
+        self.backend.lookup.hash("user handle", &[holder.as_bytes()]).to_vec()
     }
 }
 

@@ -9,14 +9,15 @@ use super::super::views::clients::{self as views, BySecretView, DisableStage, Di
 use super::super::views::email_code_cards::{Sent, SentActions};
 use super::owner;
 use crate::clients::{self, ClientRefusal, UseCaseError};
+use crate::holders::VisitState;
 use crate::letter::CodeForm;
-use crate::portal::{Answer, VisitState};
 use crate::web::context::{RequestContext, query};
 use crate::web::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::Page;
 use crate::web::reply::see_other;
 use crate::words::clients::words;
+use postern_core::engine::Answer;
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::ClientId;
 
@@ -51,7 +52,7 @@ pub fn disable_client_page() -> impl IntoView {
 async fn load(context: RequestContext) -> Answer<AnyView> {
     let (portal, visit, clients) = (context.portal(), &context.visit, &context.app.clients);
     let note = context.message(HERE).await?;
-    let which: Option<String> = portal.read_note(visit, WHICH).await?;
+    let which: Option<String> = portal.notes.get(visit, WHICH).await?;
     let named = query("client").or_else(|| note.as_ref()?.typed("client").map(str::to_owned));
     let id = named.or_else(|| which.clone()).and_then(|named| named.parse::<ClientId>().ok());
     let state = context.state().await?;
@@ -72,7 +73,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
     let stage = if visit.is_signed_in() || clients.may_disable(visit, &state).is_ok() {
         DisableStage::Confirm { action: DISABLE }
     } else {
-        let waiting = portal.email_code(visit, Purpose::Prove).await?;
+        let waiting = portal.email_codes.pending(visit, Purpose::Prove).await?;
         match waiting.filter(|waiting| waiting.to == owner && which.as_ref() == Some(&id)) {
             Some(waiting) => {
                 let actions = SentActions { check: CHECK, resend: RESEND, another: None };
@@ -117,7 +118,7 @@ async fn disable(context: RequestContext, fields: FormFields) -> clients::Answer
     let disabled = async {
         let id: ClientId = fields.text("client").parse().map_err(|_| ClientRefusal::NoApiKey)?;
         context.app.clients.disable_own(&context.visit, id).await?;
-        let _: Option<String> = context.portal().take_note(&context.visit, WHICH).await?;
+        let _: Option<String> = context.portal().notes.take(&context.visit, WHICH).await?;
         Ok((Outcome::ClientDisabled, Page::Clients))
     };
     report_missing_key(&context, disabled.await).await
@@ -127,8 +128,8 @@ async fn disable(context: RequestContext, fields: FormFields) -> clients::Answer
 async fn send(context: RequestContext, fields: FormFields) -> clients::Answer<(Outcome, Page)> {
     let owner = context.app.clients.owner(&*context.state().await?).await?;
     let id: ClientId = fields.text("client").parse().map_err(|_| ClientRefusal::NoApiKey)?;
-    context.portal().leave_note(&context.visit, WHICH, &id.to_string()).await?;
-    context.portal().send_email_code(&context.visit, CodeForm::DisableApiKey, &owner.to_string()).await?;
+    context.portal().notes.put(&context.visit, WHICH, &id.to_string()).await?;
+    context.portal().email_codes.send(&context.visit, CodeForm::DisableApiKey, &owner.to_string()).await?;
     Ok((Outcome::NoMessage, HERE))
 }
 
@@ -143,7 +144,7 @@ async fn load_by_secret(context: RequestContext) -> Answer<AnyView> {
         action: BY_SECRET,
         key: note.as_ref().and_then(|note| note.typed("key")).unwrap_or_default().to_owned(),
         refused: refusal.as_ref().is_some_and(views::concerns_fields),
-        note: refusal.map(|refusal| views::refused(&refusal, Typed::Pair, context.portal().now())),
+        note: refusal.map(|refusal| views::refused(&refusal, Typed::Pair, context.portal().backend.now())),
         back: BACK,
     };
     Ok(views::by_secret(view).into_any())

@@ -15,8 +15,8 @@ use super::views::clients::{
 };
 use super::views::email_code_cards::{self, AddressForm, Sent};
 use crate::clients::{self, ClientRefusal, OwnClient, has_unsaved_secret};
+use crate::holders::VisitState;
 use crate::letter::CodeForm;
-use crate::portal::{Answer, InternalError, VisitState};
 use crate::web::context::RequestContext;
 use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
@@ -24,6 +24,7 @@ use crate::web::path::Page;
 use crate::web::reply::see_other;
 use crate::words::clients::words;
 use crate::words::email_code::AddressWording;
+use postern_core::engine::{Answer, InternalError};
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::{Client, ClientOptions, ClientState, MailAddress, Usage};
 
@@ -123,7 +124,7 @@ async fn prove(
     if is_typed || note.and_then(FlashMessage::done) == Some(Outcome::AnotherAddress) {
         return Ok(Some(Stage::Ask(AddressForm::new(note, state.now, &AddressWording))));
     }
-    let waiting = context.portal().email_code(&context.visit, Purpose::Prove).await?;
+    let waiting = context.portal().email_codes.pending(&context.visit, Purpose::Prove).await?;
     let waiting = waiting.filter(|waiting| owner != Some(&waiting.to));
     Ok(waiting.map(|waiting| Stage::Sent(Sent::new(&waiting, note, state.now))))
 }

@@ -23,7 +23,7 @@ pub async fn activate(context: RequestContext, fields: FormFields) -> Answer<For
         key: key.parse::<ApiKey>().map_or_else(|_| key.to_owned(), |key| key.to_string()),
         secret: secret.to_text(),
         origin: context.app.origin.clone(),
-        now: context.app.portal.now(),
+        now: context.app.portal.backend.now(),
         save: SAVED,
         fingerprint,
     };

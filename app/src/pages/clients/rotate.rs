@@ -5,11 +5,11 @@ use leptos::prelude::*;
 use super::super::document::page;
 use super::super::views::clients::{self as views, RotateView, SCRIPTS, Typed};
 use super::ROTATE;
-use crate::portal::Answer;
 use crate::web::context::RequestContext;
 use crate::web::flash::FlashMessage;
 use crate::web::path::Page;
 use crate::words::clients::words;
+use postern_core::engine::Answer;
 
 pub fn rotate_client_page() -> impl IntoView {
     page(Page::RotateClient, words().rotate_title, SCRIPTS, load)
@@ -24,7 +24,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
         old_key: typed("old_key"),
         new_key: typed("new_key"),
         refused: refusal.as_ref().is_some_and(views::concerns_fields),
-        note: refusal.map(|refusal| views::refused(&refusal, Typed::Pairs, context.portal().now())),
+        note: refusal.map(|refusal| views::refused(&refusal, Typed::Pairs, context.portal().backend.now())),
         back: Page::Clients.path(),
     };
     Ok(views::rotate(view).into_any())

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use crate::portal::PasskeyDetails;
+use crate::factors::webauthn::PasskeyDetails;
 
 /// The script that reads it.
 pub const PASSKEYS_SCRIPT: &str = "passkeys.js";

@@ -6,11 +6,11 @@ use serde::Deserialize;
 
 use super::{Shown, reader, shown, status};
 use crate::pages::views::quorum::{self as views, ASK_SCRIPTS, AskView, QuorumNote};
-use crate::portal::InternalError;
 use crate::quorum::{NewSession, SessionRequest, UseCaseError};
 use crate::web::context::AppState;
 use crate::web::path::Page;
 use crate::words::quorum::words;
+use postern_core::engine::InternalError;
 use postern_core::model::{Network, Secret};
 
 const HERE: &str = Page::AskTogether.path();
@@ -45,7 +45,7 @@ pub async fn ask(app: &AppState, network: Network, typed: AskForm) -> Result<Ask
     match app.quorum.begin_session(network, request).await {
         Ok(session) => Ok(AskOutcome::Begun(session)),
         Err(UseCaseError::Refused(refusal)) => {
-            let note = QuorumNote::refused(&refusal, app.portal.now());
+            let note = QuorumNote::refused(&refusal, app.portal.backend.now());
             Ok(AskOutcome::Refused(form(app, typed, status(&refusal), Some(note))))
         }
         Err(UseCaseError::InternalError(error)) => Err(error),

@@ -8,11 +8,11 @@ use super::{DRILLS, Shown, reader, shown, status};
 use crate::pages::views::quorum::{
     self as views, Checked, DEAL_SCRIPTS, DealView, InBrowser, QuorumNote, SHARES_SCRIPTS, ShareView, SharesView,
 };
-use crate::portal::InternalError;
 use crate::quorum::{Deal, Dealt, QuorumRefusal, UseCaseError};
 use crate::web::context::AppState;
 use crate::web::path::Page;
 use crate::words::quorum::words;
+use postern_core::engine::InternalError;
 use postern_core::model::typed_text::{NameError, display_name};
 use postern_core::model::{Network, Secret};
 
@@ -98,7 +98,7 @@ pub(super) fn read_names(typed: &str, size: u64) -> Option<Vec<String>> {
 }
 
 fn refused(app: &AppState, typed: DealForm, refusal: &QuorumRefusal) -> Shown {
-    let note = QuorumNote::refused(refusal, app.portal.now());
+    let note = QuorumNote::refused(refusal, app.portal.backend.now());
     form(app, typed, status(refusal), Some(note), None)
 }
 
@@ -115,7 +115,7 @@ fn form(
     let of_shares = SHARES_SCRIPTS.iter().filter_map(|name| app.assets.script(name));
     let in_browser = InBrowser {
         origin: app.origin.clone(),
-        now: app.portal.now(),
+        now: app.portal.backend.now(),
         scripts: of_shares.map(|script| script.path.as_str()).collect::<Vec<_>>().join(" "),
     };
     let view = DealView {
@@ -153,7 +153,7 @@ fn shares(app: &AppState, names: Vec<String>, encrypted: bool, dealt: Dealt) -> 
         prefix,
         threshold: threshold.to_string(),
         size,
-        dealt: app.portal.now(),
+        dealt: app.portal.backend.now(),
         shares: shares.into_iter().enumerate().map(named).collect(),
         kept_until: None,
         by_browser: false,

@@ -8,10 +8,10 @@ use serde::Deserialize;
 use super::{DRILL, DRILL_ANSWERS, Flash, Over, Shown, at, over_page, shown, status};
 use crate::pages::parts::NoteView;
 use crate::pages::views::quorum::{self as views, DRILL_SCRIPTS, DrillView, QuorumNote};
-use crate::portal::InternalError;
 use crate::quorum::{Answer, Drill, DrillId, NewDrill, QuorumRefusal, UseCaseError};
 use crate::web::context::AppState;
 use crate::words::quorum::words;
+use postern_core::engine::InternalError;
 use postern_core::model::Network;
 
 /// The fields of the form that sets up drills, which the page of the shares fills in.
@@ -48,7 +48,7 @@ pub async fn create_drill(app: &AppState, network: Network, typed: DrillForm) ->
     match app.quorum.create_drill(network, new).await {
         Ok((id, _)) => Ok(DrillOutcome::Done(id)),
         Err(UseCaseError::Refused(refusal)) => {
-            let note = QuorumNote::refused(&refusal, app.portal.now()).view;
+            let note = QuorumNote::refused(&refusal, app.portal.backend.now()).view;
             let inside = move || views::no_new_drill(note).into_any();
             Ok(DrillOutcome::Refused(shown(app, status(&refusal), "", words().drill_title, &["countdown.js"], inside)))
         }
@@ -83,7 +83,7 @@ async fn outcome(app: &AppState, id: &DrillId, changed: Answer<Drill>) -> Result
         Err(UseCaseError::Refused(refusal)) => refusal,
         Err(UseCaseError::InternalError(error)) => return Err(error),
     };
-    let note = QuorumNote::refused(&refusal, app.portal.now()).view;
+    let note = QuorumNote::refused(&refusal, app.portal.backend.now()).view;
     page(app, id, app.quorum.drill(id).await, status(&refusal), Some(note)).map(DrillOutcome::Refused)
 }
 
@@ -105,7 +105,7 @@ fn page(
         link: format!("{}{}", app.origin, at(DRILL, id)),
         answers: at(DRILL_ANSWERS, id),
         id: id.to_string(),
-        now: app.portal.now(),
+        now: app.portal.backend.now(),
         drill,
         note,
     };

@@ -8,11 +8,11 @@ use serde::Deserialize;
 use super::deal::{lines, number, read_names};
 use super::{AskOutcome, DRILLS, Shown, shown, status};
 use crate::pages::views::quorum::{self as views, QuorumNote, RedealView, SHARES_SCRIPTS, ShareView, SharesView};
-use crate::portal::InternalError;
 use crate::quorum::{NewCustodian, NewShares, RedealRequest, SessionId, SessionRequest, UseCaseError};
 use crate::web::context::AppState;
 use crate::web::path::Page;
 use crate::words::quorum::words;
+use postern_core::engine::InternalError;
 use postern_core::model::{Network, Secret, Timestamp};
 
 const HERE: &str = Page::Redeal.path();
@@ -47,7 +47,7 @@ pub async fn begin_redeal(app: &AppState, network: Network, typed: RedealForm) -
     match app.quorum.begin_redeal(network, request).await {
         Ok(session) => Ok(AskOutcome::Begun(session)),
         Err(UseCaseError::Refused(refusal)) => {
-            let note = QuorumNote::refused(&refusal, app.portal.now());
+            let note = QuorumNote::refused(&refusal, app.portal.backend.now());
             Ok(AskOutcome::Refused(form(app, typed, status(&refusal), Some(note))))
         }
         Err(UseCaseError::InternalError(error)) => Err(error),
@@ -88,7 +88,7 @@ pub(super) fn new_shares(
         prefix: dealt.prefix,
         threshold: threshold.to_string(),
         size,
-        dealt: app.portal.now(),
+        dealt: app.portal.backend.now(),
         shares: dealt.files.into_iter().zip(custodians).enumerate().map(share).collect(),
         kept_until: Some(ends_at),
         by_browser: false,

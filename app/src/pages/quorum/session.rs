@@ -8,12 +8,12 @@ use super::redeal::new_shares;
 use super::{END, EVENTS, REDEAL, SESSION, SHARES, Shown, at, over_page, reader, shown, status};
 use crate::pages::parts::NoteView;
 use crate::pages::views::quorum::{self as views, CodeView, Over, QuorumNote, Role, SESSION_SCRIPTS, SessionView};
-use crate::portal::InternalError;
 use crate::quorum::{
     Code, Progress, QuorumRefusal, Redeal, SessionId, ShareStatus, SubmittedShare, UseCaseError, is_armored,
 };
 use crate::web::context::AppState;
 use crate::words::quorum::words;
+use postern_core::engine::InternalError;
 use postern_core::model::{Network, Secret};
 
 /// A custodian's share, plain or encrypted.
@@ -93,7 +93,7 @@ pub async fn session_page(app: &AppState, id: &SessionId, viewer: Viewer<'_>) ->
             }
             Err(UseCaseError::Refused(QuorumRefusal::Incomplete { .. })) => Some(None),
             Err(UseCaseError::Refused(refusal @ (QuorumRefusal::Forged | QuorumRefusal::TooManyRequests { .. }))) => {
-                note = Some(QuorumNote::refused(&refusal, app.portal.now()).view);
+                note = Some(QuorumNote::refused(&refusal, app.portal.backend.now()).view);
                 Some(None)
             }
             Err(UseCaseError::Refused(QuorumRefusal::ReplacesShares)) => {
@@ -101,7 +101,7 @@ pub async fn session_page(app: &AppState, id: &SessionId, viewer: Viewer<'_>) ->
                     Ok(()) => true,
                     Err(UseCaseError::Refused(refusal)) => {
                         if matches!(refusal, QuorumRefusal::Forged | QuorumRefusal::TooManyRequests { .. }) {
-                            note = Some(QuorumNote::refused(&refusal, app.portal.now()).view);
+                            note = Some(QuorumNote::refused(&refusal, app.portal.backend.now()).view);
                         }
                         false
                     }
@@ -147,7 +147,7 @@ pub async fn submit_share(
     };
     Ok(ShareOutcome::Refused(match app.quorum.progress(id).await {
         Ok(progress) => {
-            let note = QuorumNote::refused(&refusal, app.portal.now()).view;
+            let note = QuorumNote::refused(&refusal, app.portal.backend.now()).view;
             page(app, id, progress, status(&refusal), Some(note), as_custodian(app, id, typed.share))
         }
         Err(error) => ended(app, error, None)?,
@@ -185,7 +185,7 @@ fn page(
     note: Option<NoteView>,
     role: Role,
 ) -> Shown {
-    let (here, events, now) = (at(SESSION, id), at(EVENTS, id), app.portal.now());
+    let (here, events, now) = (at(SESSION, id), at(EVENTS, id), app.portal.backend.now());
     let view = SessionView { here, events, now, progress, note, role };
     shown(app, status, "", words().session_title, SESSION_SCRIPTS, move || views::session(view).into_any())
 }

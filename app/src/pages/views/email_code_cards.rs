@@ -2,8 +2,8 @@
 
 use leptos::prelude::*;
 
+use crate::factors::email::EmailCode;
 use crate::pages::parts::{Card, CodeField, Countdown, Kind, NoteView, OneButton, PostForm, Submit, TextField};
-use crate::portal::EmailCode;
 use crate::web::flash::{FlashMessage, Outcome};
 use crate::words::email_code::{CodeWording, words};
 use crate::words::refusals::{Wording, describe};

@@ -2,8 +2,9 @@
 
 use leptos::prelude::*;
 
+use crate::account::RestoreRequirement;
+use crate::holders::ReportEffects;
 use crate::pages::parts::{ButtonLink, Card, Door, Fact, FactorCardState, Facts, Heading, Kind, OneButton, Plain};
-use crate::portal::{ReportEffects, RestoreRequirement};
 use crate::web::path::{Page, REPORT_CHANGE, RESTORE_ADDRESS};
 use crate::words::activity::AccountEvent;
 use crate::words::not_me::{self, DeadLink, words};

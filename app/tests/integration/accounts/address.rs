@@ -13,11 +13,14 @@ async fn whether_another_account_has_it_is_told_only_to_whoever_reads_its_mail()
     let app = TestApp::open().await;
     let (ada, bob) = (with_mail(&app).await, app.visitor().await.signs_in(BOB).await);
     app.advance(MINUTE);
-    app.portal.send_change_code(&ada.visit, BOB).await.done();
+    app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
     let wrong = code(&ada.wrong_mailed_code().await);
-    assert!(matches!(app.portal.answer_change_code(&ada.visit, &wrong).await.refusal(), Refusal::Wrong { .. }));
+    assert!(matches!(
+        app.portal.accounts.finish_address_change(&ada.visit, &wrong).await.refusal(),
+        Refusal::Wrong { .. }
+    ));
     let right = code(&ada.mailed_code().await);
-    assert_eq!(app.portal.answer_change_code(&ada.visit, &right).await.refusal(), Refusal::AddressTaken);
+    assert_eq!(app.portal.accounts.finish_address_change(&ada.visit, &right).await.refusal(), Refusal::AddressTaken);
     for (owner, address) in [(ada, ADA), (bob, BOB)] {
         assert!(owner.is_admitted().await);
         assert_eq!(app.visitor().await.signs_in(address).await.visit.session.holder, owner.visit.session.holder);
@@ -31,14 +34,12 @@ async fn two_accounts_that_want_one_address_at_once_do_not_both_get_it() {
     app.advance(MINUTE);
     let mut typed = Vec::new();
     for one in &accounts {
-        app.portal.send_change_code(&one.visit, NEW).await.done();
+        app.portal.accounts.begin_address_change(&one.visit, NEW).await.done();
         typed.push((one.clone(), code(&one.mailed_code().await)));
     }
-    let answers = at_once(
-        typed
-            .into_iter()
-            .map(|(one, digits)| async move { one.app.portal.answer_change_code(&one.visit, &digits).await.is_ok() }),
-    )
+    let answers = at_once(typed.into_iter().map(|(one, digits)| async move {
+        one.app.portal.accounts.finish_address_change(&one.visit, &digits).await.is_ok()
+    }))
     .await;
     assert_eq!(answers.iter().filter(|got| **got).count(), 1, "{answers:?}");
     let back = app.visitor().await.signs_in(NEW).await;
@@ -51,16 +52,16 @@ async fn a_code_that_comes_after_ten_minutes_is_not_spent_by_the_refusal() {
     let app = TestApp::open().await;
     let ada = with_mail(&app).await;
     app.almost(FRESH);
-    app.portal.send_change_code(&ada.visit, NEW).await.done();
+    app.portal.accounts.begin_address_change(&ada.visit, NEW).await.done();
     let digits = code(&ada.mailed_code().await);
     app.advance(MOMENT * 2);
     assert_eq!(
-        app.portal.answer_change_code(&ada.visit, &digits).await.refusal(),
+        app.portal.accounts.finish_address_change(&ada.visit, &digits).await.refusal(),
         Refusal::StepUp { with: vec![EMAIL] }
     );
     app.advance(MINUTE);
     ada.proves(ADA).await;
-    app.portal.answer_change_code(&ada.visit, &digits).await.done();
+    app.portal.accounts.finish_address_change(&ada.visit, &digits).await.done();
 }
 
 #[tokio::test]

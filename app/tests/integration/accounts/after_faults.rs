@@ -1,6 +1,6 @@
 //! What was done is answered as done, whichever call of the store after it fails.
 
-use postern_app::portal::SignIn;
+use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::{recovery_codes, totp};
 use postern_core::model::{EventKind, FactorId, Refusal};
 
@@ -35,8 +35,8 @@ where
 
 async fn is_over(visitor: &Visitor) -> bool {
     matches!(
-        visitor.app.portal.load_visit_state(&visitor.visit).await,
-        Err(postern_app::portal::UseCaseError::Refused(Refusal::NoSession))
+        visitor.app.portal.holders.load_visit_state(&visitor.visit).await,
+        Err(postern_core::engine::UseCaseError::Refused(Refusal::NoSession))
     )
 }
 
@@ -48,7 +48,7 @@ async fn removal_of_a_factor_is_answered_as_done() {
         (ada, factor)
     };
     let remove = async |app: &TestApp, (ada, factor): &(Visitor, FactorId)| {
-        app.portal.remove_factor(&ada.visit, *factor).await.is_ok()
+        app.portal.holders.remove_factor(&ada.visit, *factor).await.is_ok()
     };
     let is_removed = async |_: &TestApp, (ada, _): &(Visitor, FactorId)| ada.factor(&totp::KIND).await.is_none();
     assert_told_as_done(set_up, remove, is_removed).await;
@@ -56,13 +56,13 @@ async fn removal_of_a_factor_is_answered_as_done() {
 
 #[tokio::test]
 async fn sign_out_is_answered_as_done() {
-    let sign_out = async |app: &TestApp, ada: &Visitor| app.portal.leave(&ada.visit).await.is_ok();
+    let sign_out = async |app: &TestApp, ada: &Visitor| app.portal.holders.end_visit(&ada.visit).await.is_ok();
     assert_told_as_done(with_mail, sign_out, async |_, ada| is_over(ada).await).await;
 }
 
 #[tokio::test]
 async fn deletion_of_an_account_is_answered_as_done() {
-    let delete = async |app: &TestApp, ada: &Visitor| app.portal.delete_account(&ada.visit, ADA, true).await.is_ok();
+    let delete = async |app: &TestApp, ada: &Visitor| app.portal.accounts.delete(&ada.visit, ADA, true).await.is_ok();
     assert_told_as_done(with_mail, delete, async |_, ada| is_over(ada).await).await;
 }
 
@@ -76,15 +76,15 @@ async fn change_of_address_is_answered_as_done() {
             ada.moves_to(&format!("ada{number}@example.net")).await;
         }
         app.advance(MINUTE);
-        app.portal.send_change_code(&ada.visit, BOB).await.done();
+        app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
         let digits = ada.mailed_code().await;
         (ada, digits)
     };
     let change = async |app: &TestApp, (ada, digits): &(Visitor, String)| {
-        app.portal.answer_change_code(&ada.visit, &code(digits)).await.is_ok()
+        app.portal.accounts.finish_address_change(&ada.visit, &code(digits)).await.is_ok()
     };
     let is_changed = async |app: &TestApp, (ada, _): &(Visitor, String)| {
-        let look = app.portal.load_visit_state(&ada.visit).await.done();
+        let look = app.portal.holders.load_visit_state(&ada.visit).await.done();
         look.address().expect("an address").is_some_and(|address| address.to_string() == BOB)
     };
     assert_told_as_done(set_up, change, is_changed).await;
@@ -100,7 +100,7 @@ async fn sign_in_with_a_recovery_code_is_answered_as_done() {
     let sign_in =
         async |_: &TestApp, (_, waiting, paper): &(Visitor, Visitor, _)| waiting.answers_second(paper).await.is_ok();
     let is_used = async |app: &TestApp, (ada, _, _): &(Visitor, Visitor, _)| {
-        let events = app.portal.activity(&ada.visit).await.done();
+        let events = app.portal.accounts.activity(&ada.visit).await.done();
         events.iter().any(|event| (event.what, &event.factor) == (EventKind::SignedIn, &recovery_codes::KIND))
     };
     assert_told_as_done(set_up, sign_in, is_used).await;
@@ -113,7 +113,7 @@ async fn report_of_an_unauthorized_change_is_answered_as_done() {
         (ada, ticket(app).await, app.visitor().await)
     };
     let report = async |app: &TestApp, (_, link, stranger): &(Visitor, String, Visitor)| {
-        app.portal.report_unauthorized(&stranger.visit, link).await.is_ok()
+        app.portal.reports.report(&stranger.visit, link).await.is_ok()
     };
     assert_told_as_done(set_up, report, async |_, (ada, ..)| is_over(ada).await).await;
 }
@@ -134,7 +134,7 @@ async fn sign_up_that_failed_keeps_the_address_from_nobody_who_tries_again() {
         }
         app.advance(MINUTE);
         let again = visitor.tries_to_sign_in(ADA).await;
-        assert!(matches!(again, Ok(SignIn::In(_))), "after {calls} calls of the store: {again:?}");
+        assert!(matches!(again, Ok(SignInOutcome::In(_))), "after {calls} calls of the store: {again:?}");
     }
     panic!("a sign-up of more than a hundred calls");
 }

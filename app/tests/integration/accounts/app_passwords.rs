@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use postern_app::backend::Settings;
 use postern_app::gate::{
     Gate, GateRefusal, GateRequest, GateSettings, Identity, ProgramAccess, ProgramRefusal, RemoteUser, UseCaseError,
 };
-use postern_app::portal::{Answer, Settings};
 use postern_app::words::notifications::words;
+use postern_core::engine::Answer;
 use postern_core::factor::totp as app;
 use postern_core::model::{AppPasswordId, Grade, Network, Refusal};
 use postern_core::rules::gate::{
@@ -42,7 +43,7 @@ fn gate(app: &TestApp) -> Gate {
         rule("*.apps.example.org", None, 1, None, ""),
     ]);
     let cookie_domains = vec!["example.org".to_owned()];
-    Gate::new(app.portal.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
+    Gate::new(app.portal.holders.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
 }
 
 pub const CALENDAR: ProgramAccess<'_> =
@@ -50,7 +51,7 @@ pub const CALENDAR: ProgramAccess<'_> =
 
 impl Visitor {
     pub async fn tries_to_create(&self, access: ProgramAccess<'_>, hosts: &[&str]) -> Answer<String> {
-        let state = self.app.portal.load_visit_state(&self.visit).await?;
+        let state = self.app.portal.holders.load_visit_state(&self.visit).await?;
         let hosts: Vec<String> = hosts.iter().map(ToString::to_string).collect();
         let access = ProgramAccess { hosts: &hosts, ..access };
         Ok(gate(&self.app).create_app_password(&self.visit, &state, access).await?.expose().clone())
@@ -62,7 +63,7 @@ impl Visitor {
     }
 
     async fn app_passwords(&self) -> Vec<AppPasswordId> {
-        let state = self.app.portal.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.holders.load_visit_state(&self.visit).await.done();
         state.account().expect("an account").app_passwords.iter().map(|password| password.id).collect()
     }
 }
@@ -91,7 +92,7 @@ async fn request_of_a_program_costs_one_read_and_once_a_minute_a_write() {
     assert_eq!([calls(WIKI).await, calls("https://a.apps.example.org/x").await], [2, 1]);
     app.advance(MINUTE);
     assert_eq!([calls(WIKI).await, calls(WIKI).await], [2, 1]);
-    let state = app.portal.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     let last = state.account().and_then(|account| account.app_passwords[0].last_use.clone()).expect("a use");
     assert_eq!((last.at, last.network), (app.now(), Network::LOCAL.to_string()));
     // It is for these hosts only.
@@ -121,7 +122,7 @@ async fn only_hosts_that_the_session_can_open_are_offered() {
     let app = TestApp::open().await;
     let ada = with_mail(&app).await;
     let offered = async || {
-        let state = app.portal.load_visit_state(&ada.visit).await.done();
+        let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
         gate(&app).offered_hosts(&state).into_iter().map(|offered| offered.host).collect::<Vec<_>>()
     };
     assert_eq!(offered().await, ["wiki.example.org", "*.apps.example.org"]);
@@ -151,12 +152,12 @@ async fn creation_and_removal_need_a_recent_factor_and_are_told() {
     assert!(text.contains("Calendar") && text.contains("/not-me?ticket=") && !text.contains("postern_"), "{text}");
     let id = ada.app_passwords().await[0];
     app.advance(FRESH + MINUTE);
-    assert_eq!(app.portal.remove_app_password(&ada.visit, id).await.refusal(), step_up);
+    assert_eq!(app.portal.accounts.remove_app_password(&ada.visit, id).await.refusal(), step_up);
     ada.passes_totp(&phone).await.done();
-    let told = app.news_of(async { app.portal.remove_app_password(&ada.visit, id).await.done() }).await;
+    let told = app.news_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
     assert!(told[0].subject.expose().ends_with(words().app_password_removed.title));
     assert!(ada.app_passwords().await.is_empty());
-    let told = app.news_of(async { app.portal.remove_app_password(&ada.visit, id).await.done() }).await;
+    let told = app.news_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
     assert!(told.is_empty(), "it was removed already");
 }
 
@@ -195,8 +196,8 @@ async fn app_password_ends_with_what_its_owner_cannot_have_wanted_and_survives_t
         let address = ADA.parse().expect("an address");
         match change {
             "sign-out everywhere" => {
-                app.portal.end_other_sessions(&ada.visit).await.done();
-                app.portal.sign_out(&ada.visit).await.done();
+                app.portal.accounts.end_other_sessions(&ada.visit).await.done();
+                app.portal.holders.sign_out(&ada.visit).await.done();
             }
             "address" => ada.moves_to("ada@example.net").await,
             "factor removed" => ada.removes(&app::KIND).await.done(),
@@ -204,13 +205,13 @@ async fn app_password_ends_with_what_its_owner_cannot_have_wanted_and_survives_t
                 // It is older than an hour.
                 let ticket = ticket(&app).await;
                 app.advance(HOUR * 2);
-                let report = app.portal.report_unauthorized(&app.visitor().await.visit, &ticket).await.done();
+                let report = app.portal.reports.report(&app.visitor().await.visit, &ticket).await.done();
                 assert_eq!(report.app_passwords, 1);
                 let told = app.news().await.pop().expect("a letter");
                 assert!(told.text.expose().contains("Your app password was removed"), "{}", told.text.expose());
             }
-            "reset by an operator" => app.portal.reset_factors(&address).await.done(),
-            _ => app.portal.delete_account(&ada.visit, ADA, true).await.done(),
+            "reset by an operator" => app.portal.admin.reset_factors(&address).await.done(),
+            _ => app.portal.accounts.delete(&ada.visit, ADA, true).await.done(),
         }
         assert_eq!(send(&app, WIKI, &password).await.is_ok(), survives, "{change}");
     }

@@ -1,7 +1,10 @@
 //! The account policy by example: approval of keys, recovery links, reserved addresses, and passkeys.
 
+use postern_app::backend::Settings;
 use postern_app::factors::totp::TotpStatus;
-use postern_app::portal::{Answer, Settings, SignIn, SignedIn};
+use postern_app::holders::SignedIn;
+use postern_app::sign_in::SignInOutcome;
+use postern_core::engine::Answer;
 use postern_core::factor::{hotp, security_key, totp as app_kind};
 use postern_core::model::{FactorId, KeyFlaw, MailAddress, Refusal};
 use postern_core::testing::Authenticator;
@@ -17,7 +20,7 @@ fn ada_address() -> MailAddress {
 impl TestApp {
     /// Returns the ticket of a new recovery link.
     pub async fn recovery_ticket(&self, address: &str) -> String {
-        let link = self.portal.issue_recovery_link(&address.parse().expect("an address")).await.done();
+        let link = self.portal.admin.issue_recovery_link(&address.parse().expect("an address")).await.done();
         link.url.expose().split_once("/recover?ticket=").expect("a ticket").1.to_owned()
     }
 }
@@ -25,15 +28,15 @@ impl TestApp {
 impl Visitor {
     /// Redeems a recovery link with the emailed code.
     pub async fn redeem(&self, ticket: &str) -> Answer<SignedIn> {
-        self.app.portal.begin_recovery(&self.visit, ticket).await?;
+        self.app.portal.sign_in.begin_recovery(&self.visit, ticket).await?;
         match self.answers_sign_in_mail(&self.mailed_code().await).await? {
-            SignIn::In(signed_in) => Ok(signed_in),
-            SignIn::Second(_) => panic!("the recovery link was ignored"),
+            SignInOutcome::In(signed_in) => Ok(signed_in),
+            SignInOutcome::Second(_) => panic!("the recovery link was ignored"),
         }
     }
 
     pub async fn fingerprint(&self, id: FactorId) -> String {
-        let state = self.app.portal.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.holders.load_visit_state(&self.visit).await.done();
         state.enrolled().find(|factor| factor.id == id).and_then(security_key::fingerprint).expect("a key")
     }
 }
@@ -48,12 +51,12 @@ async fn key_added_with_a_code_gives_level_2_until_an_approved_key_approves_it()
     for eve in [eve, app.visitor().await.signs_in_with_passkey(&mut key).await] {
         assert_eq!(eve.level().await, 2);
         let (portal, needs_key) = (&app.portal, Refusal::StepUp { with: vec![security_key::KIND] });
-        assert_eq!(portal.remove_factor(&eve.visit, real).await.refusal(), needs_key);
-        assert_eq!(portal.approve_key(&eve.visit, &fingerprint).await.refusal(), needs_key);
-        assert_eq!(portal.send_change_code(&eve.visit, BOB).await.refusal(), needs_key);
-        assert_eq!(portal.delete_account(&eve.visit, ADA, true).await.refusal(), needs_key);
+        assert_eq!(portal.holders.remove_factor(&eve.visit, real).await.refusal(), needs_key);
+        assert_eq!(portal.accounts.approve_key(&eve.visit, &fingerprint).await.refusal(), needs_key);
+        assert_eq!(portal.accounts.begin_address_change(&eve.visit, BOB).await.refusal(), needs_key);
+        assert_eq!(portal.accounts.delete(&eve.visit, ADA, true).await.refusal(), needs_key);
     }
-    app.portal.approve_key(&ada.visit, &fingerprint.to_lowercase()).await.done();
+    app.portal.accounts.approve_key(&ada.visit, &fingerprint.to_lowercase()).await.done();
     assert_eq!(app.visitor().await.signs_in_with_passkey(&mut key).await.level().await, 3);
 }
 
@@ -62,10 +65,10 @@ async fn other_session_cannot_see_confirm_or_cancel_an_enrolment() {
     let app = TestApp::open().await;
     let (ada, other) = (with_mail(&app).await, with_mail(&app).await);
     let phone = ada.begins_totp().await;
-    let state = app.portal.load_visit_state(&other.visit).await.done();
-    assert!(matches!(app.portal.totp_status(&state).done(), TotpStatus::None));
+    let state = app.portal.holders.load_visit_state(&other.visit).await.done();
+    assert!(matches!(app.portal.totp.status(&state).done(), TotpStatus::None));
     assert_eq!(other.passes_totp(&phone).await.refusal(), Refusal::NotEnrolled);
-    app.portal.abandon_enrolment(&other.visit, &app_kind::KIND).await.done();
+    app.portal.holders.abandon_enrolment(&other.visit, &app_kind::KIND).await.done();
     ada.passes_totp(&phone).await.done();
     ada.removes(&app_kind::KIND).await.done();
     assert!(!other.is_admitted().await, "the first factor ended it for good");
@@ -84,8 +87,9 @@ async fn browser_trust_does_not_return_when_a_new_factor_is_removed() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     let pending = app.visitor().await.waits(ADA).await;
-    let ada =
-        pending.inside(app.portal.answer_sign_in(&pending.visit, &totp(&phone.code(app.now())), true).await.done());
+    let ada = pending.inside(
+        app.portal.sign_in.verify_second_factor(&pending.visit, &totp(&phone.code(app.now())), true).await.done(),
+    );
     ada.enrols_hotp().await;
     ada.removes(&hotp::KIND).await.done();
     ada.again().await.waits(ADA).await;
@@ -126,14 +130,14 @@ async fn recovery_link_survives_a_report_and_enrols_an_approved_key_once() {
     report_latest(&app).await;
     let ada = app.visitor().await;
     let ada = ada.inside(ada.redeem(&link).await.done());
-    let state = app.portal.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     assert_eq!((state.level.number(), state.must_enrol, state.suspended().count()), (0, true, 0));
-    assert_eq!(app.portal.export(&ada.visit).await.refusal(), Refusal::SecondFactorNeeded);
+    assert_eq!(app.portal.accounts.export(&ada.visit).await.refusal(), Refusal::SecondFactorNeeded);
     let emails = app.news_of(ada.registers(&mut Authenticator::new(2))).await;
     assert!(ticket_of(&emails[0]).is_none() && emails[0].text.expose().contains("help@example.org"));
     assert_eq!(ada.level().await, 3);
     assert_eq!(app.visitor().await.redeem(&link).await.refusal(), Refusal::TicketOver);
-    assert_eq!(app.portal.report_unauthorized(&ada.visit, &earlier_link).await.refusal(), Refusal::TicketOver);
+    assert_eq!(app.portal.reports.report(&ada.visit, &earlier_link).await.refusal(), Refusal::TicketOver);
     assert!(app.letters().await.iter().all(|email| !email.text.expose().contains(&link)));
 }
 
@@ -142,12 +146,12 @@ async fn recovery_link_is_voided_by_a_newer_one_by_time_and_by_a_new_address() {
     let app = TestApp::open().await;
     with_totp(&app).await;
     let (replaced, expired) = (app.recovery_ticket(ADA).await, app.recovery_ticket(ADA).await);
-    assert_eq!(app.portal.read_recovery_link(&replaced).await.refusal(), Refusal::TicketOver);
+    assert_eq!(app.portal.sign_in.read_recovery_link(&replaced).await.refusal(), Refusal::TicketOver);
     app.advance(HOUR * 24);
-    assert_eq!(app.portal.read_recovery_link(&expired).await.refusal(), Refusal::TicketOver);
+    assert_eq!(app.portal.sign_in.read_recovery_link(&expired).await.refusal(), Refusal::TicketOver);
     let voided = app.recovery_ticket(ADA).await;
-    app.portal.set_address_for_operator(&ada_address(), &BOB.parse().expect("an address")).await.done();
-    assert_eq!(app.portal.read_recovery_link(&voided).await.refusal(), Refusal::TicketOver);
+    app.portal.admin.set_address(&ada_address(), &BOB.parse().expect("an address")).await.done();
+    assert_eq!(app.portal.sign_in.read_recovery_link(&voided).await.refusal(), Refusal::TicketOver);
 }
 
 #[tokio::test]
@@ -164,10 +168,10 @@ async fn recovery_session_without_a_new_factor_ends_after_ten_minutes() {
 async fn address_of_an_expired_account_stays_reserved_until_an_operator_releases_it() {
     let app = TestApp::with(Settings { unused_lasts: Some(HOUR * 24), ..Settings::default() }).await;
     with_totp(&app).await;
-    assert_eq!(app.portal.release_address(&ada_address()).await.refusal(), Refusal::AddressNotReserved);
+    assert_eq!(app.portal.admin.release_address(&ada_address()).await.refusal(), Refusal::AddressNotReserved);
     app.advance(HOUR * 24 * 400);
     assert_eq!(app.visitor().await.tries_to_sign_in(ADA).await.refusal(), Refusal::AddressReserved);
-    app.portal.release_address(&ada_address()).await.done();
+    app.portal.admin.release_address(&ada_address()).await.done();
     with_mail(&app).await;
 }
 
@@ -177,14 +181,17 @@ async fn former_address_stays_reserved_until_its_owner_releases_it() {
     let (ada, phone) = with_totp(&app).await;
     ada.moves_to(BOB).await;
     assert!(matches!(
-        app.portal.release_former_address(&ada.visit, ADA).await.refusal(),
+        app.portal.accounts.release_former_address(&ada.visit, ADA).await.refusal(),
         Refusal::AddressReplaced { .. }
     ));
     app.advance(HOUR * 24 * 7);
     assert_eq!(app.visitor().await.tries_to_sign_in(ADA).await.refusal(), Refusal::AddressReserved);
     let eve = app.visitor().await.signs_in("eve@example.net").await;
-    assert_eq!(app.portal.release_former_address(&eve.visit, ADA).await.refusal(), Refusal::AddressNotReserved);
+    assert_eq!(
+        app.portal.accounts.release_former_address(&eve.visit, ADA).await.refusal(),
+        Refusal::AddressNotReserved
+    );
     let ada = app.visitor().await.signs_in_with(BOB, &totp(&phone.code(app.now()))).await;
-    app.portal.release_former_address(&ada.visit, ADA).await.done();
+    app.portal.accounts.release_former_address(&ada.visit, ADA).await.done();
     with_mail(&app).await;
 }

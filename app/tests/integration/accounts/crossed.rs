@@ -1,6 +1,6 @@
 //! What two sessions of one account do at the same moment.
 
-use postern_app::portal::Answer;
+use postern_core::engine::Answer;
 use postern_core::model::Refusal;
 
 use crate::accounts::setup::{BOB, MINUTE, with_mail};
@@ -17,10 +17,10 @@ where
         let app = TestApp::open().await;
         let (first, second) = (with_mail(&app).await, with_mail(&app).await);
         app.advance(MINUTE);
-        app.portal.send_change_code(&first.visit, BOB).await.done();
+        app.portal.accounts.begin_address_change(&first.visit, BOB).await.done();
         app.letters().await;
         let beside = beside(first, second.clone());
-        let deletes = async move { second.app.portal.delete_account(&second.visit, ADA, true).await };
+        let deletes = async move { second.app.portal.accounts.delete(&second.visit, ADA, true).await };
         let deletes = tokio::spawn(after(late, deletes));
         let beside = tokio::spawn(after(later, beside));
         match (deletes.await.expect("no panic"), beside.await.expect("no panic")) {
@@ -42,7 +42,7 @@ where
 #[tokio::test]
 async fn a_session_that_was_ended_deletes_nothing_any_more() {
     let ends = |first: Visitor, second: Visitor| async move {
-        first.app.portal.end_session(&first.visit, second.visit.session.handle).await
+        first.app.portal.accounts.end_session(&first.visit, second.visit.session.handle).await
     };
     one_of(ends, &[Refusal::NoSession]).await;
 }
@@ -51,7 +51,7 @@ async fn a_session_that_was_ended_deletes_nothing_any_more() {
 async fn an_account_that_has_another_address_by_now_is_not_deleted_by_the_old_one() {
     let changes = |first: Visitor, _: Visitor| async move {
         let digits = code(&first.mailed_code().await);
-        first.app.portal.answer_change_code(&first.visit, &digits).await.map(|_| ())
+        first.app.portal.accounts.finish_address_change(&first.visit, &digits).await.map(|_| ())
     };
     one_of(changes, &[Refusal::NoSession, Refusal::NotConfirmed]).await;
 }

@@ -31,14 +31,14 @@ async fn nothing_is_left_but_what_limits_others() {
     other.answers_hotp(&token.wrong_code()).await.refusal();
     token.press();
     app.advance(MINUTE);
-    app.portal.send_change_code(&other.visit, "ada@example.net").await.done();
+    app.portal.accounts.begin_address_change(&other.visit, "ada@example.net").await.done();
     assert!(matches!(
-        app.portal.answer_change_code(&other.visit, &crate::harness::code("00000000")).await.refusal(),
+        app.portal.accounts.finish_address_change(&other.visit, &crate::harness::code("00000000")).await.refusal(),
         Refusal::Wrong { .. }
     ));
-    app.portal.keep_letter(&other.letter().await).await.expect("a store");
+    app.portal.demo.deliver(&other.letter().await).await.expect("a store");
     assert!(throttle_state(&app).await.len() > before.len() + 8, "or this finds nothing below");
-    app.portal.delete_account(&ada.visit, "ada.byron@EXAMPLE.org", true).await.done();
+    app.portal.accounts.delete(&ada.visit, "ada.byron@EXAMPLE.org", true).await.done();
     let left: BTreeSet<String> =
         throttle_state(&app).await.difference(&before).map(|key| key.name().to_owned()).collect();
     // Windows that last an hour at most, so that deleting an account is no way around them, and the count of guesses
@@ -49,7 +49,7 @@ async fn nothing_is_left_but_what_limits_others() {
     assert_eq!(left, BTreeSet::from(limits));
     assert!(!news.is_empty(), "how often the owner was told of what is a limit, too");
     assert!(!ada.is_admitted().await && !other.is_admitted().await);
-    assert_eq!(app.portal.load_visit_state(&other.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.holders.load_visit_state(&other.visit).await.refusal(), Refusal::NoSession);
     assert!(bob.is_admitted().await);
 }
 
@@ -58,7 +58,7 @@ async fn deletion_is_told_to_every_address_that_could_be_restored() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     ada.moves_to("new@example.net").await;
-    app.portal.delete_account(&ada.visit, "new@example.net", true).await.done();
+    app.portal.accounts.delete(&ada.visit, "new@example.net", true).await.done();
     let letters = app.letters().await;
     let farewells = letters.iter().filter(|letter| letter.subject.expose().contains(words().deleted.title));
     assert_eq!(farewells.map(|letter| letter.to.to_string()).collect::<Vec<_>>(), ["new@example.net", ADA]);
@@ -70,7 +70,7 @@ async fn it_takes_the_accounts_own_address_to_confirm_it() {
     let ada = with_mail(&app).await;
     app.visitor().await.signs_in(BOB).await;
     for typed in ["", "ada", BOB, "ada.byron@example.or"] {
-        assert_eq!(app.portal.delete_account(&ada.visit, typed, true).await.refusal(), Refusal::NotConfirmed);
+        assert_eq!(app.portal.accounts.delete(&ada.visit, typed, true).await.refusal(), Refusal::NotConfirmed);
     }
     assert!(ada.is_admitted().await);
 }
@@ -79,11 +79,11 @@ async fn it_takes_the_accounts_own_address_to_confirm_it() {
 async fn the_address_is_free_at_once_and_what_was_is_not_there() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    app.portal.delete_account(&ada.visit, ADA, true).await.done();
+    app.portal.accounts.delete(&ada.visit, ADA, true).await.done();
     let anew = app.visitor().await.signs_in(ADA).await;
     assert_ne!(anew.visit.session.holder, ada.visit.session.holder);
     assert_eq!((anew.enrolled().await.len(), anew.level().await), (1, 1));
-    assert_eq!(app.portal.activity(&anew.visit).await.done().len(), 1);
+    assert_eq!(app.portal.accounts.activity(&anew.visit).await.done().len(), 1);
     assert_eq!(anew.passes_totp(&phone).await.refusal(), Refusal::NotEnrolled);
 }
 
@@ -92,7 +92,7 @@ async fn a_visitor_has_none_to_delete() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.proves(ADA).await;
-    assert_eq!(app.portal.delete_account(&visitor.visit, ADA, true).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.accounts.delete(&visitor.visit, ADA, true).await.refusal(), Refusal::NoSession);
 }
 
 #[tokio::test]
@@ -109,7 +109,7 @@ async fn the_address_itself_is_not_removed_as_a_factor() {
 async fn what_is_exported_is_the_accounts_and_holds_no_secret() {
     let app = TestApp::open().await;
     let (ada, phone, paper) = with_paper(&app).await;
-    let export = app.portal.export(&ada.visit).await.done();
+    let export = app.portal.accounts.export(&ada.visit).await.done();
     assert_eq!((export.address.as_str(), export.factors.len(), export.sessions.len()), (ADA, 3, 1));
     assert_eq!(export.activity.len(), 4);
     let json = serde_json::to_string(&export).expect("JSON");

@@ -11,7 +11,7 @@ use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 async fn renames(ada: &Visitor, times: u32) {
     let id = ada.factor(&app::KIND).await.expect("an app");
     for n in 0..times {
-        ada.app.portal.rename_factor(&ada.visit, id, &format!("Phone {n}")).await.done();
+        ada.app.portal.holders.rename_factor(&ada.visit, id, &format!("Phone {n}")).await.done();
     }
 }
 
@@ -28,7 +28,7 @@ async fn repeated_news_of_a_kind_go_three_times_and_then_in_one_letter_that_coun
     assert_eq!(told.len(), 3);
     let later = app
         .news_of(async {
-            app.portal.export(&ada.visit).await.done();
+            app.portal.accounts.export(&ada.visit).await.done();
             app.advance(FRESH);
         })
         .await;
@@ -42,7 +42,7 @@ async fn repeated_news_of_a_kind_go_three_times_and_then_in_one_letter_that_coun
         assert!(text.contains(part), "{part} in {text}");
     }
     let link = text.lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
-    app.portal.report_unauthorized(&app.visitor().await.visit, link).await.done();
+    app.portal.reports.report(&app.visitor().await.visit, link).await.done();
     assert!(!ada.is_admitted().await, "the link in it works");
 }
 
@@ -55,7 +55,7 @@ async fn news_after_a_fault_of_the_store_are_told_wherever_it_failed() {
         let id = ada.factor(&app::KIND).await.expect("an app");
         app.store.fail_after(calls);
         // Done or not, and told or not.
-        let _ = app.portal.rename_factor(&ada.visit, id, "Broken phone").await;
+        let _ = app.portal.holders.rename_factor(&ada.visit, id, "Broken phone").await;
         app.store.set_down(false);
         let later = app
             .news_of(async {
@@ -77,7 +77,7 @@ async fn digest_tells_of_every_kind_from_every_process_and_the_next_period_has_i
             renames(&ada, 5).await;
             renames(&ada.through(&other), 5).await;
             for _ in 0..4 {
-                app.portal.export(&ada.visit).await.done();
+                app.portal.accounts.export(&ada.visit).await.done();
             }
         })
         .await;
@@ -104,14 +104,14 @@ async fn digest_tells_of_every_kind_from_every_process_and_the_next_period_has_i
 async fn hundred_presses_of_this_was_not_me_send_a_few_letters() {
     let app = TestApp::open().await;
     let ada = with_mail(&app).await;
-    app.portal.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.visit).await.done();
     let letter = app.news().await.pop().expect("a letter");
     let link = letter.text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1.to_owned();
     let told = app
         .news_of(async {
             for _ in 0..100 {
                 // Whether a second press is refused is another rule.
-                let _ = app.portal.report_unauthorized(&app.visitor().await.visit, &link).await;
+                let _ = app.portal.reports.report(&app.visitor().await.visit, &link).await;
             }
             app.advance(FRESH);
         })
@@ -124,7 +124,7 @@ async fn change_of_address_is_told_to_both_however_much_was_told_before() {
     let app = TestApp::open().await;
     let ada = with_mail(&app).await;
     for _ in 0..20 {
-        app.portal.export(&ada.visit).await.done();
+        app.portal.accounts.export(&ada.visit).await.done();
     }
     let told = app.news_of(ada.moves_to(BOB)).await;
     let to: Vec<_> = headed(&told, words().address_changed.title).iter().map(|letter| letter.to.to_string()).collect();

@@ -26,7 +26,7 @@ fn gate(app: &TestApp) -> Gate {
     };
     let rules = Rules::new(vec![rule("wiki.example.org", 1), rule("code.example.org", 2), rule("root.example.org", 3)]);
     let cookie_domains = vec!["example.org".to_owned()];
-    Gate::new(app.portal.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
+    Gate::new(app.portal.holders.clone(), GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id })
 }
 
 fn target(address: &str) -> Target {
@@ -35,7 +35,7 @@ fn target(address: &str) -> Target {
 
 /// The pass that a session gets for an application.
 async fn pass(gate: &Gate, session: &Visitor, address: &str) -> String {
-    let state = session.app.portal.load_visit_state(&session.visit).await.done();
+    let state = session.app.portal.holders.load_visit_state(&session.visit).await.done();
     match gate.enter(&target(address), &state) {
         Ok(pass) => pass.expect("it is not public").value,
         Err(error) => panic!("no pass: {error:?}"),
@@ -138,16 +138,16 @@ async fn pass_ends_with_its_session_and_no_other_text_is_one() {
     assert_eq!(refusal(&gate, WIKI, &[&pass, &of_bob]).await, GateRefusal::SignIn(PassState::Several));
     app.advance(Duration::from_secs(phone.setting.period));
     let elsewhere = ada.again().await.signs_in_with_phone(&phone).await;
-    app.portal.end_other_sessions(&elsewhere.visit).await.done();
+    app.portal.accounts.end_other_sessions(&elsewhere.visit).await.done();
     assert_eq!(refusal(&gate, CODE, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
 }
 
 #[tokio::test]
 async fn account_without_a_required_second_factor_is_refused() {
-    let settings = postern_app::portal::Settings { require_second_factor: true, ..Default::default() };
+    let settings = postern_app::backend::Settings { require_second_factor: true, ..Default::default() };
     let app = TestApp::with(settings).await;
     let ada = with_mail(&app).await;
-    let state = app.portal.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     let entered = gate(&app).enter(&target(WIKI), &state);
     assert!(matches!(entered, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{entered:?}");
 }

@@ -29,7 +29,7 @@ async fn five_wrong_second_factors_after_a_right_email_code_are_told_once() {
     assert_eq!(told.len(), 1);
     assert!(told[0].subject.expose().contains(words().wrong_answers.title), "{:?}", told[0].subject.expose());
     assert!(told[0].text.expose().contains("ticket="));
-    let events = app.portal.activity(&ada.visit).await.done();
+    let events = app.portal.accounts.activity(&ada.visit).await.done();
     let warning = events.iter().find(|event| event.what == EventKind::WrongAnswers).expect("it stands in the activity");
     assert_eq!(warning.network, thief.visit.network.to_string());
 }

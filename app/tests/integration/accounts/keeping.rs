@@ -1,7 +1,9 @@
 //! From visitor to account: what was ticked stays, as it stands.
 
-use postern_app::portal::{Answer, Settings, SignedIn};
+use postern_app::backend::Settings;
+use postern_app::holders::SignedIn;
 use postern_app::words::notifications::words;
+use postern_core::engine::Answer;
 use postern_core::factor::{email_code, hotp as token, totp as app};
 use postern_core::model::{FactorId, Refusal};
 use postern_core::rules::sign_up::SignUp;
@@ -19,7 +21,7 @@ async fn settled(app: &TestApp) -> (Visitor, Phone, FactorId) {
 }
 
 async fn keeps(visitor: &Visitor, ticked: &[FactorId]) -> Answer<SignedIn> {
-    visitor.app.portal.create_account_from_visit(&visitor.visit, ticked).await
+    visitor.app.portal.accounts.create_from_visit(&visitor.visit, ticked).await
 }
 
 #[tokio::test]
@@ -27,7 +29,7 @@ async fn what_is_ticked_is_kept_and_nothing_else() {
     let app = TestApp::open().await;
     let (visitor, _, id) = settled(&app).await;
     visitor.enrols_hotp().await;
-    app.portal.begin_registration(&visitor.visit, None).await.done();
+    app.portal.security_keys.begin_registration(&visitor.visit, None).await.done();
     let ada = visitor.inside(keeps(&visitor, &[id]).await.done());
     assert_eq!(ada.enrolled().await, [email_code::KIND, app::KIND]);
     assert_eq!(ada.factor(&app::KIND).await, Some(id));
@@ -82,9 +84,9 @@ async fn each_of_it_was_passed_within_ten_minutes() {
     visitor.proves(ADA).await;
     app.advance(MINUTE);
     assert_eq!(keeps(&visitor, &[id]).await.refusal(), Refusal::NotPassedLately);
-    let look = app.portal.load_visit_state(&visitor.visit).await.done();
+    let look = app.portal.holders.load_visit_state(&visitor.visit).await.done();
     let lately: Vec<_> =
-        app.portal.claimable_factors(&visitor.visit, &look).into_iter().map(|kept| kept.lately).collect();
+        app.portal.accounts.claimable_factors(&visitor.visit, &look).into_iter().map(|kept| kept.lately).collect();
     assert_eq!(lately, [true, false]);
     visitor.passes_totp(&phone).await.done();
     keeps(&visitor, &[id]).await.done();
@@ -135,7 +137,7 @@ async fn kept_in_many_tabs_at_once_it_is_one_account() {
     .await;
     assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
     assert!(
-        !answers.iter().any(|answer| matches!(answer, Err(postern_app::portal::UseCaseError::InternalError(_)))),
+        !answers.iter().any(|answer| matches!(answer, Err(postern_core::engine::UseCaseError::InternalError(_)))),
         "{answers:?}"
     );
     let made =
@@ -168,7 +170,7 @@ async fn an_address_proved_at_the_same_moment_is_not_kept_unreserved() {
         if let Ok(kept) = kept {
             let ada = visitor.inside(kept);
             let address =
-                app.portal.load_visit_state(&ada.visit).await.done().address().expect("readable").expect("one");
+                app.portal.holders.load_visit_state(&ada.visit).await.done().address().expect("readable").expect("one");
             // Whoever signs in with the address of the account finds it, not a new one.
             let back = app.visitor().await.signs_in(&address.to_string()).await;
             assert_eq!(back.visit.session.holder, ada.visit.session.holder, "after {delay} calls");

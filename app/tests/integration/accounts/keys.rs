@@ -22,7 +22,7 @@ async fn another_account_cannot_register_it_while_it_belongs_to_one() {
     assert_eq!(taken.refusal(), Refusal::AlreadyEnrolled);
     ada.steps_up_with(&mut key).await;
     let id = ada.factor(&KIND).await.expect("a key");
-    app.portal.remove_factor(&ada.visit, id).await.done();
+    app.portal.holders.remove_factor(&ada.visit, id).await.done();
     bob.tries_to_register(&mut copy_of_adas()).await.done();
 }
 
@@ -30,7 +30,7 @@ async fn another_account_cannot_register_it_while_it_belongs_to_one() {
 async fn it_is_free_once_its_account_is_deleted() {
     let app = TestApp::open().await;
     let (ada, _) = with_key(&app).await;
-    app.portal.delete_account(&ada.visit, ADA, true).await.done();
+    app.portal.accounts.delete(&ada.visit, ADA, true).await.done();
     app.advance(MINUTE);
     let bob = app.visitor().await.signs_in(BOB).await;
     bob.tries_to_register(&mut copy_of_adas()).await.done();
@@ -56,7 +56,7 @@ async fn whoever_adds_the_first_one_stays_in_and_has_passed_it() {
     ada.proves(ADA).await;
     ada.tries_to_register(&mut copy_of_adas()).await.done();
     assert_eq!(ada.level().await, 3);
-    app.portal.admit(&ada.visit).await.done();
+    app.portal.holders.admit(&ada.visit).await.done();
     // A session that has shown nothing but its mail is over.
-    assert_eq!(app.portal.admit(&elsewhere.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.holders.admit(&elsewhere.visit).await.refusal(), Refusal::NoSession);
 }

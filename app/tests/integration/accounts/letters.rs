@@ -3,11 +3,11 @@
 use std::fmt::Debug;
 
 use postern_app::letter::CodeForm;
-use postern_app::portal::Answer;
 use postern_app::web::path::Page;
 use postern_app::words::emails;
 use postern_app::words::language::{self, Locale, write_in};
 use postern_app::words::notifications::words;
+use postern_core::engine::Answer;
 use postern_core::factor::{recovery_codes, security_key, totp as app};
 use postern_core::model::{Language, Letter, Refusal};
 use postern_core::testing::Authenticator;
@@ -47,7 +47,7 @@ fn at_home(mut ada: Visitor) -> Visitor {
 async fn a_new_account_is_told() {
     let app = TestApp::open().await;
     let visitor = at_home(app.visitor().await);
-    let act = async { Ok::<_, postern_app::portal::UseCaseError>(visitor.signs_in(ADA).await.level().await) };
+    let act = async { Ok::<_, postern_core::engine::UseCaseError>(visitor.signs_in(ADA).await.level().await) };
     Box::pin(tells(&visitor, act, &[words().account_made.title])).await;
 }
 
@@ -61,8 +61,8 @@ async fn a_factor_that_was_added_renamed_or_removed_is_told() {
     let letter = tells(&ada, ada.answers_totp(&right), &[words().enrolled.title, "Authenticator app"]).await;
     assert!(!letter.text.expose().contains(&right));
     let id = ada.factor(&app::KIND).await.expect("an app");
-    tells(&ada, portal.rename_factor(&ada.visit, id, "Old phone"), &[words().renamed.title, "Old phone"]).await;
-    tells(&ada, portal.remove_factor(&ada.visit, id), &[words().removed.title, "Old phone"]).await;
+    tells(&ada, portal.holders.rename_factor(&ada.visit, id, "Old phone"), &[words().renamed.title, "Old phone"]).await;
+    tells(&ada, portal.holders.remove_factor(&ada.visit, id), &[words().removed.title, "Old phone"]).await;
     let mut token = ada.begins_hotp().await;
     tells(&ada, ada.answers_hotp(&token.press()), &[words().enrolled.title, "Counter token"]).await;
     tells(&ada, ada.tries_to_register(&mut Authenticator::new(1)), &[words().enrolled.title, "Security key 1"]).await;
@@ -75,11 +75,11 @@ async fn an_enrolment_that_nobody_confirmed_and_a_factor_passed_again_are_not() 
     let told = app
         .news_of(async {
             ada.begins_hotp().await;
-            app.portal.abandon_enrolment(&ada.visit, &postern_core::factor::hotp::KIND).await.done();
+            app.portal.holders.abandon_enrolment(&ada.visit, &postern_core::factor::hotp::KIND).await.done();
             ada.begins_hotp().await;
-            app.portal.remove_hotp(&ada.visit).await.done();
+            app.portal.hotp.remove(&ada.visit).await.done();
             ada.passes_totp(&phone).await.done();
-            app.portal.sign_out(&ada.visit).await.done();
+            app.portal.holders.sign_out(&ada.visit).await.done();
         })
         .await;
     assert!(told.is_empty(), "{told:?}");
@@ -91,13 +91,14 @@ async fn ended_sessions_an_export_and_the_end_are_told() {
     let ada = at_home(with_mail(&app).await);
     let other = with_mail(&app).await;
     let portal = &app.portal;
-    tells(&ada, portal.end_session(&ada.visit, other.visit.session.handle), &[words().sessions_ended.title]).await;
-    assert!(app.news_of(portal.end_session(&ada.visit, other.visit.session.handle)).await.is_empty());
+    tells(&ada, portal.accounts.end_session(&ada.visit, other.visit.session.handle), &[words().sessions_ended.title])
+        .await;
+    assert!(app.news_of(portal.accounts.end_session(&ada.visit, other.visit.session.handle)).await.is_empty());
     with_mail(&app).await;
-    tells(&ada, portal.end_other_sessions(&ada.visit), &[words().sessions_ended.title]).await;
-    tells(&ada, portal.export(&ada.visit), &[words().exported.title]).await;
+    tells(&ada, portal.accounts.end_other_sessions(&ada.visit), &[words().sessions_ended.title]).await;
+    tells(&ada, portal.accounts.export(&ada.visit), &[words().exported.title]).await;
     let deletion_notifications =
-        tells(&ada, portal.delete_account(&ada.visit, ADA, true), &[words().deleted.title]).await;
+        tells(&ada, portal.accounts.delete(&ada.visit, ADA, true), &[words().deleted.title]).await;
     assert!(!deletion_notifications.text.expose().contains("ticket="), "there is nothing left to disown");
 }
 
@@ -115,7 +116,7 @@ async fn another_address_is_told_to_both() {
     // The link in the letter to the old address works.
     let text = told[0].text.expose();
     let link = text.lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
-    app.portal.report_unauthorized(&app.visitor().await.visit, link).await.done();
+    app.portal.reports.report(&app.visitor().await.visit, link).await.done();
     assert!(!ada.is_admitted().await);
 }
 
@@ -148,7 +149,7 @@ async fn a_browser_is_known_to_the_account_it_signed_in_to_and_to_no_other() {
 async fn ending_the_others_makes_every_other_browser_a_new_one() {
     let app = TestApp::open().await;
     let (ada, other) = (with_mail(&app).await, with_mail(&app).await);
-    app.portal.end_other_sessions(&ada.visit).await.done();
+    app.portal.accounts.end_other_sessions(&ada.visit).await.done();
     assert_eq!(app.news_of(async { other.again().await.signs_in(ADA).await }).await.len(), 1);
     assert!(app.news_of(async { ada.again().await.signs_in(ADA).await }).await.is_empty());
 }
@@ -173,7 +174,7 @@ async fn new_recovery_codes_are_told_without_them() {
     let (ada, _) = with_totp(&app).await;
     let ada = at_home(ada);
     let before = app.news().await.len();
-    let paper = on_paper(&app.portal.renew_recovery_codes(&ada.visit).await.done());
+    let paper = on_paper(&app.portal.recovery_codes.generate(&ada.visit).await.done());
     let told = app.news().await.split_off(before);
     assert_eq!(told.len(), 1);
     says(&ada, &told[0], &[words().codes_renewed.title]);
@@ -205,7 +206,7 @@ async fn no_letter_with_news_holds_a_code() {
     ada.moves_to(BOB).await;
     app.advance(MINUTE);
     let step_up = totp(&phone.code(app.now()));
-    app.portal.answer_step_up(&ada.visit, &step_up).await.done();
+    app.portal.sign_in.step_up(&ada.visit, &step_up).await.done();
     for letter in app.news().await {
         let text = letter.text.expose();
         let digits = |word: &&str| word.len() >= 6 && word.bytes().all(|byte| byte.is_ascii_digit());
@@ -229,14 +230,14 @@ async fn visitors_are_told_nothing() {
 async fn owner_is_written_to_in_the_language_of_the_account_whoever_causes_the_email() {
     let app = TestApp::open().await;
     let ada = with_mail(&app).await;
-    app.portal.choose_language(&ada.visit, Language::German).await.done();
+    app.portal.accounts.set_language(&ada.visit, Language::German).await.done();
     let german = write_in(Language::German, words);
     let told = app
         .news_of(async {
             for _ in 0..5 {
-                app.portal.export(&ada.visit).await.done();
+                app.portal.accounts.export(&ada.visit).await.done();
             }
-            app.portal.end_all_sessions(&ADA.parse().expect("an address")).await.done();
+            app.portal.admin.end_all_sessions(&ADA.parse().expect("an address")).await.done();
             app.advance(FRESH);
         })
         .await;

@@ -1,6 +1,6 @@
 //! Who is kept out by what others ask for.
 
-use postern_app::portal::Settings;
+use postern_app::backend::Settings;
 use postern_core::model::{DeviceId, Refusal, SendLimit};
 
 use crate::accounts::setup::{BOB, HOUR, MINUTE, with_mail, with_totp};

@@ -15,17 +15,17 @@ async fn email_factor_and_recovery_codes_cannot_be_renamed() {
         let id = ada.factor(&kind).await.expect("a factor");
         let told = app
             .news_of(async {
-                let renamed = app.portal.rename_factor(&ada.visit, id, BOB).await;
+                let renamed = app.portal.holders.rename_factor(&ada.visit, id, BOB).await;
                 assert_eq!(renamed.refusal(), Refusal::FixedName);
-                assert_eq!(app.portal.rename_key(&ada.visit, id, BOB).await.refusal(), Refusal::FixedName);
+                assert_eq!(app.portal.security_keys.rename(&ada.visit, id, BOB).await.refusal(), Refusal::FixedName);
             })
             .await;
         assert!(told.is_empty());
     }
-    let look = app.portal.load_visit_state(&ada.visit).await.done();
+    let look = app.portal.holders.load_visit_state(&ada.visit).await.done();
     assert_eq!(look.only(&email_code::KIND).expect("a factor").name, ADA);
     let id = ada.factor(&totp::KIND).await.expect("an app");
-    assert_eq!(app.portal.rename_factor(&ada.visit, id, " Work phone ").await.done(), "Work phone");
+    assert_eq!(app.portal.holders.rename_factor(&ada.visit, id, " Work phone ").await.done(), "Work phone");
 }
 
 #[tokio::test]
@@ -33,10 +33,10 @@ async fn names_are_kept_without_invisible_characters_and_refused_with_a_change_o
     let app = TestApp::open().await;
     let (ada, _) = with_key(&app).await;
     let id = ada.factor(&security_key::KIND).await.expect("a key");
-    let renamed = app.portal.rename_factor(&ada.visit, id, "\u{feff}Blue\u{200b} key\u{200e}").await.done();
+    let renamed = app.portal.holders.rename_factor(&ada.visit, id, "\u{feff}Blue\u{200b} key\u{200e}").await.done();
     assert_eq!(renamed, "Blue key");
     for bad in ["\u{202e}yek", "a\u{2066}b\u{2069}", "a\u{2028}b", "\u{200b}"] {
-        let refused = app.portal.rename_factor(&ada.visit, id, bad).await.refusal();
+        let refused = app.portal.holders.rename_factor(&ada.visit, id, bad).await.refusal();
         assert_eq!(refused, Refusal::BadSetting("name".to_owned()), "{bad:?}");
     }
 }

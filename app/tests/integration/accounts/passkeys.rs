@@ -1,6 +1,8 @@
 //! Signing in with a passkey alone.
 
-use postern_app::portal::{Answer, PasskeyDetails, SignedIn};
+use postern_app::factors::webauthn::PasskeyDetails;
+use postern_app::holders::SignedIn;
+use postern_core::engine::Answer;
 use postern_core::factor::security_key::{AssertionAnswer, KIND};
 use postern_core::model::{KeyFlaw, Refusal};
 use postern_core::testing::{AssertionDraft, Authenticator, VERIFIED};
@@ -14,7 +16,7 @@ impl Visitor {
         key: &mut Authenticator,
         change: impl FnOnce(&mut AssertionDraft),
     ) -> AssertionAnswer {
-        let options = self.app.portal.begin_passkey_sign_in(&self.visit).await.done();
+        let options = self.app.portal.security_keys.begin_passkey_sign_in(&self.visit).await.done();
         let options = serde_json::to_value(options).expect("JSON");
         assert_eq!(options["publicKey"]["allowCredentials"], serde_json::json!([]));
         assert_eq!(options["publicKey"]["userVerification"], "required");
@@ -22,7 +24,7 @@ impl Visitor {
     }
 
     pub async fn tries_passkey(&self, answer: &AssertionAnswer) -> Answer<SignedIn> {
-        self.app.portal.sign_in_with_passkey(&self.visit, answer).await.map(|(_, signed_in)| signed_in)
+        self.app.portal.security_keys.sign_in_with_passkey(&self.visit, answer).await.map(|(_, signed_in)| signed_in)
     }
 
     pub async fn signs_in_with_passkey(&self, key: &mut Authenticator) -> Self {
@@ -31,8 +33,8 @@ impl Visitor {
     }
 
     pub async fn passkeys(&self) -> PasskeyDetails {
-        let state = self.app.portal.load_visit_state(&self.visit).await.done();
-        self.app.portal.passkey_details(&state).expect("readable keys").expect("an account")
+        let state = self.app.portal.holders.load_visit_state(&self.visit).await.done();
+        self.app.portal.security_keys.passkey_details(&state).expect("readable keys").expect("an account")
     }
 }
 
@@ -48,14 +50,14 @@ async fn passkey_opens_a_session_of_level_3_that_can_change_the_account() {
     let ada = app.visitor().await.signs_in_with_passkey(&mut key).await;
     assert!(ada.is_admitted().await);
     assert_eq!(ada.level().await, 3);
-    app.portal.renew_recovery_codes(&ada.visit).await.done();
+    app.portal.recovery_codes.generate(&ada.visit).await.done();
     app.advance(FRESH + MOMENT);
-    assert!(matches!(app.portal.renew_recovery_codes(&ada.visit).await.refusal(), Refusal::StepUp { .. }));
+    assert!(matches!(app.portal.recovery_codes.generate(&ada.visit).await.refusal(), Refusal::StepUp { .. }));
 
     // Touching the key is enough for the step-up, and the session keeps what its beginning proved.
     key.verifies = false;
     ada.steps_up_with(&mut key).await;
-    app.portal.renew_recovery_codes(&ada.visit).await.done();
+    app.portal.recovery_codes.generate(&ada.visit).await.done();
     assert_eq!(ada.level().await, 3);
 }
 

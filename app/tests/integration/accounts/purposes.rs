@@ -1,6 +1,6 @@
 //! A code is for what it was asked for, in the session that asked; and good once, whichever door it is shown at.
 
-use postern_app::portal::Answer;
+use postern_core::engine::Answer;
 use postern_core::factor::totp::KIND;
 use postern_core::model::Refusal;
 
@@ -35,11 +35,11 @@ async fn a_code_that_gives_an_account_its_address_does_nothing_else() {
     let app = TestApp::open().await;
     let ada = with_mail(&app).await;
     app.advance(MINUTE);
-    app.portal.send_change_code(&ada.visit, BOB).await.done();
+    app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
     let changes = ada.mailed_code().await;
     assert_eq!(ada.answers_mail(&changes).await.refusal(), Refusal::NoCodeAsked);
     assert_eq!(ada.answers_sign_in_mail(&changes).await.refusal(), Refusal::NoCodeAsked);
-    app.portal.answer_change_code(&ada.visit, &code(&changes)).await.done();
+    app.portal.accounts.finish_address_change(&ada.visit, &code(&changes)).await.done();
 }
 
 #[tokio::test]
@@ -66,7 +66,7 @@ async fn an_authenticator_code_used_at_sign_in_is_refused_at_every_other_door() 
     let waiting = app.visitor().await;
     let waiting = waiting.waits(ADA).await;
     let inside = app.visitor().await.signs_in_with(ADA, &totp(&digits)).await;
-    assert!(is_replayed(app.portal.answer_step_up(&inside.visit, &totp(&digits)).await));
+    assert!(is_replayed(app.portal.sign_in.step_up(&inside.visit, &totp(&digits)).await));
     assert!(is_replayed(ada.answers_totp(&digits).await));
     assert!(is_replayed(waiting.answers_second(&totp(&digits)).await));
     let restarted = app.another_process().await;
@@ -78,7 +78,7 @@ async fn one_used_at_step_up_does_not_sign_in() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let digits = totp(&phone.code(app.now()));
-    app.portal.answer_step_up(&ada.visit, &digits).await.done();
+    app.portal.sign_in.step_up(&ada.visit, &digits).await.done();
     let visitor = app.visitor().await;
     let visitor = visitor.waits(ADA).await;
     assert!(is_replayed(visitor.answers_second(&digits).await));
@@ -103,7 +103,7 @@ async fn a_counter_code_used_at_sign_in_is_refused_afterwards() {
     let pressed = token.press();
     app.visitor().await.signs_in_with(ADA, &hotp(&pressed)).await;
     assert!(ada.answers_hotp(&pressed).await.is_err());
-    assert!(app.portal.answer_step_up(&ada.visit, &hotp(&pressed)).await.is_err());
+    assert!(app.portal.sign_in.step_up(&ada.visit, &hotp(&pressed)).await.is_err());
     ada.answers_hotp(&token.press()).await.done();
 }
 
@@ -112,7 +112,7 @@ async fn a_recovery_code_used_at_sign_in_is_refused_afterwards() {
     let app = TestApp::open().await;
     let (ada, _, paper) = with_paper(&app).await;
     app.visitor().await.signs_in_with(ADA, &recovery(&paper[0])).await;
-    assert!(is_replayed(app.portal.answer_step_up(&ada.visit, &recovery(&paper[0])).await));
+    assert!(is_replayed(app.portal.sign_in.step_up(&ada.visit, &recovery(&paper[0])).await));
     let visitor = app.visitor().await;
     let visitor = visitor.waits(ADA).await;
     assert!(is_replayed(visitor.answers_second(&recovery(&paper[0])).await));

@@ -1,6 +1,8 @@
 //! What happens at the same moment, in the account of one person.
 
-use postern_app::portal::{Answer, SignIn, SignedIn, UseCaseError};
+use postern_app::holders::SignedIn;
+use postern_app::sign_in::SignInOutcome;
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::totp::KIND;
 use postern_core::model::Refusal;
 
@@ -59,7 +61,7 @@ async fn one_recovery_code_typed_fifty_times_at_once_opens_one_session() {
     let answers = race(&app, &paper[0], true).await;
     assert_eq!(accepted(&answers), 1);
     assert_eq!(ada.sessions().await, 2);
-    let look = app.portal.load_visit_state(&ada.visit).await.done();
+    let look = app.portal.holders.load_visit_state(&ada.visit).await.done();
     assert_eq!(look.recovery_codes_left().expect("a readable set"), Some((9, 10)));
 }
 
@@ -76,7 +78,7 @@ async fn of_fifty_right_sign_in_codes_at_once_one_is_accepted() {
         async move { tab.answers_sign_in_mail(&digits).await }
     }))
     .await;
-    assert_eq!(answers.iter().filter(|answer| matches!(answer, Ok(SignIn::In(_)))).count(), 1);
+    assert_eq!(answers.iter().filter(|answer| matches!(answer, Ok(SignInOutcome::In(_)))).count(), 1);
     assert!(!answers.iter().any(|answer| matches!(answer, Err(UseCaseError::InternalError(_)))));
     assert_eq!(ada.sessions().await, 2);
 }
@@ -121,9 +123,9 @@ async fn a_factor_is_never_both_removed_and_the_opener_of_a_session() {
 #[tokio::test]
 async fn an_address_is_never_both_given_up_and_the_opener_of_a_session() {
     let change = |ada: Visitor| async move {
-        ada.app.portal.send_change_code(&ada.visit, BOB).await.done();
+        ada.app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
         let digits = code(&ada.mailed_code().await);
-        ada.app.portal.answer_change_code(&ada.visit, &digits).await.is_ok()
+        ada.app.portal.accounts.finish_address_change(&ada.visit, &digits).await.is_ok()
     };
     let (came_in, kept_out) = never_both(change).await;
     assert!(came_in > 0 && kept_out > 0, "{came_in} {kept_out}");
@@ -131,7 +133,7 @@ async fn an_address_is_never_both_given_up_and_the_opener_of_a_session() {
 
 #[tokio::test]
 async fn an_account_is_never_both_deleted_and_opened() {
-    let change = |ada: Visitor| async move { ada.app.portal.delete_account(&ada.visit, ADA, true).await.is_ok() };
+    let change = |ada: Visitor| async move { ada.app.portal.accounts.delete(&ada.visit, ADA, true).await.is_ok() };
     let (came_in, kept_out) = never_both(change).await;
     assert!(came_in > 0 && kept_out > 0, "{came_in} {kept_out}");
 }

@@ -2,8 +2,10 @@
 
 use std::sync::Arc;
 
-use postern_app::portal::{Answer, ReportEffects, RestoreRequirement};
+use postern_app::account::RestoreRequirement;
+use postern_app::holders::ReportEffects;
 use postern_app::words::notifications::words;
+use postern_core::engine::Answer;
 use postern_core::factor::{self, security_key};
 use postern_core::model::{EventKind, Refusal};
 use postern_core::testing::Authenticator;
@@ -12,7 +14,7 @@ use super::setup::{BOB, HOUR, MINUTE, MOMENT, hotp, ticket, ticket_of, ticket_to
 use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, at_once, code};
 
 async fn report(app: &TestApp, link: &str) -> ReportEffects {
-    app.portal.report_unauthorized(&app.visitor().await.visit, link).await.done()
+    app.portal.reports.report(&app.visitor().await.visit, link).await.done()
 }
 
 pub async fn report_latest(app: &TestApp) -> ReportEffects {
@@ -22,14 +24,15 @@ pub async fn report_latest(app: &TestApp) -> ReportEffects {
 /// Returns an account whose TOTP app is older than its latest report link.
 async fn with_older_totp(app: &TestApp) -> (Visitor, Phone) {
     let (ada, phone) = with_totp(app).await;
-    app.portal.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.visit).await.done();
     (ada, phone)
 }
 
 /// Returns a browser that has presented a link and must now pass an older factor.
 async fn begin_restore(app: &TestApp, link: &str) -> Answer<Visitor> {
     let mut browser = app.visitor().await;
-    browser.visit.session = app.portal.begin_address_restore(&browser.visit, link).await?.expect("a pending sign-in");
+    browser.visit.session =
+        app.portal.reports.begin_address_restore(&browser.visit, link).await?.expect("a pending sign-in");
     Ok(browser)
 }
 
@@ -43,7 +46,7 @@ async fn report_ends_pending_sign_ins() {
     report(&app, &ticket(&app).await).await;
     let right = totp(&phone.code(app.now()));
     assert_eq!(thief.answers_second(&right).await.refusal(), Refusal::NoSignIn);
-    assert!(app.portal.pending_sign_in_state(&thief.visit).await.done().is_none());
+    assert!(app.portal.sign_in.pending(&thief.visit).await.done().is_none());
     // The code was not spent by it.
     app.visitor().await.signs_in_with(ADA, &right).await;
 }
@@ -54,7 +57,7 @@ async fn ending_all_other_sessions_ends_pending_sign_ins() {
     let (ada, phone) = with_totp(&app).await;
     let thief = app.visitor().await;
     let thief = thief.waits(ADA).await;
-    app.portal.end_other_sessions(&ada.visit).await.done();
+    app.portal.accounts.end_other_sessions(&ada.visit).await.done();
     let right = totp(&phone.code(app.now()));
     assert_eq!(thief.answers_second(&right).await.refusal(), Refusal::NoSignIn);
     assert!(ada.is_admitted().await);
@@ -67,7 +70,7 @@ async fn ending_one_session_keeps_pending_sign_ins() {
     let other = app.visitor().await.signs_in_with_phone(&phone).await;
     let waiting = app.visitor().await;
     let waiting = waiting.waits(ADA).await;
-    app.portal.end_session(&ada.visit, other.visit.session.handle).await.done();
+    app.portal.accounts.end_session(&ada.visit, other.visit.session.handle).await.done();
     waiting.answers_second(&totp(&phone.code(app.now()))).await.done();
 }
 
@@ -102,7 +105,7 @@ async fn link_describes_its_event() {
     let app = TestApp::open().await;
     let ada = with_mail(&app).await;
     let reader = app.visitor().await;
-    let made = app.portal.read_ticket(&reader.visit, &ticket(&app).await).await.done();
+    let made = app.portal.reports.preview(&reader.visit, &ticket(&app).await).await.done();
     assert_eq!((made.what, made.at, made.network), (EventKind::AccountMade, app.now(), ada.visit.network.to_string()));
 }
 
@@ -112,7 +115,7 @@ async fn report_ends_all_sessions_and_forgets_browsers() {
     let (first, second) = (with_mail(&app).await, with_mail(&app).await);
     report_latest(&app).await;
     assert!(!first.is_admitted().await && !second.is_admitted().await);
-    assert_eq!(app.portal.load_visit_state(&first.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.holders.load_visit_state(&first.visit).await.refusal(), Refusal::NoSession);
     let told = app.news_of(async { first.again().await.signs_in(ADA).await }).await;
     assert_eq!(told.len(), 1, "the browser is a new one again");
 }
@@ -135,13 +138,13 @@ async fn report_cancels_an_unfinished_address_change() {
     app.advance(HOUR);
     let ada = app.visitor().await.signs_in_with_phone(&phone).await;
     app.advance(MINUTE);
-    app.portal.send_change_code(&ada.visit, BOB).await.done();
+    app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
     let digits = code(&ada.mailed_code().await);
-    app.portal.report_unauthorized(&app.visitor().await.visit, &link).await.done();
-    assert_eq!(app.portal.answer_change_code(&ada.visit, &digits).await.refusal(), Refusal::NoSession);
+    app.portal.reports.report(&app.visitor().await.visit, &link).await.done();
+    assert_eq!(app.portal.accounts.finish_address_change(&ada.visit, &digits).await.refusal(), Refusal::NoSession);
     let mut back = app.visitor().await.signs_in_with_phone(&phone).await;
     back.visit.session.handle = ada.visit.session.handle;
-    assert!(app.portal.answer_change_code(&back.visit, &digits).await.is_err());
+    assert!(app.portal.accounts.finish_address_change(&back.visit, &digits).await.is_err());
 }
 
 #[tokio::test]
@@ -151,16 +154,16 @@ async fn link_works_once() {
     let link = ticket(&app).await;
     app.advance(HOUR);
     let reader = app.visitor().await;
-    app.portal.report_unauthorized(&reader.visit, &link).await.done();
+    app.portal.reports.report(&reader.visit, &link).await.done();
     let ada = app.visitor().await.signs_in_with_phone(&phone).await;
     for _ in 0..5 {
-        assert_eq!(app.portal.read_ticket(&reader.visit, &link).await.refusal(), Refusal::TicketUsed);
-        assert_eq!(app.portal.report_unauthorized(&reader.visit, &link).await.refusal(), Refusal::TicketUsed);
+        assert_eq!(app.portal.reports.preview(&reader.visit, &link).await.refusal(), Refusal::TicketUsed);
+        assert_eq!(app.portal.reports.report(&reader.visit, &link).await.refusal(), Refusal::TicketUsed);
         app.advance(MINUTE);
     }
     assert!(ada.is_admitted().await);
     // The letter of the later sign-in has a link of its own.
-    app.portal.report_unauthorized(&reader.visit, &ticket(&app).await).await.done();
+    app.portal.reports.report(&reader.visit, &ticket(&app).await).await.done();
     assert!(!ada.is_admitted().await);
 }
 
@@ -171,10 +174,10 @@ async fn link_expires_after_seven_days() {
     let link = ticket(&app).await;
     app.almost(HOUR * 24 * 7);
     let reader = app.visitor().await;
-    app.portal.read_ticket(&reader.visit, &link).await.done();
+    app.portal.reports.preview(&reader.visit, &link).await.done();
     app.advance(MOMENT);
-    assert_eq!(app.portal.read_ticket(&reader.visit, &link).await.refusal(), Refusal::TicketOver);
-    assert_eq!(app.portal.report_unauthorized(&app.visitor().await.visit, &link).await.refusal(), Refusal::TicketOver);
+    assert_eq!(app.portal.reports.preview(&reader.visit, &link).await.refusal(), Refusal::TicketOver);
+    assert_eq!(app.portal.reports.report(&app.visitor().await.visit, &link).await.refusal(), Refusal::TicketOver);
 }
 
 #[tokio::test]
@@ -193,11 +196,7 @@ async fn forged_link_is_refused() {
     tampered.extend([String::new(), "A".repeat(100_000), format!("{link}A"), link[..link.len() - 4].to_owned()]);
     tampered.push(ticket(&elsewhere).await);
     for link in tampered {
-        assert_eq!(
-            app.portal.report_unauthorized(&reader.visit, &link).await.refusal(),
-            Refusal::TicketOver,
-            "{link:.300}"
-        );
+        assert_eq!(app.portal.reports.report(&reader.visit, &link).await.refusal(), Refusal::TicketOver, "{link:.300}");
     }
     assert!(ada.is_admitted().await);
 }
@@ -207,8 +206,8 @@ async fn link_of_a_deleted_account_is_refused() {
     let app = TestApp::open().await;
     let ada = with_mail(&app).await;
     let link = ticket(&app).await;
-    app.portal.delete_account(&ada.visit, ADA, true).await.done();
-    assert_eq!(app.portal.report_unauthorized(&ada.visit, &link).await.refusal(), Refusal::TicketOver);
+    app.portal.accounts.delete(&ada.visit, ADA, true).await.done();
+    assert_eq!(app.portal.reports.report(&ada.visit, &link).await.refusal(), Refusal::TicketOver);
 }
 
 #[tokio::test]
@@ -219,7 +218,9 @@ async fn report_is_emailed_and_logged() {
     assert_eq!(told.len(), 1);
     assert!(told[0].subject.expose().contains(words().disowned.title));
     let ada = app.visitor().await.signs_in(ADA).await;
-    assert!(app.portal.activity(&ada.visit).await.done().iter().any(|event| event.what == EventKind::Disowned));
+    assert!(
+        app.portal.accounts.activity(&ada.visit).await.done().iter().any(|event| event.what == EventKind::Disowned)
+    );
 }
 
 #[tokio::test]
@@ -229,7 +230,7 @@ async fn reporting_the_only_factor_does_not_fall_back_to_email() {
     assert!(report_latest(&app).await.needs_recovery);
     assert!(app.news().await.last().expect("an email").text.expose().contains("recovery link"));
     let reader = app.visitor().await.waits(ADA).await;
-    assert!(app.portal.pending_sign_in_state(&reader.visit).await.done().expect("pending").needs_recovery);
+    assert!(app.portal.sign_in.pending(&reader.visit).await.done().expect("pending").needs_recovery);
     assert_eq!(reader.answers_second(&totp(&phone.code(app.now()))).await.refusal(), Refusal::NotEnrolled);
 }
 
@@ -248,9 +249,9 @@ async fn passkey_reported_days_later_is_suspended_until_the_owner_keeps_it() {
     );
     let ada = app.visitor().await.signs_in_with_phone(&phone).await;
     assert_eq!(ada.passkeys().await.credentials.len(), 1, "password managers must not delete it");
-    assert_eq!(app.portal.remove_factor(&ada.visit, id).await.refusal(), Refusal::ApprovedKeyNeeded);
+    assert_eq!(app.portal.holders.remove_factor(&ada.visit, id).await.refusal(), Refusal::ApprovedKeyNeeded);
     assert_eq!(ada.removes(&factor::totp::KIND).await.refusal(), Refusal::LastUsableFactor);
-    app.portal.keep_factor(&ada.visit, id).await.done();
+    app.portal.accounts.keep_factor(&ada.visit, id).await.done();
     assert_eq!(eve.signs_in_with_passkey(&mut key).await.level().await, 3);
 }
 
@@ -262,8 +263,8 @@ async fn code_cannot_keep_an_intruders_first_key_once_the_owner_has_an_approved_
     report_latest(&app).await;
     let ada = app.visitor().await.signs_in_with_phone(&phone).await;
     let fingerprint = ada.fingerprint(ada.registers(&mut Authenticator::new(2)).await).await;
-    app.portal.approve_key_for_operator(&ADA.parse().expect("an address"), &fingerprint).await.done();
-    let refusal = app.portal.keep_factor(&ada.visit, id).await.refusal();
+    app.portal.admin.approve_key(&ADA.parse().expect("an address"), &fingerprint).await.done();
+    let refusal = app.portal.accounts.keep_factor(&ada.visit, id).await.refusal();
     assert_eq!(refusal, Refusal::StepUp { with: vec![security_key::KIND] });
 }
 
@@ -273,7 +274,7 @@ async fn reporting_a_later_event_does_not_disarm_the_link_about_a_factor() {
     let (intruder, _) = with_totp(&app).await;
     intruder.enrols_hotp().await;
     let link = ticket(&app).await;
-    app.portal.export(&intruder.visit).await.done();
+    app.portal.accounts.export(&intruder.visit).await.done();
     assert_eq!(report_latest(&app).await.suspended.len(), 0);
     assert_eq!(report(&app, &link).await.suspended.len(), 1);
 }
@@ -303,11 +304,11 @@ async fn restoring_an_address_needs_an_older_factor_and_voids_later_links() {
     let emails = app.news_of(async { ada.answers_second(&totp(&phone.code(app.now()))).await.done() }).await;
     assert_eq!((emails[0].to.to_string().as_str(), ticket_of(&emails[0])), ("carol@example.net", None));
     assert!(!intruder.is_admitted().await);
-    let account = app.portal.account(&ADA.parse().expect("an address")).await.done();
+    let account = app.portal.admin.account(&ADA.parse().expect("an address")).await.done();
     assert_eq!(account.factors.iter().map(|factor| factor.suspended).collect::<Vec<_>>(), [false, true]);
     for link in [link, later] {
         assert_eq!(begin_restore(&app, &link).await.refusal(), Refusal::TicketOver);
-        assert!(app.portal.report_unauthorized(&ada.visit, &link).await.is_err());
+        assert!(app.portal.reports.report(&ada.visit, &link).await.is_err());
     }
 }
 
@@ -333,8 +334,8 @@ async fn link_alone_restores_an_address_only_if_the_account_never_had_a_second_f
         }
         let (ada, link) = (app.visitor().await, ticket_to(&app, ADA).await);
         report(&app, &link).await;
-        assert_eq!(app.portal.address_restore_requirement(&ada.visit, &link).await.done(), Some(requirement));
-        let is_restored = app.portal.begin_address_restore(&ada.visit, &link).await.is_ok();
+        assert_eq!(app.portal.reports.address_restore_requirement(&ada.visit, &link).await.done(), Some(requirement));
+        let is_restored = app.portal.reports.begin_address_restore(&ada.visit, &link).await.is_ok();
         assert_eq!(
             [is_restored, ada.tries_to_sign_in(ADA).await.is_ok()],
             [requirement == RestoreRequirement::Link; 2]
@@ -377,7 +378,7 @@ async fn link_provoked_during_a_recovery_cannot_suspend_the_new_factor() {
         reader.answers_second(&totp(&lost.wrong_code(app.now()))).await.refusal();
     }
     let link = ticket(&app).await;
-    app.portal.read_ticket(&reader.visit, &link).await.done();
+    app.portal.reports.preview(&reader.visit, &link).await.done();
     ada.enrols_hotp().await;
-    assert!(app.portal.report_unauthorized(&reader.visit, &link).await.done().suspended.is_empty());
+    assert!(app.portal.reports.report(&reader.visit, &link).await.done().suspended.is_empty());
 }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::portal::FactorAnswer;
+use postern_app::holders::FactorAnswer;
 use postern_core::factor;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::totp::Setting;
@@ -58,7 +58,7 @@ async fn the_strongest_is_offered_first_and_paper_last() {
     ada.registers(&mut postern_core::testing::Authenticator::new(1)).await;
     let visitor = app.visitor().await;
     let visitor = visitor.waits(ADA).await;
-    let standing = app.portal.pending_sign_in_state(&visitor.visit).await.done().expect("a sign-in that waits");
+    let standing = app.portal.sign_in.pending(&visitor.visit).await.done().expect("a sign-in that waits");
     let kinds: Vec<_> = standing.choices.into_iter().map(|choice| choice.kind).collect();
     assert_eq!(kinds, [factor::security_key::KIND, factor::totp::KIND, factor::recovery_codes::KIND]);
     assert_eq!(standing.ends_at, app.now() + FRESH);
@@ -70,14 +70,14 @@ async fn a_sign_in_that_waits_opens_nothing() {
     let (ada, _) = with_totp(&app).await;
     let visitor = app.visitor().await;
     let visitor = visitor.waits(ADA).await;
-    let look = app.portal.load_visit_state(&visitor.visit).await.done();
+    let look = app.portal.holders.load_visit_state(&visitor.visit).await.done();
     assert_eq!((look.level.number(), look.factors().count(), look.account().is_none()), (0, 0, true));
     assert_eq!(look.address().expect("readable"), None);
-    assert!(app.portal.activity(&visitor.visit).await.done().is_empty());
-    assert_eq!(app.portal.export(&visitor.visit).await.refusal(), Refusal::NoSession);
-    assert_eq!(app.portal.delete_account(&visitor.visit, ADA, true).await.refusal(), Refusal::NoSession);
-    assert_eq!(app.portal.renew_recovery_codes(&visitor.visit).await.refusal(), Refusal::NoSession);
-    assert_eq!(app.portal.send_change_code(&visitor.visit, BOB).await.refusal(), Refusal::NoSession);
+    assert!(app.portal.accounts.activity(&visitor.visit).await.done().is_empty());
+    assert_eq!(app.portal.accounts.export(&visitor.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.accounts.delete(&visitor.visit, ADA, true).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.recovery_codes.generate(&visitor.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.accounts.begin_address_change(&visitor.visit, BOB).await.refusal(), Refusal::NoSession);
     assert_eq!(ada.sessions().await, 1);
 }
 
@@ -95,7 +95,7 @@ async fn a_sign_in_waits_ten_minutes() {
             answer.done();
         } else {
             assert_eq!(answer.refusal(), Refusal::NoSignIn);
-            assert!(app.portal.pending_sign_in_state(&visitor.visit).await.done().is_none());
+            assert!(app.portal.sign_in.pending(&visitor.visit).await.done().is_none());
         }
         app.advance(MINUTE);
     }
@@ -120,7 +120,7 @@ async fn one_that_was_given_up_waits_no_more() {
     let visitor = app.visitor().await;
     let visitor = visitor.waits(ADA).await;
     let mut visitor = visitor;
-    visitor.visit.session = app.portal.abandon_sign_in(&visitor.visit).await.done();
+    visitor.visit.session = app.portal.sign_in.cancel(&visitor.visit).await.done();
     let right = totp(&phone.code(app.now()));
     assert_eq!(visitor.answers_second(&right).await.refusal(), Refusal::NoSignIn);
 }
@@ -185,7 +185,7 @@ async fn a_second_factor_that_came_meanwhile_is_asked_for() {
     ada.tries_to_begin_totp(Setting::default()).await.done();
     ada.enrols_totp().await;
     let answer = visitor.answers_sign_in_mail(&visitor.mailed_code().await).await.done();
-    assert!(matches!(answer, postern_app::portal::SignIn::Second(_)));
+    assert!(matches!(answer, postern_app::sign_in::SignInOutcome::Second(_)));
 }
 
 #[tokio::test]
@@ -197,8 +197,8 @@ async fn it_is_refused_if_the_account_has_another_address_by_now() {
     let touch = eve.touches(&mut key).await;
     ada.moves_to(BOB).await;
     assert_eq!(eve.answers_second(&touch).await.refusal(), Refusal::NoSignIn);
-    assert_eq!(app.portal.begin_sign_in_authentication(&eve.visit).await.refusal(), Refusal::NoSignIn);
-    assert!(app.portal.pending_sign_in_state(&eve.visit).await.done().is_none());
+    assert_eq!(app.portal.security_keys.begin_sign_in_authentication(&eve.visit).await.refusal(), Refusal::NoSignIn);
+    assert!(app.portal.sign_in.pending(&eve.visit).await.done().is_none());
     assert_eq!(ada.sessions().await, 1);
 }
 
@@ -208,10 +208,10 @@ async fn it_is_refused_if_the_account_is_deleted_by_now() {
     let (ada, phone) = with_totp(&app).await;
     let eve = app.visitor().await;
     let eve = eve.waits(ADA).await;
-    app.portal.delete_account(&ada.visit, ADA, true).await.done();
+    app.portal.accounts.delete(&ada.visit, ADA, true).await.done();
     let right: FactorAnswer = totp(&phone.code(app.now()));
     assert_eq!(eve.answers_second(&right).await.refusal(), Refusal::NoSignIn);
-    assert!(app.portal.pending_sign_in_state(&eve.visit).await.done().is_none());
+    assert!(app.portal.sign_in.pending(&eve.visit).await.done().is_none());
     // Nor does it open the account that has the address next.
     app.visitor().await.signs_in(ADA).await;
     assert_eq!(eve.answers_second(&right).await.refusal(), Refusal::NoSignIn);
@@ -232,7 +232,7 @@ async fn before_the_mail_was_right_an_address_that_is_known_costs_as_much_as_one
             let wrong = visitor.wrong_mailed_code().await;
             let read = app.store.calls();
             visitor.answers_sign_in_mail(&wrong).await.refusal();
-            app.portal.email_code(&visitor.visit, Purpose::SignIn).await.done();
+            app.portal.email_codes.pending(&visitor.visit, Purpose::SignIn).await.done();
             costs.push((devices, asked - before, app.store.calls() - read));
         }
     }

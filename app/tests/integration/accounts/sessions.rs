@@ -16,22 +16,22 @@ async fn is_dead(session: &Visitor) {
     let (portal, visit) = (&session.app.portal, &session.visit);
     let none = Refusal::NoSession;
     let id = FactorId::from([1; 16]);
-    assert_eq!(portal.load_visit_state(visit).await.refusal(), none);
-    assert_eq!(portal.activity(visit).await.refusal(), none);
-    assert_eq!(portal.sign_out(visit).await.refusal(), none);
-    assert_eq!(portal.end_session(visit, SessionHandle::from([1; 16])).await.refusal(), none);
-    assert_eq!(portal.end_other_sessions(visit).await.refusal(), none);
-    assert_eq!(portal.send_email_code(visit, CodeForm::ConfirmAddress, ADA).await.refusal(), none);
-    assert_eq!(portal.send_change_code(visit, BOB).await.refusal(), none);
-    assert_eq!(portal.export(visit).await.refusal(), none);
-    assert_eq!(portal.delete_account(visit, ADA, true).await.refusal(), none);
-    assert_eq!(portal.renew_recovery_codes(visit).await.refusal(), none);
-    assert_eq!(portal.begin_totp(visit, Setting::default(), None).await.refusal(), none);
-    assert_eq!(portal.begin_hotp(visit, hotp::Setting::default(), None).await.refusal(), none);
-    assert_eq!(portal.begin_registration(visit, None).await.refusal(), none);
-    assert_eq!(portal.begin_authentication(visit).await.refusal(), none);
-    assert_eq!(portal.rename_factor(visit, id, "Mine").await.refusal(), none);
-    assert_eq!(portal.remove_factor(visit, id).await.refusal(), none);
+    assert_eq!(portal.holders.load_visit_state(visit).await.refusal(), none);
+    assert_eq!(portal.accounts.activity(visit).await.refusal(), none);
+    assert_eq!(portal.holders.sign_out(visit).await.refusal(), none);
+    assert_eq!(portal.accounts.end_session(visit, SessionHandle::from([1; 16])).await.refusal(), none);
+    assert_eq!(portal.accounts.end_other_sessions(visit).await.refusal(), none);
+    assert_eq!(portal.email_codes.send(visit, CodeForm::ConfirmAddress, ADA).await.refusal(), none);
+    assert_eq!(portal.accounts.begin_address_change(visit, BOB).await.refusal(), none);
+    assert_eq!(portal.accounts.export(visit).await.refusal(), none);
+    assert_eq!(portal.accounts.delete(visit, ADA, true).await.refusal(), none);
+    assert_eq!(portal.recovery_codes.generate(visit).await.refusal(), none);
+    assert_eq!(portal.totp.begin_enrolment(visit, Setting::default(), None).await.refusal(), none);
+    assert_eq!(portal.hotp.begin_enrolment(visit, hotp::Setting::default(), None).await.refusal(), none);
+    assert_eq!(portal.security_keys.begin_registration(visit, None).await.refusal(), none);
+    assert_eq!(portal.security_keys.begin_authentication(visit).await.refusal(), none);
+    assert_eq!(portal.holders.rename_factor(visit, id, "Mine").await.refusal(), none);
+    assert_eq!(portal.holders.remove_factor(visit, id).await.refusal(), none);
 }
 
 #[tokio::test]
@@ -48,7 +48,7 @@ async fn sixty_idle_minutes_end_it() {
 async fn use_renews_it_at_most_once_a_minute() {
     let app = TestApp::open().await;
     let ada = with_mail(&app).await;
-    let seen = async || app.portal.load_visit_state(&ada.visit).await.done().sessions()[0].1.seen_at;
+    let seen = async || app.portal.holders.load_visit_state(&ada.visit).await.done().sessions()[0].1.seen_at;
     let begun = seen().await;
     app.almost(MINUTE);
     assert!(ada.is_admitted().await);
@@ -66,7 +66,7 @@ async fn a_use_is_noted_with_the_network_it_came_from() {
     let ada = with_mail(&app).await.moved_to("192.0.2.77");
     app.advance(MINUTE);
     assert!(ada.is_admitted().await);
-    assert_eq!(app.portal.load_visit_state(&ada.visit).await.done().sessions()[0].1.network, "192.0.2.77");
+    assert_eq!(app.portal.holders.load_visit_state(&ada.visit).await.done().sessions()[0].1.network, "192.0.2.77");
 }
 
 #[tokio::test]
@@ -91,7 +91,7 @@ async fn ended_from_another_session_it_is_dead_at_once() {
     let app = TestApp::open().await;
     let (first, second) = (with_mail(&app).await, with_mail(&app).await);
     assert_eq!(second.sessions().await, 2);
-    app.portal.end_session(&second.visit, first.visit.session.handle).await.done();
+    app.portal.accounts.end_session(&second.visit, first.visit.session.handle).await.done();
     is_dead(&first).await;
     assert_eq!(second.sessions().await, 1);
     assert!(second.is_admitted().await);
@@ -101,7 +101,7 @@ async fn ended_from_another_session_it_is_dead_at_once() {
 async fn ending_the_others_leaves_this_one() {
     let app = TestApp::open().await;
     let (first, second, third) = (with_mail(&app).await, with_mail(&app).await, with_mail(&app).await);
-    app.portal.end_other_sessions(&second.visit).await.done();
+    app.portal.accounts.end_other_sessions(&second.visit).await.done();
     assert!(!first.is_admitted().await && !third.is_admitted().await && second.is_admitted().await);
 }
 
@@ -109,7 +109,7 @@ async fn ending_the_others_leaves_this_one() {
 async fn nobody_ends_a_session_of_somebody_else() {
     let app = TestApp::open().await;
     let (ada, bob) = (with_mail(&app).await, app.visitor().await.signs_in(BOB).await);
-    app.portal.end_session(&bob.visit, ada.visit.session.handle).await.done();
+    app.portal.accounts.end_session(&bob.visit, ada.visit.session.handle).await.done();
     assert!(ada.is_admitted().await);
 }
 
@@ -117,7 +117,7 @@ async fn nobody_ends_a_session_of_somebody_else() {
 async fn signed_out_it_is_dead_and_the_others_live() {
     let app = TestApp::open().await;
     let (first, second) = (with_mail(&app).await, with_mail(&app).await);
-    app.portal.leave(&first.visit).await.done();
+    app.portal.holders.end_visit(&first.visit).await.done();
     is_dead(&first).await;
     assert!(second.is_admitted().await);
 }
@@ -174,7 +174,7 @@ async fn this_session_falls_to_what_its_other_proofs_give() {
     ada.removes(&postern_core::factor::security_key::KIND).await.done();
     assert_eq!(ada.level().await, 2);
     assert!(ada.is_admitted().await);
-    app.portal.answer_step_up(&ada.visit, &totp(&phone.code(app.now()))).await.done();
+    app.portal.sign_in.step_up(&ada.visit, &totp(&phone.code(app.now()))).await.done();
     ada.removes(&postern_core::factor::totp::KIND).await.done();
     assert_eq!(ada.level().await, 1);
     assert!(ada.is_admitted().await);
@@ -219,10 +219,10 @@ async fn a_visitors_session_whose_holder_became_an_account_is_over() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     visitor.proves(ADA).await;
-    app.portal.create_account_from_visit(&visitor.visit, &[]).await.done();
-    assert_eq!(app.portal.load_visit_state(&visitor.visit).await.refusal(), Refusal::NoSession);
+    app.portal.accounts.create_from_visit(&visitor.visit, &[]).await.done();
+    assert_eq!(app.portal.holders.load_visit_state(&visitor.visit).await.refusal(), Refusal::NoSession);
     assert_eq!(visitor.tries_to_begin_totp(Setting::default()).await.map(|_| ()).refusal(), Refusal::NoSession);
-    assert_eq!(app.portal.activity(&visitor.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.accounts.activity(&visitor.visit).await.refusal(), Refusal::NoSession);
 }
 
 #[tokio::test]

@@ -2,9 +2,12 @@
 
 use std::time::Duration;
 
+use postern_app::factors::email::Sent;
 use postern_app::factors::recovery::NewRecoveryCodes;
+use postern_app::holders::{FactorAnswer, SignedIn};
 use postern_app::letter::CodeForm;
-use postern_app::portal::{Answer, FactorAnswer, Sent, SignIn, SignedIn};
+use postern_app::sign_in::SignInOutcome;
+use postern_core::engine::Answer;
 use postern_core::factor::security_key::RegistrationAnswer;
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
 use postern_core::model::{FactorId, FactorKind, Letter, Refusal};
@@ -66,7 +69,7 @@ pub async fn with_key(app: &TestApp) -> (Visitor, Authenticator) {
 /// An account with an app and a set of recovery codes.
 pub async fn with_paper(app: &TestApp) -> (Visitor, Phone, Vec<String>) {
     let (ada, phone) = with_totp(app).await;
-    let set = app.portal.renew_recovery_codes(&ada.visit).await.done();
+    let set = app.portal.recovery_codes.generate(&ada.visit).await.done();
     (ada, phone, on_paper(&set))
 }
 
@@ -117,15 +120,15 @@ impl Visitor {
     }
 
     pub async fn asks_to_sign_in(&self, address: &str) -> Answer<Sent> {
-        self.app.portal.send_email_code(&self.visit, CodeForm::SignIn, address).await
+        self.app.portal.email_codes.send(&self.visit, CodeForm::SignIn, address).await
     }
 
-    pub async fn answers_sign_in_mail(&self, digits: &str) -> Answer<SignIn> {
-        self.app.portal.answer_sign_in_code(&self.visit, &code(digits)).await
+    pub async fn answers_sign_in_mail(&self, digits: &str) -> Answer<SignInOutcome> {
+        self.app.portal.sign_in.verify_email_code(&self.visit, &code(digits)).await
     }
 
     /// Reads the mail and types the code.
-    pub async fn tries_to_sign_in(&self, address: &str) -> Answer<SignIn> {
+    pub async fn tries_to_sign_in(&self, address: &str) -> Answer<SignInOutcome> {
         self.asks_to_sign_in(address).await.done();
         self.answers_sign_in_mail(&self.mailed_code().await).await
     }
@@ -141,14 +144,14 @@ impl Visitor {
     /// Signs in where mail is enough.
     pub async fn signs_in(&self, address: &str) -> Self {
         match self.tries_to_sign_in(address).await.done() {
-            SignIn::In(signed_in) => self.inside(signed_in),
-            SignIn::Second(_) => panic!("a second factor is asked for"),
+            SignInOutcome::In(signed_in) => self.inside(signed_in),
+            SignInOutcome::Second(_) => panic!("a second factor is asked for"),
         }
     }
 
     /// Passes the mail of an account that asks for more, and returns the browser as it is then.
     pub async fn waits(&self, address: &str) -> Self {
-        let SignIn::Second(session) = self.tries_to_sign_in(address).await.done() else {
+        let SignInOutcome::Second(session) = self.tries_to_sign_in(address).await.done() else {
             panic!("let in by mail alone")
         };
         let mut waiting = self.clone();
@@ -157,7 +160,7 @@ impl Visitor {
     }
 
     pub async fn answers_second(&self, chosen: &FactorAnswer) -> Answer<SignedIn> {
-        self.app.portal.answer_sign_in(&self.visit, chosen, false).await
+        self.app.portal.sign_in.verify_second_factor(&self.visit, chosen, false).await
     }
 
     pub async fn signs_in_with(&self, address: &str, chosen: &FactorAnswer) -> Self {
@@ -174,23 +177,23 @@ impl Visitor {
 
     /// What a key answers to a sign-in that waits.
     pub async fn touches(&self, key: &mut Authenticator) -> FactorAnswer {
-        let options = self.app.portal.begin_sign_in_authentication(&self.visit).await.done();
+        let options = self.app.portal.security_keys.begin_sign_in_authentication(&self.visit).await.done();
         let options = serde_json::to_value(options).expect("JSON");
         assertion(key, &options)
     }
 
     pub async fn steps_up_with(&self, key: &mut Authenticator) {
-        let options = self.app.portal.begin_authentication(&self.visit).await.done();
+        let options = self.app.portal.security_keys.begin_authentication(&self.visit).await.done();
         let options = serde_json::to_value(options).expect("JSON");
-        self.app.portal.answer_step_up(&self.visit, &assertion(key, &options)).await.done();
+        self.app.portal.sign_in.step_up(&self.visit, &assertion(key, &options)).await.done();
     }
 
     pub async fn tries_to_register(&self, key: &mut Authenticator) -> Answer<FactorId> {
-        let options = self.app.portal.begin_registration(&self.visit, None).await?;
+        let options = self.app.portal.security_keys.begin_registration(&self.visit, None).await?;
         let options = serde_json::to_value(options).expect("JSON");
         let answer = key.create(&options, ORIGIN, |_| {}).to_string();
         let answer = RegistrationAnswer::read(&answer).map_err(Refusal::BadRegistration)?;
-        Ok(self.app.portal.finish_registration(&self.visit, &answer, None).await?.id)
+        Ok(self.app.portal.security_keys.finish_registration(&self.visit, &answer, None).await?.id)
     }
 
     pub async fn registers(&self, key: &mut Authenticator) -> FactorId {
@@ -206,19 +209,19 @@ impl Visitor {
     /// Gives the account another address, once the last letter is long enough ago.
     pub async fn moves_to(&self, address: &str) {
         self.app.advance(MINUTE / 2);
-        self.app.portal.send_change_code(&self.visit, address).await.done();
+        self.app.portal.accounts.begin_address_change(&self.visit, address).await.done();
         let digits = code(&self.mailed_code().await);
-        self.app.portal.answer_change_code(&self.visit, &digits).await.done();
+        self.app.portal.accounts.finish_address_change(&self.visit, &digits).await.done();
     }
 
     pub async fn removes(&self, kind: &FactorKind) -> Answer<()> {
         let id = self.factor(kind).await.expect("a factor");
-        self.app.portal.remove_factor(&self.visit, id).await
+        self.app.portal.holders.remove_factor(&self.visit, id).await
     }
 
     /// Whether the next request of this session is answered.
     pub async fn is_admitted(&self) -> bool {
-        match self.app.portal.admit(&self.visit).await {
+        match self.app.portal.holders.admit(&self.visit).await {
             Ok(_) => true,
             refused => {
                 assert_eq!(refused.refusal(), Refusal::NoSession);
@@ -229,7 +232,7 @@ impl Visitor {
 
     /// How many sessions the account has.
     pub async fn sessions(&self) -> usize {
-        self.app.portal.load_visit_state(&self.visit).await.done().sessions().len()
+        self.app.portal.holders.load_visit_state(&self.visit).await.done().sessions().len()
     }
 }
 

@@ -1,7 +1,7 @@
 //! Several authenticator apps of one account, each with a name.
 
 use postern_app::factors::totp::TotpEnrolment;
-use postern_app::portal::Answer;
+use postern_core::engine::Answer;
 use postern_core::factor::totp::{KIND, Setting};
 use postern_core::model::{Hint, Refusal};
 
@@ -10,7 +10,7 @@ use crate::harness::{ExpectAnswer, Phone, TestApp, Visitor};
 
 impl Visitor {
     async fn begins_another_totp(&self, name: &str) -> Answer<TotpEnrolment> {
-        self.app.portal.begin_named_totp(&self.visit, Setting::default(), None, Some(name)).await
+        self.app.portal.totp.begin_named_enrolment(&self.visit, Setting::default(), None, Some(name)).await
     }
 
     async fn enrols_another_totp(&self, name: &str) -> Phone {
@@ -21,7 +21,7 @@ impl Visitor {
     }
 
     async fn apps(&self) -> Vec<String> {
-        let state = self.app.portal.load_visit_state(&self.visit).await.done();
+        let state = self.app.portal.holders.load_visit_state(&self.visit).await.done();
         state.enrolled().filter(|factor| factor.kind == KIND).map(|factor| factor.name.clone()).collect()
     }
 }
@@ -42,13 +42,13 @@ async fn each_of_five_apps_signs_in_until_it_is_removed() {
         app.advance(MINUTE);
     }
 
-    let state = app.portal.load_visit_state(&ada.visit).await.done();
+    let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     let spare = state.enrolled().find(|factor| factor.name == "Spare phone").expect("an app").id;
-    app.portal.remove_factor(&ada.visit, spare).await.done();
+    app.portal.holders.remove_factor(&ada.visit, spare).await.done();
     let refusal = ada.passes_totp(&second).await.refusal();
     assert!(matches!(refusal, Refusal::Wrong { hint: None, .. }), "{refusal:?}");
     ada.passes_totp(&first).await.done();
-    app.portal.remove_totp(&ada.visit).await.done();
+    app.portal.totp.remove(&ada.visit).await.done();
     assert_eq!(ada.apps().await, ["Authenticator app", "Tablet", "Watch"], "the newest is removed");
 }
 

@@ -1,6 +1,7 @@
 //! The first sign-in of an address makes its account, if the portal does that.
 
-use postern_app::portal::{Settings, SignIn};
+use postern_app::backend::Settings;
+use postern_app::sign_in::SignInOutcome;
 use postern_app::words::notifications::words;
 use postern_core::model::{EventKind, Refusal};
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
@@ -13,11 +14,11 @@ async fn the_first_sign_in_makes_an_account_at_level_one() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let ada = visitor.signs_in(ADA).await;
-    let look = app.portal.load_visit_state(&ada.visit).await.done();
+    let look = app.portal.holders.load_visit_state(&ada.visit).await.done();
     assert_eq!((look.level.number(), look.account().is_some(), look.has_second_factor()), (1, true, false));
     assert_eq!(look.address().expect("readable").expect("an address").to_string(), ADA);
     assert_ne!(ada.visit.session.holder, visitor.visit.session.holder);
-    assert_eq!(app.portal.activity(&ada.visit).await.done()[0].what, EventKind::AccountMade);
+    assert_eq!(app.portal.accounts.activity(&ada.visit).await.done()[0].what, EventKind::AccountMade);
 }
 
 #[tokio::test]
@@ -41,7 +42,7 @@ async fn two_browsers_with_one_new_address_at_once_make_one_account() {
     }
     let answers = at_once(browsers.into_iter().map(|(browser, digits)| async move {
         match browser.answers_sign_in_mail(&digits).await {
-            Ok(SignIn::In(signed_in)) => Some(browser.inside(signed_in)),
+            Ok(SignInOutcome::In(signed_in)) => Some(browser.inside(signed_in)),
             other => {
                 assert_eq!(other.refusal(), Refusal::AddressTaken);
                 None
@@ -112,7 +113,7 @@ async fn list_also_holds_for_changes_of_address_in_every_spelling() {
     let app = TestApp::with(settings).await;
     let ada = with_mail(&app).await;
     app.advance(MINUTE);
-    let elsewhere = app.portal.send_change_code(&ada.visit, "ada@ex\u{430}mple.org").await;
+    let elsewhere = app.portal.accounts.begin_address_change(&ada.visit, "ada@ex\u{430}mple.org").await;
     assert_eq!(elsewhere.refusal(), Refusal::SignUpClosed);
     ada.moves_to("ada@xn--bcher-kva.example").await;
     app.advance(MINUTE);
@@ -120,7 +121,7 @@ async fn list_also_holds_for_changes_of_address_in_every_spelling() {
     assert_eq!(again.visit.session.holder, ada.visit.session.holder);
     app.advance(MINUTE);
     assert_eq!(
-        app.portal.send_change_code(&ada.visit, "ada@b\u{fc}cher.example").await.refusal(),
+        app.portal.accounts.begin_address_change(&ada.visit, "ada@b\u{fc}cher.example").await.refusal(),
         Refusal::AddressOfAccount
     );
 }

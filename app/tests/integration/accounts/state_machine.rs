@@ -4,11 +4,14 @@
 
 use std::time::Duration;
 
+use postern_app::admin::AccountView;
 use postern_app::factors::totp::TotpStatus;
 use postern_app::gate::ProgramAccess;
-use postern_app::portal::operator::AccountView;
-use postern_app::portal::{Answer, FactorAnswer, SignIn, SignedIn, Snapshot, UseCaseError};
+use postern_app::holders::{FactorAnswer, SignedIn};
+use postern_app::maintenance::Snapshot;
+use postern_app::sign_in::SignInOutcome;
 use postern_app::words::notifications::words;
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::security_key::{self, RegistrationAnswer};
 use postern_core::factor::{self, recovery_codes};
 use postern_core::model::{FactorId, MailAddress, Refusal, SessionHandle, Timestamp};
@@ -172,7 +175,7 @@ impl Model {
     }
 
     async fn account(&self) -> AccountView {
-        self.app.portal.account(&self.mail_address()).await.done()
+        self.app.portal.admin.account(&self.mail_address()).await.done()
     }
 
     fn choose(&self, index: Index, filter: impl Fn(&Credential) -> bool) -> Option<usize> {
@@ -198,9 +201,9 @@ impl Model {
             Device::RecoveryCodes(codes) => recovery(&codes.pop()?),
             Device::Key(key) => {
                 let options = if visit.is_signed_in() {
-                    portal.begin_authentication(visit).await
+                    portal.security_keys.begin_authentication(visit).await
                 } else {
-                    portal.begin_sign_in_authentication(visit).await
+                    portal.security_keys.begin_sign_in_authentication(visit).await
                 };
                 FactorAnswer::new(security_key::KIND, key.get(&json!(accepted(options)?), ORIGIN, |_| {}).to_string())
             }
@@ -257,8 +260,8 @@ impl Model {
         let mut browser = self.browsers[actor as usize].again().await;
         accepted(browser.asks_to_sign_in(address).await)?;
         let signed_in = match accepted(browser.answers_sign_in_mail(&browser.mailed_code().await).await)? {
-            SignIn::In(signed_in) => signed_in,
-            SignIn::Second(session) => {
+            SignInOutcome::In(signed_in) => signed_in,
+            SignInOutcome::Second(session) => {
                 browser.visit.session = session;
                 self.pass_second_factor(actor, &browser, trust, index?).await?
             }
@@ -276,7 +279,7 @@ impl Model {
     ) -> Option<SignedIn> {
         let at = self.choose_own(actor, index)?;
         let answer = self.answer(at, browser).await?;
-        let signed_in = accepted(self.app.portal.answer_sign_in(&browser.visit, &answer, trust).await)?;
+        let signed_in = accepted(self.app.portal.sign_in.verify_second_factor(&browser.visit, &answer, trust).await)?;
         self.assert_usable(at);
         Some(signed_in)
     }
@@ -292,8 +295,9 @@ impl Model {
 
     async fn restore_address(&mut self, actor: Actor, index: Index) -> Option<()> {
         let mut browser = self.app.visitor().await;
-        let pending =
-            accepted(self.app.portal.begin_address_restore(&browser.visit, &index.get(&self.links).ticket).await)?;
+        let pending = accepted(
+            self.app.portal.reports.begin_address_restore(&browser.visit, &index.get(&self.links).ticket).await,
+        )?;
         browser.visit.session = pending.expect("G1: a link alone restored an address");
         let signed_in = self.pass_second_factor(actor, &browser, false, index).await?;
         let address = browser.visit.session.pending.as_ref()?.address.to_string();
@@ -322,7 +326,7 @@ impl Model {
             Action::Report => {
                 let link = index.get(&self.links);
                 let report =
-                    accepted(self.app.portal.report_unauthorized(&self.app.visitor().await.visit, &link.ticket).await);
+                    accepted(self.app.portal.reports.report(&self.app.visitor().await.visit, &link.ticket).await);
                 assert!(report.is_some() || link.works_until <= Some(self.app.now()), "G3: a report link was disarmed");
                 report?;
                 self.record_report(link.step);
@@ -349,13 +353,13 @@ impl Model {
         match action {
             Action::StepUp => {
                 let at = self.choose_own(actor, index)?;
-                let passed = accepted(portal.answer_step_up(visit, &self.answer(at, &browser).await?).await)?;
+                let passed = accepted(portal.sign_in.step_up(visit, &self.answer(at, &browser).await?).await)?;
                 self.assert_usable(at);
                 self.rotate(actor, passed.rose).await;
             }
             Action::Remove => {
                 let at = self.choose(index, |it| it.status != Status::Removed)?;
-                accepted(portal.remove_factor(visit, self.credentials[at].id).await)?;
+                accepted(portal.holders.remove_factor(visit, self.credentials[at].id).await)?;
                 let was_approved = self.credentials[at].is_approved_key;
                 assert!(!(is_g2_violated && was_approved), "G2: the attacker removed an approved key");
                 self.credentials[at].status = Status::Removed;
@@ -367,12 +371,12 @@ impl Model {
             }
             Action::Keep => {
                 let at = self.choose(index, |it| it.status == Status::Suspended && may_vouch(it))?;
-                accepted(portal.keep_factor(visit, self.credentials[at].id).await)?;
+                accepted(portal.accounts.keep_factor(visit, self.credentials[at].id).await)?;
                 (self.credentials[at].status, self.credentials[at].step) = (Status::Usable, self.step);
             }
             Action::Approve => {
                 let at = self.choose(index, |it| matches!(it.device, Device::Key(_)) && may_vouch(it))?;
-                accepted(portal.approve_key(visit, &self.fingerprint(at).await?).await)?;
+                accepted(portal.accounts.approve_key(visit, &self.fingerprint(at).await?).await)?;
                 assert!(!is_g2_violated, "G2: the attacker approved a key");
                 self.record_approval(at);
             }
@@ -382,13 +386,13 @@ impl Model {
             }
             Action::ChangeAddress => {
                 let address = format!("step{}@example.org", self.step);
-                accepted(portal.send_change_code(visit, &address).await)?;
-                accepted(portal.answer_change_code(visit, &code(&browser.mailed_code().await)).await)?;
+                accepted(portal.accounts.begin_address_change(visit, &address).await)?;
+                accepted(portal.accounts.finish_address_change(visit, &code(&browser.mailed_code().await)).await)?;
                 assert!(!is_g2_violated, "G2: the attacker changed the address");
                 self.record_address(address);
             }
             Action::DeleteAccount => {
-                accepted(portal.delete_account(visit, &self.address, false).await)?;
+                accepted(portal.accounts.delete(visit, &self.address, false).await)?;
                 assert!(!is_g2_violated, "G2: the attacker deleted the account");
                 self.is_over = true;
                 self.app.advance(HOUR);
@@ -403,8 +407,10 @@ impl Model {
         let (portal, visit) = (self.app.portal.clone(), &browser.visit);
         let (id, device, needs_new_id) = match action {
             Action::BeginTotp | Action::AddTotp => {
-                let enrolment =
-                    portal.begin_named_totp(visit, factor::totp::Setting::default(), None, Some("Phone")).await;
+                let enrolment = portal
+                    .totp
+                    .begin_named_enrolment(visit, factor::totp::Setting::default(), None, Some("Phone"))
+                    .await;
                 let phone = Phone::scans(&accepted(enrolment)?);
                 self.enrolling = Some(visit.session.handle);
                 if action == Action::BeginTotp {
@@ -414,23 +420,24 @@ impl Model {
                 (passed.factor, Device::Totp(phone), passed.rose)
             }
             Action::AddHotp => {
-                let mut token =
-                    Token::scans(&accepted(portal.begin_hotp(visit, factor::hotp::Setting::default(), None).await)?);
+                let mut token = Token::scans(&accepted(
+                    portal.hotp.begin_enrolment(visit, factor::hotp::Setting::default(), None).await,
+                )?);
                 let passed = accepted(browser.answers_hotp(&token.press()).await)?;
                 (passed.factor, Device::Hotp(token), passed.rose)
             }
             Action::AddKey => {
                 let mut key = Authenticator::new(u8::try_from(self.credentials.len() + 1).expect("few credentials"));
-                let options = json!(accepted(portal.begin_registration(visit, None).await)?);
+                let options = json!(accepted(portal.security_keys.begin_registration(visit, None).await)?);
                 let answer =
                     RegistrationAnswer::read(&key.create(&options, ORIGIN, |_| {}).to_string()).expect("an answer");
-                let added = accepted(portal.finish_registration(visit, &answer, None).await)?;
+                let added = accepted(portal.security_keys.finish_registration(visit, &answer, None).await)?;
                 (added.id, Device::Key(key), added.rose)
             }
             _ => {
-                let set = accepted(portal.renew_recovery_codes(visit).await)?;
+                let set = accepted(portal.recovery_codes.generate(visit).await)?;
                 if let Some(id) = set.waits {
-                    portal.keep_recovery_codes(visit, id).await.done();
+                    portal.recovery_codes.activate(visit, id).await.done();
                 }
                 self.set_status(Status::Removed, |it| matches!(it.device, Device::RecoveryCodes(_)));
                 (browser.factor(&recovery_codes::KIND).await?, Device::RecoveryCodes(on_paper(&set)), false)
@@ -472,14 +479,14 @@ impl Model {
         let at = self.choose_own(Actor::Owner, index)?;
         let Device::Key(key) = &self.credentials[at].device else { return None };
         let mut forged = Authenticator { secret: [0x77; 32], ..key.clone() };
-        let before = self.app.portal.why(&self.mail_address(), None).await.done().reasons;
+        let before = self.app.portal.admin.diagnose(&self.mail_address(), None).await.done().reasons;
         let stranger = self.app.visitor().await;
         let answer = stranger.answers_with_passkey(&mut forged, |_| {}).await;
         for _ in 0..6 {
             assert!(matches!(stranger.tries_passkey(&answer).await.refusal(), Refusal::BadAssertion(_)), "G5");
         }
         assert_eq!(
-            self.app.portal.why(&self.mail_address(), None).await.done().reasons,
+            self.app.portal.admin.diagnose(&self.mail_address(), None).await.done().reasons,
             before,
             "G5: a factor is locked"
         );
@@ -506,23 +513,23 @@ impl Model {
             Event::StealCookie => {}
             Event::StrangerFloods => self.flood(index).await?,
             Event::OperatorResets => {
-                portal.reset_factors(&address).await.done();
+                portal.admin.reset_factors(&address).await.done();
                 self.set_status(Status::Removed, |_| true);
                 self.revoke_access();
             }
             Event::OperatorRemoves => {
                 let at = self.choose(index, |it| it.status != Status::Removed)?;
-                portal.remove_factor_for_operator(&address, self.credentials[at].id).await.done();
+                portal.admin.remove_factor(&address, self.credentials[at].id).await.done();
                 self.credentials[at].status = Status::Removed;
             }
             Event::OperatorApproves => {
                 let at = self.choose(index, |it| it.holder == Actor::Owner && matches!(it.device, Device::Key(_)))?;
-                portal.approve_key_for_operator(&address, &self.fingerprint(at).await?).await.done();
+                portal.admin.approve_key(&address, &self.fingerprint(at).await?).await.done();
                 self.record_approval(at);
             }
             Event::OperatorSetsAddress => {
                 self.record_address(format!("step{}@example.org", self.step));
-                portal.set_address_for_operator(&address, &self.mail_address()).await.done();
+                portal.admin.set_address(&address, &self.mail_address()).await.done();
                 self.revoke_access();
                 self.use_up_links(0);
             }
@@ -572,11 +579,13 @@ impl Model {
             let status = if factor.suspended { Status::Suspended } else { Status::Usable };
             assert_eq!(status, credential.status, "G3, G4: the status of a {}", factor.kind);
         }
-        let Some(state) = accepted(self.app.portal.load_visit_state(&self.browsers[1].visit).await) else { return };
+        let Some(state) = accepted(self.app.portal.holders.load_visit_state(&self.browsers[1].visit).await) else {
+            return;
+        };
         if self.threat == Threat::RelayedCodes && self.first_key == Some(Actor::Owner) {
             assert!(state.level.number() < 3, "G2: relayed codes reached level 3");
         }
-        if matches!(self.app.portal.totp_status(&state).done(), TotpStatus::Waiting(_)) {
+        if matches!(self.app.portal.totp.status(&state).done(), TotpStatus::Waiting(_)) {
             assert_eq!(self.enrolling, Some(state.session.handle), "the attacker sees another session's secret");
         }
     }

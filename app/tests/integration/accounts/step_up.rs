@@ -28,21 +28,21 @@ async fn may_do_nothing(ada: &Visitor) {
     let (portal, visit) = (&ada.app.portal, &ada.visit);
     let step_up = asks_for(&kinds_that_do(ada).await);
     if ada.factor(&TOTP).await.is_none() {
-        assert_eq!(portal.begin_totp(visit, Setting::default(), None).await.refusal(), step_up);
+        assert_eq!(portal.totp.begin_enrolment(visit, Setting::default(), None).await.refusal(), step_up);
     }
-    assert_eq!(portal.begin_hotp(visit, hotp::Setting::default(), None).await.refusal(), step_up);
-    assert_eq!(portal.begin_registration(visit, None).await.refusal(), step_up);
+    assert_eq!(portal.hotp.begin_enrolment(visit, hotp::Setting::default(), None).await.refusal(), step_up);
+    assert_eq!(portal.security_keys.begin_registration(visit, None).await.refusal(), step_up);
     for kind in ada.enrolled().await.into_iter().filter(|kind| *kind != EMAIL) {
         let id = ada.factor(&kind).await.expect("a factor");
-        assert_eq!(portal.rename_factor(visit, id, "Mine").await.refusal(), step_up);
-        assert_eq!(portal.remove_factor(visit, id).await.refusal(), step_up);
+        assert_eq!(portal.holders.rename_factor(visit, id, "Mine").await.refusal(), step_up);
+        assert_eq!(portal.holders.remove_factor(visit, id).await.refusal(), step_up);
     }
-    assert_eq!(portal.renew_recovery_codes(visit).await.refusal(), step_up);
-    assert_eq!(portal.send_change_code(visit, BOB).await.refusal(), step_up);
-    assert_eq!(portal.answer_change_code(visit, &code("123456")).await.refusal(), step_up);
-    assert_eq!(portal.end_other_sessions(visit).await.refusal(), step_up);
-    assert_eq!(portal.export(visit).await.refusal(), step_up);
-    assert_eq!(portal.delete_account(visit, ADA, true).await.refusal(), step_up);
+    assert_eq!(portal.recovery_codes.generate(visit).await.refusal(), step_up);
+    assert_eq!(portal.accounts.begin_address_change(visit, BOB).await.refusal(), step_up);
+    assert_eq!(portal.accounts.finish_address_change(visit, &code("123456")).await.refusal(), step_up);
+    assert_eq!(portal.accounts.end_other_sessions(visit).await.refusal(), step_up);
+    assert_eq!(portal.accounts.export(visit).await.refusal(), step_up);
+    assert_eq!(portal.accounts.delete(visit, ADA, true).await.refusal(), step_up);
 }
 
 /// Mail, read anew.
@@ -55,7 +55,7 @@ async fn reads_mail(ada: &Visitor) {
 async fn passes(ada: &Visitor, phone: &Phone) {
     ada.app.advance(MINUTE);
     let right = totp(&phone.code(ada.app.now()));
-    ada.app.portal.answer_step_up(&ada.visit, &right).await.done();
+    ada.app.portal.sign_in.step_up(&ada.visit, &right).await.done();
 }
 
 #[tokio::test]
@@ -64,11 +64,11 @@ async fn ten_minutes_after_the_last_factor_nothing_changes() {
     let (ada, phone) = with_totp(&app).await;
     passes(&ada, &phone).await;
     app.advance(FRESH);
-    app.portal.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.visit).await.done();
     app.advance(MOMENT);
     may_do_nothing(&ada).await;
     passes(&ada, &phone).await;
-    app.portal.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.visit).await.done();
 }
 
 #[tokio::test]
@@ -90,7 +90,7 @@ async fn where_there_is_only_mail_a_fresh_code_does() {
     may_do_nothing(&ada).await;
     reads_mail(&ada).await;
     ada.begins_totp().await;
-    app.portal.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.visit).await.done();
 }
 
 #[tokio::test]
@@ -98,7 +98,12 @@ async fn what_is_asked_for_is_the_second_factor_or_else_the_mail() {
     let app = TestApp::open().await;
     let ada = with_mail(&app).await;
     let asked = async || {
-        let choices = app.portal.step_up_choices(&app.portal.load_visit_state(&ada.visit).await.done()).await.done();
+        let choices = app
+            .portal
+            .sign_in
+            .step_up_choices(&app.portal.holders.load_visit_state(&ada.visit).await.done())
+            .await
+            .done();
         choices.into_iter().map(|choice| choice.kind).collect::<Vec<_>>()
     };
     assert_eq!(asked().await, [EMAIL]);
@@ -121,12 +126,12 @@ async fn a_key_that_answers_late_is_not_added() {
     let app = TestApp::open().await;
     let ada = with_mail(&app).await;
     app.advance(FRESH);
-    let options = app.portal.begin_registration(&ada.visit, None).await.done();
+    let options = app.portal.security_keys.begin_registration(&ada.visit, None).await.done();
     let options = serde_json::to_value(options).expect("JSON");
     let answer = Authenticator::new(1).create(&options, crate::harness::ORIGIN, |_| {}).to_string();
     let answer = security_key::RegistrationAnswer::read(&answer).expect("an answer");
     app.advance(MOMENT);
-    let late = app.portal.finish_registration(&ada.visit, &answer, None).await;
+    let late = app.portal.security_keys.finish_registration(&ada.visit, &answer, None).await;
     assert_eq!(late.refusal(), asks_for(&[EMAIL]));
     assert_eq!(ada.enrolled().await, [EMAIL]);
 }
@@ -140,7 +145,7 @@ async fn a_session_that_is_not_fresh_confirms_nothing_that_another_began() {
     let phone = fresh.begins_totp().await;
     assert_eq!(stale.passes_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     let as_step_up = totp(&phone.code(app.now()));
-    assert_eq!(app.portal.answer_step_up(&stale.visit, &as_step_up).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.sign_in.step_up(&stale.visit, &as_step_up).await.refusal(), Refusal::NotEnrolled);
     assert!(fresh.passes_totp(&phone).await.done().confirmed_now);
 }
 
@@ -152,7 +157,7 @@ async fn one_sessions_proof_is_not_anothers() {
     app.advance(FRESH + MOMENT);
     passes(&ada, &phone).await;
     may_do_nothing(&other).await;
-    app.portal.export(&ada.visit).await.done();
+    app.portal.accounts.export(&ada.visit).await.done();
 }
 
 #[tokio::test]

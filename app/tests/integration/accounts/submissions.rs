@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
-use postern_app::portal::{
+use postern_app::session::{
     Begun, LARGEST_OUTCOME, Lease, OUTCOME_LASTS, Submission, SubmissionToken, Submitter, TOKEN_LASTS,
 };
 use postern_core::model::{Network, Timestamp};
@@ -15,16 +15,16 @@ const FORM: &str = "/forms/sign-in/check";
 const OUTCOME: &[u8] = b"see other: postern=a-new-session";
 
 fn of(visitor: &Visitor, body: &str) -> Submission {
-    visitor.app.portal.submission(Submitter::Session(visitor.visit.session.handle), FORM, body.as_bytes())
+    visitor.app.portal.submissions.identify(Submitter::Session(visitor.visit.session.handle), FORM, body.as_bytes())
 }
 
 /// A form with a token of its own.
 fn form(app: &TestApp) -> String {
-    format!("submission={}&code=123456", app.portal.submission_token().as_str())
+    format!("submission={}&code=123456", app.portal.submissions.new_token().as_str())
 }
 
 async fn begins(visitor: &Visitor, body: &str) -> Begun {
-    visitor.app.portal.begin_submission(&of(visitor, body)).await.done()
+    visitor.app.portal.submissions.begin(&of(visitor, body)).await.done()
 }
 
 async fn leases(visitor: &Visitor, body: &str) -> Lease {
@@ -35,7 +35,7 @@ async fn leases(visitor: &Visitor, body: &str) -> Lease {
 }
 
 async fn finishes(visitor: &Visitor, body: &str, lease: Lease) {
-    visitor.app.portal.finish_submission(&of(visitor, body), lease, Some(OUTCOME)).await.expect("kept");
+    visitor.app.portal.submissions.finish(&of(visitor, body), lease, Some(OUTCOME)).await.expect("kept");
 }
 
 #[tokio::test]
@@ -108,7 +108,7 @@ async fn what_was_given_up_can_be_submitted_again() {
     let visitor = app.visitor().await;
     let body = form(&app);
     let lease = leases(&visitor, &body).await;
-    app.portal.give_up_submission(&of(&visitor, &body), lease).await.expect("given up");
+    app.portal.submissions.release(&of(&visitor, &body), lease).await.expect("given up");
     leases(&visitor, &body).await;
 }
 
@@ -146,7 +146,7 @@ async fn an_outcome_that_is_too_large_is_done_but_not_kept() {
     for (size, kept) in [(LARGEST_OUTCOME, true), (LARGEST_OUTCOME + 1, false)] {
         let body = form(&app);
         let (submission, lease) = (of(&visitor, &body), leases(&visitor, &body).await);
-        app.portal.finish_submission(&submission, lease, Some(&vec![b'x'; size])).await.expect("done");
+        app.portal.submissions.finish(&submission, lease, Some(&vec![b'x'; size])).await.expect("done");
         let again = begins(&visitor, &body).await;
         assert!(matches!(again, Begun::Done(outcome) if outcome.is_some() == kept), "{size}");
     }
@@ -165,8 +165,8 @@ async fn a_session_and_a_network_have_so_many_submissions_kept_and_no_more() {
 
     let by = Submitter::Network(Network::LOCAL);
     let begin = async |body: String| {
-        let submission = app.portal.submission(by, "/quorum", body.as_bytes());
-        app.portal.begin_submission(&submission).await.done()
+        let submission = app.portal.submissions.identify(by, "/quorum", body.as_bytes());
+        app.portal.submissions.begin(&submission).await.done()
     };
     for _ in 0..60 {
         assert!(matches!(begin(form(&app)).await, Begun::First(_)));
@@ -179,8 +179,8 @@ async fn networks_of_one_site_have_ten_times_as_many_submissions_kept_together()
     let app = TestApp::open().await;
     let begin = async |address: String| {
         let by = Submitter::Network(Network::from(address.parse::<IpAddr>().expect("an address")));
-        let submission = app.portal.submission(by, "/quorum", form(&app).as_bytes());
-        app.portal.begin_submission(&submission).await.done()
+        let submission = app.portal.submissions.identify(by, "/quorum", form(&app).as_bytes());
+        app.portal.submissions.begin(&submission).await.done()
     };
     for number in 0..600 {
         let begun = begin(format!("2001:db8:7:{:x}::1", number % 20)).await;
@@ -207,11 +207,11 @@ async fn whose_a_session_id_was_is_known_for_as_long_as_tokens_are_good() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let handle = visitor.visit.session.handle;
-    app.portal.remember_submitter("the old id", handle).await.expect("noted");
-    assert_eq!(app.portal.recall_submitter("the old id").await.expect("a store"), Some(handle));
-    assert_eq!(app.portal.recall_submitter("another").await.expect("a store"), None);
+    app.portal.submissions.remember_submitter("the old id", handle).await.expect("noted");
+    assert_eq!(app.portal.submissions.recall_submitter("the old id").await.expect("a store"), Some(handle));
+    assert_eq!(app.portal.submissions.recall_submitter("another").await.expect("a store"), None);
     app.advance(TOKEN_LASTS);
-    assert_eq!(app.portal.recall_submitter("the old id").await.expect("a store"), None);
+    assert_eq!(app.portal.submissions.recall_submitter("the old id").await.expect("a store"), None);
 }
 
 #[test]

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::portal::SignIn;
+use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::{recovery_codes, totp as kind};
 use postern_core::model::{Refusal, TrustedBrowser};
 
@@ -16,20 +16,21 @@ impl Visitor {
     async fn signs_in_and_trusts(&self, phone: &Phone) -> Self {
         let waiting = self.waits(ADA).await;
         let code = totp(&phone.code(self.app.now()));
-        let inside = waiting.inside(self.app.portal.answer_sign_in(&waiting.visit, &code, true).await.done());
+        let inside =
+            waiting.inside(self.app.portal.sign_in.verify_second_factor(&waiting.visit, &code, true).await.done());
         self.app.advance(MINUTE);
         inside
     }
 
     async fn trusted(&self) -> Vec<TrustedBrowser> {
-        let state = self.app.portal.load_visit_state(&self.visit).await.done();
-        self.app.portal.trusted_browsers(&state).into_iter().cloned().collect()
+        let state = self.app.portal.holders.load_visit_state(&self.visit).await.done();
+        self.app.portal.accounts.trusted_browsers(&state).into_iter().cloned().collect()
     }
 
     /// Whether the email code alone signs in from here.
     async fn is_trusted(&self) -> bool {
         self.app.advance(MINUTE);
-        matches!(self.again().await.tries_to_sign_in(ADA).await.done(), SignIn::In(_))
+        matches!(self.again().await.tries_to_sign_in(ADA).await.done(), SignInOutcome::In(_))
     }
 }
 
@@ -41,10 +42,10 @@ async fn email_code_signs_in_to_a_trusted_browser_at_level_2_without_a_proof_of_
     let ada = app.visitor().await.signs_in_and_trusts(&phone).await;
     let first = ada.trusted().await;
     let next = ada.again().await.signs_in(ADA).await;
-    let state = app.portal.load_visit_state(&next.visit).await.done();
+    let state = app.portal.holders.load_visit_state(&next.visit).await.done();
     assert_eq!(state.level.number(), 2);
     assert!(next.is_admitted().await);
-    let refusal = app.portal.renew_recovery_codes(&next.visit).await.refusal();
+    let refusal = app.portal.recovery_codes.generate(&next.visit).await.refusal();
     assert_eq!(refusal, Refusal::StepUp { with: vec![kind::KIND] });
 
     let second = next.trusted().await;
@@ -93,13 +94,13 @@ async fn trust_ends_with_every_change_that_may_come_from_an_intruder() {
                 ada.moves_to("ada@example.net").await;
                 ada.moves_to(ADA).await;
             }
-            "sign-out everywhere" => app.portal.end_other_sessions(&ada.visit).await.done(),
+            "sign-out everywhere" => app.portal.accounts.end_other_sessions(&ada.visit).await.done(),
             "sessions ended by the operator" => {
-                app.portal.end_all_sessions(&ADA.parse().expect("an address")).await.done();
+                app.portal.admin.end_all_sessions(&ADA.parse().expect("an address")).await.done();
             }
             "recovery code" => drop(app.visitor().await.signs_in_with(ADA, &recovery(&paper[0])).await),
-            "revoked" => app.portal.distrust(&owner.visit, Some(session)).await.done(),
-            _ => app.portal.distrust(&owner.visit, None).await.done(),
+            "revoked" => app.portal.accounts.revoke_browser_trust(&owner.visit, Some(session)).await.done(),
+            _ => app.portal.accounts.revoke_browser_trust(&owner.visit, None).await.done(),
         }
         assert!(!ada.is_trusted().await, "{change}");
     }
@@ -112,6 +113,6 @@ async fn trust_of_one_browser_is_worth_nothing_in_another_or_for_another_account
     let ada = app.visitor().await.signs_in_and_trusts(&phone).await;
     assert!(!app.visitor().await.is_trusted().await);
     assert!(!owner.is_trusted().await);
-    app.portal.distrust(&owner.visit, Some(owner.visit.session.handle)).await.done();
+    app.portal.accounts.revoke_browser_trust(&owner.visit, Some(owner.visit.session.handle)).await.done();
     assert!(ada.is_trusted().await, "another browser was named");
 }

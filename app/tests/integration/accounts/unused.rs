@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::portal::Settings;
+use postern_app::backend::Settings;
 
 use crate::accounts::setup::{HOUR, MINUTE, with_mail, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
@@ -22,7 +22,7 @@ async fn unused_account_expires_and_its_address_can_be_released() {
     let app = TestApp::with(a_month()).await;
     let (ada, phone) = with_totp(&app).await;
     app.advance(MONTH);
-    app.portal.release_address(&ADA.parse().expect("an address")).await.done();
+    app.portal.admin.release_address(&ADA.parse().expect("an address")).await.done();
     let anew = app.visitor().await.signs_in(ADA).await;
     assert!(!is_same(&anew, &ada));
     assert_eq!((anew.level().await, anew.enrolled().await.len()), (1, 1));
@@ -69,7 +69,7 @@ async fn a_sign_in_that_waits_does_not() {
     app.advance(MINUTE);
     let right = crate::accounts::setup::totp(&phone.code(app.now()));
     assert!(visitor.answers_second(&right).await.is_err());
-    app.portal.release_address(&ADA.parse().expect("an address")).await.done();
+    app.portal.admin.release_address(&ADA.parse().expect("an address")).await.done();
     assert!(!is_same(&app.visitor().await.signs_in(ADA).await, &ada));
 }
 
@@ -80,7 +80,7 @@ async fn one_that_was_disowned_late_is_still_found_by_its_address() {
     let news = app.news().await;
     let link = news[0].text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
     app.almost(HOUR * 72);
-    app.portal.report_unauthorized(&app.visitor().await.visit, link).await.done();
+    app.portal.reports.report(&app.visitor().await.visit, link).await.done();
     app.almost(MONTH);
     assert!(is_same(&app.visitor().await.signs_in(ADA).await, &ada));
 }
@@ -111,7 +111,7 @@ async fn a_kept_visit_is_an_account_like_any_other() {
     let app = TestApp::with(a_month()).await;
     let visitor = app.visitor().await;
     visitor.proves(ADA).await;
-    app.portal.create_account_from_visit(&visitor.visit, &[]).await.done();
+    app.portal.accounts.create_from_visit(&visitor.visit, &[]).await.done();
     app.almost(MONTH);
     assert!(is_same(&app.visitor().await.signs_in(ADA).await, &visitor));
     app.advance(MONTH);

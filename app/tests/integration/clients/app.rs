@@ -3,11 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_app::Services;
+use postern_app::backend::{Adapters, Settings};
 use postern_app::clients::{
     Answer, Caller, ClientRefusal, ClientTotp, Clients, KeyPassed, Pair, RelyingUser, Rotation, UseCaseError, Wish,
 };
 use postern_app::factors::FactorModules;
-use postern_app::portal::{Portal, PortalServices, Settings};
 use postern_core::factor::security_key::{AssertionAnswer, RegistrationAnswer, RelyingParty};
 use postern_core::factor::totp::Setting;
 use postern_core::model::{KeyFlaw, Network, Refusal, Secret, SubjectId, Timestamp};
@@ -26,7 +27,7 @@ pub const MINUTE: Duration = Duration::from_mins(1);
 #[derive(Clone)]
 pub struct TestApp {
     pub clients: Clients,
-    pub portal: Arc<Portal>,
+    pub portal: Arc<Services>,
     pub clock: Arc<StoppedClock>,
     pub store: Arc<MemoryStore>,
 }
@@ -61,22 +62,22 @@ impl TestApp {
 
     async fn over(through: Arc<dyn Store>, store: Arc<MemoryStore>) -> Self {
         let clock = Arc::new(StoppedClock::default());
-        let outside = PortalServices {
+        let outside = Adapters {
             store: through,
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
             heavy: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
-        let portal = Portal::open(outside, &[master()], Settings::default(), FactorModules::built_in(1).methods())
+        let portal = Services::open(outside, &[master()], Settings::default(), FactorModules::built_in(1).methods())
             .await
             .expect("a house that opens");
         let portal = Arc::new(portal);
-        Self { clients: Clients::new(Arc::clone(&portal)), portal, clock, store }
+        Self { clients: portal.clients.clone(), portal, clock, store }
     }
 
     pub fn now(&self) -> Timestamp {
-        self.portal.now()
+        self.portal.backend.now()
     }
 
     pub fn later(&self, span: Duration) {
@@ -87,7 +88,7 @@ impl TestApp {
     pub async fn letter(&self) -> String {
         let mut text = None;
         while let Some(job) = self.store.lease(Lane::Urgent, self.now() + MINUTE, self.now()).await.expect("a store") {
-            let letter = self.portal.open_letter(&job).await.expect("a letter").expect("something to say");
+            let letter = self.portal.emails.open_job(&job).await.expect("a letter").expect("something to say");
             text = Some(letter.text.expose().clone());
             self.store.finish(job.id).await.expect("a store");
         }

@@ -1,6 +1,6 @@
 //! What a use case answered, as a test expects it.
 
-use postern_app::portal::{Answer, InternalError, UseCaseError};
+use postern_core::engine::{Answer, InternalError, UseCaseError};
 use postern_core::model::Refusal;
 
 pub trait ExpectAnswer<T> {

@@ -13,8 +13,10 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use postern_app::Services;
+use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
-use postern_app::portal::{OpenError, Portal, PortalServices, Settings};
+use postern_app::maintenance::OpenError;
 use postern_core::model::{Letter, Secret, Timestamp};
 use postern_core::port::{Clock, Lane, Store};
 use postern_core::seal::MasterBytes;
@@ -35,7 +37,7 @@ pub const ORIGIN: &str = "https://door.example.org";
 pub struct TestApp {
     pub store: Arc<MemoryStore>,
     pub clock: Arc<StoppedClock>,
-    pub portal: Arc<Portal>,
+    pub portal: Arc<Services>,
     settings: Settings,
     entropy: Arc<SeededEntropy>,
     letters: Arc<Mutex<Vec<Letter>>>,
@@ -85,7 +87,7 @@ impl TestApp {
         (totp_skew, settings): (u64, Settings),
     ) -> Result<Self, OpenError> {
         let entropy = Arc::new(SeededEntropy::new(seed));
-        let outside = PortalServices {
+        let outside = Adapters {
             store: Arc::new(Interleaved::new(store.clone(), seed)),
             clock: clock.clone(),
             entropy: entropy.clone(),
@@ -94,7 +96,7 @@ impl TestApp {
         };
         let settings = Settings { origin: ORIGIN.to_owned(), ..settings };
         let methods = FactorModules::built_in(totp_skew).methods();
-        let portal = Arc::new(Portal::open(outside, &masters(keys), settings.clone(), methods).await?);
+        let portal = Arc::new(Services::open(outside, &masters(keys), settings.clone(), methods).await?);
         Ok(Self { store, clock, portal, settings, entropy, letters: Arc::default(), networks: Arc::default() })
     }
 
@@ -126,7 +128,7 @@ impl TestApp {
 
     pub async fn visitor_from(&self, address: IpAddr) -> Visitor {
         let network = address.into();
-        let session = self.portal.begin_visit(network).await.expect("a session");
+        let session = self.portal.holders.begin_visit(network).await.expect("a session");
         Visitor::new(self.clone(), session, network)
     }
 
@@ -142,7 +144,7 @@ impl TestApp {
         let (until, now) = (self.now() + Duration::from_mins(1), self.now());
         for lane in Lane::ALL {
             while let Some(job) = self.store.lease(lane, until, now).await.expect("a store") {
-                let letter = self.portal.open_letter(&job).await.expect("a letter of this house");
+                let letter = self.portal.emails.open_job(&job).await.expect("a letter of this house");
                 // As the worker does: what is late is dropped.
                 self.letters.lock().expect("no panic").extend(letter.filter(|letter| letter.ends > now));
                 self.store.finish(job.id).await.expect("a store");

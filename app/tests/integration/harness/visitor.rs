@@ -2,9 +2,11 @@
 
 use std::net::IpAddr;
 
+use postern_app::factors::email::Sent;
 use postern_app::factors::totp::TotpEnrolment;
+use postern_app::holders::Passed;
 use postern_app::letter::CodeForm;
-use postern_app::portal::{Answer, Passed, Sent};
+use postern_core::engine::Answer;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::hotp;
 use postern_core::factor::totp::Setting;
@@ -45,7 +47,7 @@ impl Visitor {
     }
 
     pub async fn asks_for_mail(&self, address: &str) -> Answer<Sent> {
-        self.app.portal.send_email_code(&self.visit, CodeForm::ConfirmAddress, address).await
+        self.app.portal.email_codes.send(&self.visit, CodeForm::ConfirmAddress, address).await
     }
 
     /// The newest letter that this session asked for.
@@ -72,7 +74,7 @@ impl Visitor {
     }
 
     pub async fn answers_mail(&self, digits: &str) -> Answer<Passed> {
-        self.app.portal.answer_email_code(&self.visit, &code(digits)).await
+        self.app.portal.email_codes.verify(&self.visit, &code(digits)).await
     }
 
     /// Reads the mail and types the code.
@@ -88,7 +90,7 @@ impl Visitor {
 
     /// How the code that waits stands.
     pub async fn mail_tries(&self) -> NextTry {
-        self.app.portal.email_code(&self.visit, Purpose::Prove).await.done().expect("a code that waits").next
+        self.app.portal.email_codes.pending(&self.visit, Purpose::Prove).await.done().expect("a code that waits").next
     }
 
     pub async fn begins_totp(&self) -> Phone {
@@ -100,11 +102,11 @@ impl Visitor {
     }
 
     pub async fn tries_to_begin_totp(&self, setting: Setting) -> Answer<TotpEnrolment> {
-        self.app.portal.begin_totp(&self.visit, setting, None).await
+        self.app.portal.totp.begin_enrolment(&self.visit, setting, None).await
     }
 
     pub async fn answers_totp(&self, digits: &str) -> Answer<Passed> {
-        self.app.portal.answer_totp(&self.visit, &code(digits)).await
+        self.app.portal.totp.verify(&self.visit, &code(digits)).await
     }
 
     /// Enrols an app, confirms it, and waits until it shows another code.
@@ -137,26 +139,27 @@ impl Visitor {
     }
 
     pub async fn begins_hotp_with(&self, setting: hotp::Setting) -> Token {
-        Token::scans(&self.app.portal.begin_hotp(&self.visit, setting, None).await.done())
+        Token::scans(&self.app.portal.hotp.begin_enrolment(&self.visit, setting, None).await.done())
     }
 
     pub async fn answers_hotp(&self, digits: &str) -> Answer<Passed> {
-        self.app.portal.answer_hotp(&self.visit, &code(digits)).await
+        self.app.portal.hotp.verify(&self.visit, &code(digits)).await
     }
 
     /// Types two codes to catch up.
     pub async fn resyncs(&self, first: &str, second: &str) -> Answer<Passed> {
-        self.app.portal.resync_hotp(&self.visit, &code(first), &code(second)).await
+        self.app.portal.hotp.resync(&self.visit, &code(first), &code(second)).await
     }
 
     pub async fn level(&self) -> u8 {
-        self.app.portal.load_visit_state(&self.visit).await.done().level.number()
+        self.app.portal.holders.load_visit_state(&self.visit).await.done().level.number()
     }
 
     /// The kinds of the factors that count.
     pub async fn enrolled(&self) -> Vec<FactorKind> {
         self.app
             .portal
+            .holders
             .load_visit_state(&self.visit)
             .await
             .done()
@@ -167,7 +170,7 @@ impl Visitor {
 
     /// The one factor of a kind, confirmed or not.
     pub async fn factor(&self, kind: &FactorKind) -> Option<FactorId> {
-        let look = self.app.portal.load_visit_state(&self.visit).await.done();
+        let look = self.app.portal.holders.load_visit_state(&self.visit).await.done();
         look.factors().find(|factor| factor.kind == *kind).map(|factor| factor.id)
     }
 }

@@ -6,9 +6,10 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use async_trait::async_trait;
+use postern_app::Services;
+use postern_app::admin::{Admin, Admission, Login};
+use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
-use postern_app::portal::operator::{Admin, Admission, Login};
-use postern_app::portal::{Portal, PortalServices, Settings};
 use postern_core::model::{Network, Refusal, Secret};
 use postern_core::port::{BlockingPool, Clock as _, Work, WorkError, WorkOrder, WorkSlot};
 use postern_core::seal::PasswordHash;
@@ -48,7 +49,7 @@ struct Gate {
 impl Gate {
     async fn open() -> Self {
         let (store, clock, heavy) = (Arc::<MemoryStore>::default(), Arc::<StoppedClock>::default(), Arc::default());
-        let outside = PortalServices {
+        let outside = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
@@ -56,12 +57,12 @@ impl Gate {
             on_email_queued: Arc::new(|| {}),
         };
         let portal =
-            Portal::open(outside, &[Secret::new([1; 32])], Settings::default(), FactorModules::built_in(1).methods())
+            Services::open(outside, &[Secret::new([1; 32])], Settings::default(), FactorModules::built_in(1).methods())
                 .await
                 .expect("it opens");
         let hash = PasswordHash::make(PASSWORD.as_bytes(), [7; 16]).expect("a hash");
         let admin = Admin { user: "root".to_owned(), password: PasswordHash::parse(&hash).expect("a hash") };
-        Self { admission: Admission::new(Arc::new(portal), admin), store, clock, heavy }
+        Self { admission: Admission::new(portal.backend.clone(), admin), store, clock, heavy }
     }
 
     async fn tries(&self, from: &str, user: &str, password: &str) -> Result<bool, Refusal> {

@@ -4,10 +4,15 @@ use std::net::IpAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_app::Services;
+use postern_app::admin::Reason;
+use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
+use postern_app::holders::SignedIn;
 use postern_app::letter::CodeForm;
-use postern_app::portal::operator::Reason;
-use postern_app::portal::{Answer, OpenError, Portal, PortalServices, Settings, SignIn, SignedIn, UseCaseError};
+use postern_app::maintenance::OpenError;
+use postern_app::sign_in::SignInOutcome;
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::totp::Setting;
 use postern_core::model::{Browser, Code, Letter, MailAddress, Network, Refusal, Secret, Timestamp, Visit};
 use postern_core::port::{Clock, Lane, Store};
@@ -21,7 +26,7 @@ pub const HOME: &str = "192.0.2.7";
 pub struct TestApp {
     pub store: Arc<MemoryStore>,
     pub clock: Arc<StoppedClock>,
-    pub portal: Portal,
+    pub portal: Services,
 }
 
 /// One browser.
@@ -70,7 +75,7 @@ impl TestApp {
         masters: &[u8],
         settings: Settings,
     ) -> Result<Self, OpenError> {
-        let outside = PortalServices {
+        let outside = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(masters.len() as u64 + u64::from(masters[0]))),
@@ -78,7 +83,7 @@ impl TestApp {
             on_email_queued: Arc::new(|| {}),
         };
         let masters: Vec<_> = masters.iter().map(|byte| Secret::new([*byte; 32])).collect();
-        let portal = Portal::open(outside, &masters, settings, FactorModules::built_in(1).methods()).await?;
+        let portal = Services::open(outside, &masters, settings, FactorModules::built_in(1).methods()).await?;
         Ok(Self { store, clock, portal })
     }
 
@@ -96,7 +101,7 @@ impl TestApp {
         let (until, now) = (self.now() + Duration::from_mins(1), self.now());
         for lane in Lane::ALL {
             while let Some(job) = self.store.lease(lane, until, now).await.expect("a store") {
-                letters.extend(self.portal.open_letter(&job).await.expect("a letter of this house"));
+                letters.extend(self.portal.emails.open_job(&job).await.expect("a letter of this house"));
                 self.store.finish(job.id).await.expect("a store");
             }
         }
@@ -112,7 +117,7 @@ impl TestApp {
 
     pub async fn person(&self) -> Person<'_> {
         let network = Network::from(HOME.parse::<IpAddr>().expect("an address"));
-        let session = self.portal.begin_visit(network).await.expect("a session");
+        let session = self.portal.holders.begin_visit(network).await.expect("a session");
         let browser = Browser { name: "Firefox on Linux".to_owned(), ..Browser::default() };
         Person { app: self, visit: Visit { session, network, browser } }
     }
@@ -120,7 +125,7 @@ impl TestApp {
     /// Somebody with an account, signed in. What was mailed meanwhile is read.
     pub async fn account(&self, address: &str) -> Person<'_> {
         let mut person = self.person().await;
-        let SignIn::In(signed_in) = person.signs_in(address).await.expect("they get in") else {
+        let SignInOutcome::In(signed_in) = person.signs_in(address).await.expect("they get in") else {
             panic!("a second factor is asked for")
         };
         person.is_in(signed_in);
@@ -129,21 +134,21 @@ impl TestApp {
     }
 
     pub async fn why(&self, text: &str) -> Vec<Reason> {
-        self.portal.why(&address(text), None).await.expect("an answer").reasons
+        self.portal.admin.diagnose(&address(text), None).await.expect("an answer").reasons
     }
 }
 
 impl Person<'_> {
     pub async fn asks_for_code(&self, address: &str) -> Answer<String> {
-        self.app.portal.send_email_code(&self.visit, CodeForm::SignIn, address).await?;
+        self.app.portal.email_codes.send(&self.visit, CodeForm::SignIn, address).await?;
         let letters = self.app.letters().await;
         let text = letters.last().expect("a letter").text.expose().clone();
         Ok(text.lines().find(|line| line.parse::<Code>().is_ok()).expect("a code").to_owned())
     }
 
-    pub async fn signs_in(&self, address: &str) -> Answer<SignIn> {
+    pub async fn signs_in(&self, address: &str) -> Answer<SignInOutcome> {
         let digits = self.asks_for_code(address).await?;
-        self.app.portal.answer_sign_in_code(&self.visit, &code(&digits)).await
+        self.app.portal.sign_in.verify_email_code(&self.visit, &code(&digits)).await
     }
 
     /// Changes the account's address. What was mailed meanwhile is read.
@@ -151,10 +156,10 @@ impl Person<'_> {
         let portal = &self.app.portal;
         // The pause between two letters that a session asks for.
         self.app.advance(Duration::from_secs(30));
-        portal.send_change_code(&self.visit, address).await.expect("a letter");
+        portal.accounts.begin_address_change(&self.visit, address).await.expect("a letter");
         let text = self.app.letter().await.text.expose().clone();
         let digits = text.lines().find(|line| line.parse::<Code>().is_ok()).expect("a code").to_owned();
-        portal.answer_change_code(&self.visit, &code(&digits)).await.expect("it is right");
+        portal.accounts.finish_address_change(&self.visit, &code(&digits)).await.expect("it is right");
         self.app.letters().await;
     }
 
@@ -166,10 +171,10 @@ impl Person<'_> {
     /// Pairs an authenticator app. What was mailed meanwhile is read.
     pub async fn pairs_app(&self) -> Phone {
         let portal = &self.app.portal;
-        let enrolment = portal.begin_totp(&self.visit, Setting::default(), None).await.expect("an enrolment");
+        let enrolment = portal.totp.begin_enrolment(&self.visit, Setting::default(), None).await.expect("an enrolment");
         let phone = Phone::scans(&enrolment);
         let right = phone.code(self.app.now());
-        portal.answer_totp(&self.visit, &code(&right)).await.expect("it is right");
+        portal.totp.verify(&self.visit, &code(&right)).await.expect("it is right");
         self.app.letters().await;
         phone
     }
@@ -177,11 +182,11 @@ impl Person<'_> {
     /// A wrong code for the app; what comes of it.
     pub async fn mistypes(&self, phone: &Phone) -> Refusal {
         let wrong = code(&phone.wrong_code(self.app.now()));
-        refusal(self.app.portal.answer_totp(&self.visit, &wrong).await)
+        refusal(self.app.portal.totp.verify(&self.visit, &wrong).await)
     }
 
     /// Whether the session still opens anything.
     pub async fn is_signed_in(&self) -> bool {
-        self.app.portal.admit(&self.visit).await.is_ok()
+        self.app.portal.holders.admit(&self.visit).await.is_ok()
     }
 }

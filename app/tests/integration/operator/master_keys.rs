@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use futures::TryStreamExt as _;
-use postern_app::portal::{OLDER_KEYS_LAST, OpenError, Resealed};
+use postern_app::maintenance::{OLDER_KEYS_LAST, OpenError, Resealed};
 use postern_core::model::Language;
 
 use crate::operator::app::{ADA, TestApp, address};
@@ -13,7 +13,14 @@ async fn reseal(app: &TestApp, grace: Duration) -> Resealed {
         sum += page;
         Ok(sum)
     };
-    app.portal.reseal(grace).await.expect("a store").try_fold(Resealed::default(), sum).await.expect("a rotation")
+    app.portal
+        .maintenance
+        .reseal(grace)
+        .await
+        .expect("a store")
+        .try_fold(Resealed::default(), sum)
+        .await
+        .expect("a rotation")
 }
 
 #[tokio::test]
@@ -31,13 +38,13 @@ async fn after_a_rotation_the_new_key_alone_opens_everything() {
         reseal(&both, OLDER_KEYS_LAST).await,
         Resealed { newest: done.changed + done.newest, ..Resealed::default() }
     );
-    both.portal.retire_older_keys(OLDER_KEYS_LAST).await.expect("a store");
+    both.portal.maintenance.retire_older_keys(OLDER_KEYS_LAST).await.expect("a store");
 
     app.advance(OLDER_KEYS_LAST.saturating_sub(Duration::from_secs(1)));
     assert!(app.again(&[2]).await.is_err(), "sessions and emails are still sealed with the old key");
     app.advance(Duration::from_secs(1));
     let new = app.again(&[2]).await.expect("nothing needs the old key");
-    let account = new.portal.account(&address(ADA)).await.expect("an account");
+    let account = new.portal.admin.account(&address(ADA)).await.expect("an account");
     assert_eq!((account.factors.len(), account.activity.is_empty()), (1, false));
 }
 
@@ -47,8 +54,8 @@ async fn key_that_another_instance_still_uses_is_not_retired() {
     // First every instance accepts the new key, and then they seal with it, one after the other.
     let old = app.again(&[1, 2]).await.expect("it opens");
     let new = app.again(&[2, 1]).await.expect("it opens");
-    new.portal.retire_older_keys(OLDER_KEYS_LAST).await.expect("a store");
-    old.portal.check_store().await.expect("the instance that seals with the old key is well");
+    new.portal.maintenance.retire_older_keys(OLDER_KEYS_LAST).await.expect("a store");
+    old.portal.maintenance.check_store().await.expect("the instance that seals with the old key is well");
     app.advance(OLDER_KEYS_LAST);
     assert!(matches!(app.again(&[2]).await.err(), Some(OpenError::MasterKeyMissing(_))));
 }
@@ -57,14 +64,14 @@ async fn key_that_another_instance_still_uses_is_not_retired() {
 async fn key_retired_without_grace_can_be_removed_at_once_and_short_lived_records_stay_readable() {
     let app = TestApp::open().await;
     app.account(ADA).await.pairs_app().await;
-    app.portal.invite(&address("bob@example.org"), Language::English).await.expect("an invitation");
+    app.portal.admin.invite(&address("bob@example.org"), Language::English).await.expect("an invitation");
     let invited = app.why("bob@example.org").await;
     let both = app.again(&[2, 1]).await.expect("it opens");
     for grace in [OLDER_KEYS_LAST, Duration::ZERO] {
         assert_eq!(reseal(&both, grace).await.unreadable, 0);
-        both.portal.retire_older_keys(grace).await.expect("a store");
+        both.portal.maintenance.retire_older_keys(grace).await.expect("a store");
     }
     let new = app.again(&[2]).await.expect("the old key is not needed");
-    assert_eq!(new.portal.account(&address(ADA)).await.expect("an account").factors.len(), 1);
+    assert_eq!(new.portal.admin.account(&address(ADA)).await.expect("an account").factors.len(), 1);
     assert_eq!(new.why("bob@example.org").await, invited);
 }

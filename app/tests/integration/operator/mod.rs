@@ -9,8 +9,9 @@ use std::time::Duration;
 
 use app::{ADA, HOME, TestApp, address, refusal};
 use futures::TryStreamExt as _;
-use postern_app::portal::operator::{AccountLine, Reason};
-use postern_app::portal::{Settings, SignIn};
+use postern_app::admin::{AccountLine, Reason};
+use postern_app::backend::Settings;
+use postern_app::sign_in::SignInOutcome;
 use postern_app::words::notifications::words;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{Language, NextTry, Refusal, SendLimit};
@@ -19,7 +20,7 @@ use postern_core::rules::sign_up::SignUp;
 const EVE: &str = "eve@example.net";
 
 async fn accounts(app: &TestApp) -> Vec<AccountLine> {
-    app.portal.accounts().await.expect("a list").try_concat().await.expect("a list")
+    app.portal.admin.list_accounts().await.expect("a list").try_concat().await.expect("a list")
 }
 
 #[tokio::test]
@@ -29,7 +30,13 @@ async fn accounts_are_listed_and_visitors_are_not() {
     let ada = app.account("Ada@Example.org").await;
     ada.pairs_app().await;
     let visitor = app.person().await;
-    visitor.app.portal.begin_totp(&visitor.visit, Setting::default(), None).await.expect("a visitor's enrolment");
+    visitor
+        .app
+        .portal
+        .totp
+        .begin_enrolment(&visitor.visit, Setting::default(), None)
+        .await
+        .expect("a visitor's enrolment");
     let mut accounts = accounts(&app).await;
     accounts.sort_by(|one, other| one.address.address.cmp(&other.address.address));
     let shown: Vec<_> =
@@ -43,7 +50,7 @@ async fn an_account_is_shown_with_factors_sessions_and_activity_but_no_secret() 
     let app = TestApp::open().await;
     let phone = app.account(ADA).await.pairs_app().await;
     app.advance(Duration::from_mins(5));
-    let view = app.portal.account(&address("ADA@example.org")).await.expect("an account");
+    let view = app.portal.admin.account(&address("ADA@example.org")).await.expect("an account");
     assert_eq!(view.address.address, ADA);
     assert_eq!(view.factors.iter().map(|factor| factor.kind.as_str()).collect::<Vec<_>>(), ["totp"]);
     assert_eq!((view.sessions[0].browser.as_str(), view.sessions[0].network.as_str()), ("Firefox on Linux", HOME));
@@ -51,9 +58,9 @@ async fn an_account_is_shown_with_factors_sessions_and_activity_but_no_secret() 
     let key = data_encoding::BASE32_NOPAD.encode(&phone.secret);
     assert!(!format!("{view:?}").contains(&key));
     app.advance(Duration::from_hours(1));
-    let view = app.portal.account(&address(ADA)).await.expect("an account");
+    let view = app.portal.admin.account(&address(ADA)).await.expect("an account");
     assert!(view.sessions.is_empty(), "what is over is no session: {view:?}");
-    assert_eq!(refusal(app.portal.account(&address(EVE)).await), Refusal::NotEnrolled);
+    assert_eq!(refusal(app.portal.admin.account(&address(EVE)).await), Refusal::NotEnrolled);
 }
 
 #[tokio::test]
@@ -75,7 +82,7 @@ async fn why_names_the_factor_that_waits_and_until_when_and_unblocking_ends_the_
     assert_eq!(app.why(ADA).await, [Reason::FactorWaits { factor: "totp".to_owned(), until }]);
     assert!(matches!(ada.mistypes(&phone).await, Refusal::Throttled { .. }));
     assert!(app.letter().await.subject.expose().contains(words().wrong_answers.title));
-    app.portal.unblock(&address(ADA)).await.expect("done");
+    app.portal.admin.unblock(&address(ADA)).await.expect("done");
     assert_eq!(app.why(ADA).await, []);
     assert!(matches!(ada.mistypes(&phone).await, Refusal::Wrong { next: NextTry::Left(4), .. }));
     assert!(app.letter().await.subject.expose().contains(words().unblocked.title));
@@ -96,7 +103,7 @@ async fn a_factor_that_is_shut_is_named_and_opened() {
     }
     assert_eq!(ada.mistypes(&phone).await, Refusal::Blocked);
     assert_eq!(app.why(ADA).await, [Reason::FactorBlocked { factor: "totp".to_owned() }]);
-    app.portal.unblock(&address(ADA)).await.expect("done");
+    app.portal.admin.unblock(&address(ADA)).await.expect("done");
     assert_eq!(app.why(ADA).await, []);
     assert!(matches!(ada.mistypes(&phone).await, Refusal::Wrong { .. }));
 }
@@ -110,11 +117,16 @@ async fn wrong_guesses_at_email_codes_are_told_and_forgiven() {
         let right = eve.asks_for_code(ADA).await.expect("a letter");
         let wrong = format!("{}{}", if right.starts_with('0') { "1" } else { "0" }, &right[1..]);
         for _ in 0..5 {
-            eve.app.portal.answer_sign_in_code(&eve.visit, &wrong.parse().expect("a code")).await.expect_err("wrong");
+            eve.app
+                .portal
+                .sign_in
+                .verify_email_code(&eve.visit, &wrong.parse().expect("a code"))
+                .await
+                .expect_err("wrong");
         }
     }
     assert_eq!(app.why(ADA).await, [Reason::LongerCodes]);
-    app.portal.unblock(&address(ADA)).await.expect("done");
+    app.portal.admin.unblock(&address(ADA)).await.expect("done");
     assert_eq!(app.why(ADA).await, []);
     app.letters().await;
     assert_eq!(app.person().await.asks_for_code(ADA).await.expect("a letter").len(), 6);
@@ -125,11 +137,12 @@ async fn letters_that_are_used_up_are_told_and_asking_why_uses_up_none() {
     let app = TestApp::open().await;
     for _ in 0..5 {
         app.why(ADA).await;
-        app.portal.why(&address(ADA), Some(HOME.parse().expect("an address"))).await.expect("an answer");
+        app.portal.admin.diagnose(&address(ADA), Some(HOME.parse().expect("an address"))).await.expect("an answer");
         app.person().await.asks_for_code(ADA).await.expect("a letter");
     }
     let until = (app.now() + Duration::from_hours(1)).rfc3339();
-    let why = app.portal.why(&address(ADA), Some(HOME.parse().expect("an address"))).await.expect("an answer");
+    let why =
+        app.portal.admin.diagnose(&address(ADA), Some(HOME.parse().expect("an address"))).await.expect("an answer");
     let limit = SendLimit::AddressAndNetwork;
     assert_eq!(why.reasons, [Reason::NoAccount, Reason::SendsUsedUp { limit, until }]);
     assert_eq!(app.why(ADA).await, [Reason::NoAccount], "from elsewhere letters still go out");
@@ -140,25 +153,25 @@ async fn reset_account_needs_a_recovery_link_and_the_email_says_so() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     let phone = ada.pairs_app().await;
-    app.portal.renew_recovery_codes(&ada.visit).await.expect("codes");
+    app.portal.recovery_codes.generate(&ada.visit).await.expect("codes");
     for _ in 0..5 {
         ada.mistypes(&phone).await;
     }
     app.letters().await;
     let at_the_door = app.person().await;
-    assert!(matches!(at_the_door.signs_in(ADA).await, Ok(SignIn::Second(_))));
+    assert!(matches!(at_the_door.signs_in(ADA).await, Ok(SignInOutcome::Second(_))));
     app.advance(Duration::from_secs(1));
-    app.portal.reset_factors(&address(ADA)).await.expect("done");
+    app.portal.admin.reset_factors(&address(ADA)).await.expect("done");
     let letter = app.letter().await;
     assert!(letter.subject.expose().contains(words().reset.title));
     assert!(letter.text.expose().contains(words().operator));
     assert!(!ada.is_signed_in().await);
-    let view = app.portal.account(&address(ADA)).await.expect("an account");
+    let view = app.portal.admin.account(&address(ADA)).await.expect("an account");
     assert!(view.factors.is_empty() && view.sessions.is_empty());
     assert_eq!(view.activity[0].what, "Reset");
     assert_eq!(app.why(ADA).await, [Reason::RecoveryLinkNeeded]);
     assert!(letter.text.expose().contains("recovery link") && !letter.text.expose().contains("ticket="));
-    assert!(matches!(app.person().await.signs_in(ADA).await, Ok(SignIn::Second(_))));
+    assert!(matches!(app.person().await.signs_in(ADA).await, Ok(SignInOutcome::Second(_))));
 }
 
 #[tokio::test]
@@ -166,10 +179,10 @@ async fn ended_sessions_open_nothing_and_factors_stay() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.pairs_app().await;
-    app.portal.end_all_sessions(&address(ADA)).await.expect("done");
+    app.portal.admin.end_all_sessions(&address(ADA)).await.expect("done");
     assert!(!ada.is_signed_in().await);
     assert!(app.letter().await.subject.expose().contains(words().sessions_ended.title));
-    assert_eq!(app.portal.account(&address(ADA)).await.expect("an account").factors.len(), 1);
+    assert_eq!(app.portal.admin.account(&address(ADA)).await.expect("an account").factors.len(), 1);
 }
 
 #[tokio::test]
@@ -177,16 +190,16 @@ async fn deleted_account_leaves_only_a_reservation_of_its_address() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.pairs_app().await;
-    app.portal.delete_for_operator(&address(ADA)).await.expect("done");
+    app.portal.admin.delete_account(&address(ADA)).await.expect("done");
     assert!(app.letter().await.subject.expose().contains(words().deleted.title));
     assert!(accounts(&app).await.is_empty());
     assert!(!ada.is_signed_in().await);
     assert_eq!(app.why(ADA).await, [Reason::AddressReserved]);
-    app.portal.release_address(&address(ADA)).await.expect("released");
+    app.portal.admin.release_address(&address(ADA)).await.expect("released");
     assert_eq!(app.why(ADA).await, [Reason::NoAccount]);
     let again = app.account(ADA).await;
     assert!(again.is_signed_in().await);
-    assert!(app.portal.account(&address(ADA)).await.expect("an account").factors.is_empty());
+    assert!(app.portal.admin.account(&address(ADA)).await.expect("an account").factors.is_empty());
 }
 
 #[tokio::test]
@@ -194,7 +207,7 @@ async fn deletion_by_an_operator_is_told_to_every_address_that_could_be_restored
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.moves_to("new@example.net").await;
-    app.portal.delete_for_operator(&address("new@example.net")).await.expect("done");
+    app.portal.admin.delete_account(&address("new@example.net")).await.expect("done");
     let notifications = app.letters().await;
     let notifications = notifications.iter().filter(|letter| letter.subject.expose().contains(words().deleted.title));
     assert_eq!(notifications.map(|letter| letter.to.to_string()).collect::<Vec<_>>(), ["new@example.net", ADA]);
@@ -204,10 +217,10 @@ async fn deletion_by_an_operator_is_told_to_every_address_that_could_be_restored
 async fn what_is_no_account_is_refused_by_everything_that_changes_one() {
     let app = TestApp::open().await;
     let (portal, eve) = (&app.portal, address(EVE));
-    assert_eq!(refusal(portal.unblock(&eve).await), Refusal::NotEnrolled);
-    assert_eq!(refusal(portal.reset_factors(&eve).await), Refusal::NotEnrolled);
-    assert_eq!(refusal(portal.end_all_sessions(&eve).await), Refusal::NotEnrolled);
-    assert_eq!(refusal(portal.delete_for_operator(&eve).await), Refusal::NotEnrolled);
+    assert_eq!(refusal(portal.admin.unblock(&eve).await), Refusal::NotEnrolled);
+    assert_eq!(refusal(portal.admin.reset_factors(&eve).await), Refusal::NotEnrolled);
+    assert_eq!(refusal(portal.admin.end_all_sessions(&eve).await), Refusal::NotEnrolled);
+    assert_eq!(refusal(portal.admin.delete_account(&eve).await), Refusal::NotEnrolled);
     assert!(app.letters().await.is_empty());
 }
 
@@ -216,19 +229,19 @@ async fn an_invitation_opens_a_closed_portal_for_one_address_for_seven_days() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     assert_eq!(app.why(ADA).await, [Reason::SignUpClosed]);
     assert_eq!(refusal(app.person().await.signs_in(ADA).await), Refusal::SignUpClosed);
-    let invited = app.portal.invite(&address(ADA), Language::English).await.expect("done");
+    let invited = app.portal.admin.invite(&address(ADA), Language::English).await.expect("done");
     assert_eq!(invited.until, (app.now() + Duration::from_hours(7 * 24)).rfc3339());
     let letter = app.letter().await;
     assert_eq!(letter.to, address(ADA));
     assert!(letter.text.expose().contains("http://localhost:3000/sign-in"));
     assert_eq!(app.why(ADA).await, [Reason::Invited { until: invited.until }]);
     app.account(ADA).await;
-    assert_eq!(refusal(app.portal.invite(&address(ADA), Language::English).await), Refusal::AddressTaken);
+    assert_eq!(refusal(app.portal.admin.invite(&address(ADA), Language::English).await), Refusal::AddressTaken);
     assert_eq!(refusal(app.person().await.signs_in(EVE).await), Refusal::SignUpClosed);
-    app.portal.delete_for_operator(&address(ADA)).await.expect("done");
+    app.portal.admin.delete_account(&address(ADA)).await.expect("done");
     assert_eq!(app.why(ADA).await, [Reason::SignUpClosed], "it lets an account be made once");
 
-    app.portal.invite(&address(EVE), Language::English).await.expect("done");
+    app.portal.admin.invite(&address(EVE), Language::English).await.expect("done");
     app.advance(Duration::from_hours(7 * 24));
     assert_eq!(app.why(EVE).await, [Reason::SignUpClosed]);
 }
@@ -246,7 +259,7 @@ async fn an_account_without_the_second_factor_that_is_asked_for_is_told() {
 async fn an_invitation_is_written_in_the_language_that_the_operator_chose() {
     let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
     for (language, subject) in [(Language::German, "eingeladen"), (Language::English, "invited")] {
-        app.portal.invite(&address(ADA), language).await.expect("done");
+        app.portal.admin.invite(&address(ADA), language).await.expect("done");
         let letter = app.letter().await;
         assert!(letter.subject.expose().contains(subject), "{}", letter.subject.expose());
     }
@@ -255,6 +268,6 @@ async fn an_invitation_is_written_in_the_language_that_the_operator_chose() {
 #[tokio::test]
 async fn an_invitation_shows_no_address_in_the_store() {
     let app = TestApp::open().await;
-    app.portal.invite(&address(ADA), Language::English).await.expect("done");
+    app.portal.admin.invite(&address(ADA), Language::English).await.expect("done");
     assert!(!app.store.holds(b"ada@example") && !app.store.holds(b"example.org"));
 }

@@ -4,9 +4,11 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::TryStreamExt as _;
+use postern_app::admin::AccountLine;
+use postern_app::backend::Settings;
 use postern_app::gate::{Gate, GateSettings, ProgramAccess};
-use postern_app::portal::operator::AccountLine;
-use postern_app::portal::{RestoreReport, Settings, SignIn, Snapshot};
+use postern_app::maintenance::{RestoreReport, Snapshot};
+use postern_app::sign_in::SignInOutcome;
 use postern_app::vault::Vaults;
 use postern_core::engine::records;
 use postern_core::factor::hotp;
@@ -27,7 +29,7 @@ async fn restore(app: &TestApp, backup: &Snapshot, store: Arc<MemoryStore>) -> (
     let report = restore_over(&*store, backup, app.now()).await.expect("a restore");
     // Repeating the key changes the seed, so that new ids differ from those of `app`.
     let restored = app.over(store, &[1, 1]).await.expect("it opens");
-    restored.portal.complete_restore(&report, backup.as_of).await.expect("a store");
+    restored.portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
     (restored, report)
 }
 
@@ -37,7 +39,7 @@ async fn backup(app: &TestApp) -> Snapshot {
 
 /// Returns all accounts, without their sessions.
 async fn accounts(app: &TestApp) -> Vec<AccountLine> {
-    let mut lines = app.portal.accounts().await.expect("a store").try_concat().await.expect("a list");
+    let mut lines = app.portal.admin.list_accounts().await.expect("a store").try_concat().await.expect("a list");
     lines.sort_by_key(|line| line.address.address.clone());
     lines.into_iter().map(|line| AccountLine { sessions: 0, ..line }).collect()
 }
@@ -57,13 +59,13 @@ async fn factor_states(app: &TestApp, key: &Key) -> Vec<Vec<u8>> {
 async fn changed_after_backup() -> (TestApp, Snapshot) {
     let (app, admins) = (TestApp::open().await, "admins".parse().expect("a group"));
     app.account(ADA).await.pairs_app().await;
-    app.portal.set_group(&address(ADA), &admins, true).await.expect("done");
+    app.portal.admin.set_group(&address(ADA), &admins, true).await.expect("done");
     let bob = app.account(BOB).await;
     app.account(EVE).await;
     let backup = backup(&app).await;
-    app.portal.reset_factors(&address(ADA)).await.expect("done");
-    app.portal.set_group(&address(ADA), &admins, false).await.expect("done");
-    app.portal.delete_for_operator(&address(EVE)).await.expect("done");
+    app.portal.admin.reset_factors(&address(ADA)).await.expect("done");
+    app.portal.admin.set_group(&address(ADA), &admins, false).await.expect("done");
+    app.portal.admin.delete_account(&address(EVE)).await.expect("done");
     bob.pairs_app().await;
     app.account("new@example.org").await.pairs_app().await;
     (app, backup)
@@ -74,8 +76,9 @@ async fn create_app_password(app: &TestApp, visit: &Visit) {
     let access = Access::Restricted(Requirement { level: 1, fresh: None, who: Vec::new() });
     let rule = Rule { hosts: vec![wiki], paths: Vec::new(), methods: Vec::new(), access };
     let portal = Arc::new(app.over(app.store.clone(), &[1]).await.expect("it opens").portal);
-    let gate = Gate::new(portal, GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() });
-    let state = app.portal.load_visit_state(visit).await.expect("a session");
+    let gate =
+        Gate::new(portal.holders.clone(), GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() });
+    let state = app.portal.holders.load_visit_state(visit).await.expect("a session");
     let hosts = ["wiki.example.org".to_owned()];
     let access = ProgramAccess { name: "Calendar", hosts: &hosts, has_highest_level: false, lasts: None };
     gate.create_app_password(visit, &state, access).await.expect("an app password");
@@ -88,13 +91,13 @@ async fn restored_account_has_its_factors_and_no_sessions() {
     ada.pairs_app().await;
     let visitor = app.person().await;
     create_app_password(&app, &ada.visit).await;
-    let before = app.portal.account(&address(ADA)).await.expect("an account");
+    let before = app.portal.admin.account(&address(ADA)).await.expect("an account");
     let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
-    let account = restored.portal.account(&address(ADA)).await.expect("an account");
+    let account = restored.portal.admin.account(&address(ADA)).await.expect("an account");
     assert_eq!((&account.factors, &account.activity), (&before.factors, &before.activity));
     assert_eq!((before.sessions.len(), account.sessions.len()), (1, 0));
     assert_eq!((before.app_passwords, account.app_passwords), (1, 0), "it may have been removed since");
-    assert!(restored.portal.admit(&ada.visit).await.is_err(), "the old session does not open it");
+    assert!(restored.portal.holders.admit(&ada.visit).await.is_err(), "the old session does not open it");
     drop(visitor);
 }
 
@@ -102,11 +105,11 @@ async fn restored_account_has_its_factors_and_no_sessions() {
 async fn recovery_link_in_a_backup_is_void_because_it_may_have_been_redeemed() {
     let app = TestApp::open().await;
     app.account(ADA).await.pairs_app().await;
-    let link = app.portal.issue_recovery_link(&address(ADA)).await.expect("a link");
+    let link = app.portal.admin.issue_recovery_link(&address(ADA)).await.expect("a link");
     let (_, ticket) = link.url.expose().split_once("ticket=").expect("a ticket");
-    assert!(app.portal.read_recovery_link(ticket).await.is_ok());
+    assert!(app.portal.sign_in.read_recovery_link(ticket).await.is_ok());
     let (restored, _) = restore(&app, &backup(&app).await, Arc::default()).await;
-    assert!(restored.portal.read_recovery_link(ticket).await.is_err());
+    assert!(restored.portal.sign_in.read_recovery_link(ticket).await.is_err());
 }
 
 #[tokio::test]
@@ -116,22 +119,22 @@ async fn account_whose_index_entry_the_backup_lacks_gets_it_back() {
     let mut backup = backup(&app).await;
     backup.values.retain(|value| value.key.name() != "account-of-address");
     let (restored, _) = restore(&app, &backup, Arc::default()).await;
-    assert!(restored.portal.account(&address(ADA)).await.is_ok());
+    assert!(restored.portal.admin.account(&address(ADA)).await.is_ok());
 }
 
 #[tokio::test]
 async fn restore_keeps_the_accounts_of_the_newer_store_and_notifies_their_owners() {
     let (app, backup) = changed_after_backup().await;
     let expected = accounts(&app).await;
-    let activity = app.portal.account(&address(ADA)).await.expect("an account").activity;
+    let activity = app.portal.admin.account(&address(ADA)).await.expect("an account").activity;
     let (restored, report) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!(accounts(&restored).await, expected);
-    assert_eq!(restored.portal.account(&address(ADA)).await.expect("an account").activity, activity);
+    assert_eq!(restored.portal.admin.account(&address(ADA)).await.expect("an account").activity, activity);
     assert_eq!((report.accounts_from_newer_store, report.accounts_from_backup.len()), (3, 0));
     let emails = restored.letters().await;
     assert_eq!(emails.iter().filter(|email| email.text.expose().contains("from a backup")).count(), 3);
     for name in [BOB, "new@example.org"] {
-        assert!(matches!(restored.person().await.signs_in(name).await, Ok(SignIn::Second(_))), "{name}");
+        assert!(matches!(restored.person().await.signs_in(name).await, Ok(SignInOutcome::Second(_))), "{name}");
     }
 }
 
@@ -174,7 +177,7 @@ async fn used_invitation_and_expired_account_do_not_return() {
     let month = Duration::from_hours(30 * 24);
     let app = TestApp::with(Settings { unused_lasts: Some(month), ..Settings::default() }).await;
     let ada = app.account(ADA).await;
-    app.portal.invite(&address(BOB), Language::English).await.expect("an invitation");
+    app.portal.admin.invite(&address(BOB), Language::English).await.expect("an invitation");
     let backup = backup(&app).await;
     ada.pairs_app().await;
     app.account(BOB).await;
@@ -197,7 +200,7 @@ async fn store_older_than_the_backup_is_refused() {
 async fn emptied_store_is_refused_once_it_has_an_account() {
     let (app, backup) = changed_after_backup().await;
     app.store.restore_snapshot(&MemoryStore::default().snapshot());
-    app.portal.check_identity().await.expect_err("the store was emptied");
+    app.portal.maintenance.check_identity().await.expect_err("the store was emptied");
     app.account(ADA).await;
     let refused = restore_over(&*app.store, &backup, app.now()).await;
     assert_eq!(refused.expect_err("a refusal").0, "the store has diverged");
@@ -222,8 +225,8 @@ async fn interrupted_restore_into_an_empty_store_can_be_repeated() {
 async fn store_that_branched_off_before_the_end_of_the_journal_is_refused() {
     for (branched_at, continues) in [(9, false), (10, true)] {
         let (app, backup) = changed_after_backup().await;
-        app.portal.add_checkpoint(Some(branched_at)).await;
-        app.portal.add_checkpoint(Some(99)).await;
+        app.portal.maintenance.add_checkpoint(Some(branched_at)).await;
+        app.portal.maintenance.add_checkpoint(Some(99)).await;
         let backup = Snapshot { position: Some(10), ..backup };
         assert_eq!(restore_over(&*app.store, &backup, app.now()).await.is_ok(), continues);
     }
@@ -234,7 +237,7 @@ async fn deleted_account_is_not_taken_from_the_newer_store() {
     let app = TestApp::open().await;
     let key = holder_key(&app.account(ADA).await);
     let record = app.store.load(&key, app.now()).await.expect("a store").expect("a record");
-    app.portal.delete_for_operator(&address(ADA)).await.expect("done");
+    app.portal.admin.delete_account(&address(ADA)).await.expect("done");
     let backup = backup(&app).await;
     app.store.write(Write::new(key, Expect::Anything, record.value, None), app.now()).await.expect("a store");
     let (restored, _) = restore(&app, &backup, app.store.clone()).await;
@@ -248,7 +251,7 @@ async fn store_in_a_newer_format_contributes_only_its_deletions() {
     app.store.write(upgrade, app.now()).await.expect("a store");
     let (restored, report) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!((report.used_newer_store, report.accounts_from_backup.len()), (false, 2));
-    assert!(restored.portal.account(&address(EVE)).await.is_err());
+    assert!(restored.portal.admin.account(&address(EVE)).await.is_err());
 }
 
 #[tokio::test]
@@ -256,9 +259,9 @@ async fn move_keeps_recovery_codes_app_passwords_and_counters_unless_its_file_is
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
     ada.pairs_app().await;
-    app.portal.renew_recovery_codes(&ada.visit).await.expect("codes");
+    app.portal.recovery_codes.generate(&ada.visit).await.expect("codes");
     create_app_password(&app, &ada.visit).await;
-    app.portal.begin_hotp(&ada.visit, hotp::Setting::default(), None).await.expect("an enrolment");
+    app.portal.hotp.begin_enrolment(&ada.visit, hotp::Setting::default(), None).await.expect("an enrolment");
     let (key, backup) = (holder_key(&ada), Snapshot { is_move: true, ..backup(&app).await });
     let (moved, _) = restore(&app, &backup, Arc::default()).await;
     assert_eq!(factor_states(&moved, &key).await, factor_states(&app, &key).await);
@@ -292,7 +295,7 @@ async fn vaults_come_from_the_earlier_snapshot_and_accounts_from_the_later_one()
 #[tokio::test]
 async fn newer_vaults_are_kept_and_one_that_lost_a_page_is_replaced_as_a_whole() {
     let app = TestApp::open().await;
-    let vaults = Vaults::new(app.portal.backend());
+    let vaults = Vaults::new(app.portal.backend.clone());
     let vaults = vault_app::TestApp { vaults, store: app.store.clone(), clock: Arc::default() };
     let long: Vec<_> = (0..100).map(|number| format!("{number:01000}")).collect();
     vaults.adds("damaged", &long.iter().map(String::as_str).collect::<Vec<_>>()).await;
@@ -317,12 +320,12 @@ async fn newer_vaults_are_kept_and_one_that_lost_a_page_is_replaced_as_a_whole()
 async fn emptied_store_is_not_backed_up_until_it_is_restored() {
     let (app, backup) = changed_after_backup().await;
     app.store.restore_snapshot(&MemoryStore::default().snapshot());
-    assert!(app.portal.backup().await.is_err());
+    assert!(app.portal.maintenance.backup().await.is_err());
     app.advance(Duration::from_hours(1));
     let command = app.over(app.store.clone(), &[1]).await.expect("it opens");
-    assert!(command.portal.backup().await.is_err());
+    assert!(command.portal.maintenance.backup().await.is_err());
     let (restored, _) = restore(&app, &backup, app.store.clone()).await;
-    assert!(restored.portal.backup().await.is_ok());
+    assert!(restored.portal.maintenance.backup().await.is_ok());
 }
 
 #[tokio::test]

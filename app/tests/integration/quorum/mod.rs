@@ -7,8 +7,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
+use postern_app::Services;
+use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
-use postern_app::portal::{Portal, PortalServices, Settings};
 use postern_app::quorum::{
     Deal, Dealt, NewSession, Quorum, QuorumRefusal, SessionId, SessionRequest, ShareStatus, SharedSecret,
     SubmittedShare, UseCaseError,
@@ -25,7 +26,7 @@ struct TestApp {
     quorum: Quorum,
     clock: Arc<StoppedClock>,
     store: Arc<MemoryStore>,
-    portal: Arc<Portal>,
+    portal: Arc<Services>,
     work: Arc<Counting>,
 }
 
@@ -44,7 +45,7 @@ impl TestApp {
     async fn open() -> Self {
         let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
         let work = Arc::<Counting>::default();
-        let outside = PortalServices {
+        let outside = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
@@ -52,14 +53,14 @@ impl TestApp {
             on_email_queued: Arc::new(|| {}),
         };
         let portal =
-            Portal::open(outside, &[Secret::new([1; 32])], Settings::default(), FactorModules::built_in(1).methods())
+            Services::open(outside, &[Secret::new([1; 32])], Settings::default(), FactorModules::built_in(1).methods())
                 .await;
         let portal = Arc::new(portal.expect("a house that opens"));
-        Self { quorum: Quorum::new(portal.backend()), clock, store, portal, work }
+        Self { quorum: Quorum::new(portal.backend.clone()), clock, store, portal, work }
     }
 
     fn now(&self) -> Timestamp {
-        self.portal.now()
+        self.portal.backend.now()
     }
 
     /// Pieces of heavy work so far.

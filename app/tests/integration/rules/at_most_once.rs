@@ -1,6 +1,7 @@
 //! One code is accepted at most once, however many ask at once and whichever process they ask.
 
-use postern_app::portal::{Answer, Passed, UseCaseError};
+use postern_app::holders::Passed;
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::model::Refusal;
 
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, at_once};

@@ -32,7 +32,10 @@ async fn fifty_wrong_in_a_row_shut_a_factor_however_long_one_waits() {
     let (app, ada, phone) = with_a_shut_app().await;
     for _ in 0..3 {
         assert_eq!(ada.passes_totp(&phone).await.refusal(), Refusal::Blocked);
-        assert_eq!(app.portal.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(), NextTry::Never);
+        assert_eq!(
+            app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
+            NextTry::Never
+        );
         app.advance(Duration::from_hours(24));
     }
 }
@@ -50,7 +53,10 @@ async fn a_proof_made_before_does_not_open_it_and_one_made_since_does() {
 async fn one_that_another_factor_has_opened_says_so() {
     let (app, ada, _) = with_a_shut_app().await;
     ada.proves(ADA).await;
-    assert_eq!(app.portal.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(), NextTry::Left(5));
+    assert_eq!(
+        app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
+        NextTry::Left(5)
+    );
 }
 
 #[tokio::test]

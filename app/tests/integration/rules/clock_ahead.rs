@@ -23,7 +23,10 @@ async fn wait_for_a_factor_ends_in_its_own_length() {
     }
     app.clock.set(now + STEP);
     let until = now + STEP + STEP;
-    assert_eq!(app.portal.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(), NextTry::At(until));
+    assert_eq!(
+        app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
+        NextTry::At(until)
+    );
     assert_eq!(ada.passes_totp(&phone).await.refusal(), Refusal::Throttled { until });
     app.advance(STEP);
     ada.passes_totp(&phone).await.done();

@@ -43,7 +43,7 @@ async fn walk(ada: &Visitor, watch: &mut Watch) {
     watch.looks("a letter was asked for");
     watch.text("an email code", &ada.mailed_code().await);
     watch.looks("the letter was sent");
-    app.portal.keep_letter(&ada.letter().await).await.expect("a store");
+    app.portal.demo.deliver(&ada.letter().await).await.expect("a store");
     watch.looks("the demo kept the letter");
     ada.mistypes_mail().await;
     watch.looks("a wrong email code");
@@ -56,7 +56,7 @@ async fn walk(ada: &Visitor, watch: &mut Watch) {
         watch.text("a code", &phone.code_steps_away(steps, app.now()));
     }
     watch.looks("an enrolment began");
-    app.portal.phone_scan(&ada.visit).await.done();
+    app.portal.demo.phone_scan(&ada.visit).await.done();
     watch.looks("the demo's phone scanned");
     ada.mistypes_totp(&phone).await;
     ada.passes_totp(&phone).await.done();
@@ -67,15 +67,15 @@ async fn walk(ada: &Visitor, watch: &mut Watch) {
     watch.looks("the app was passed");
     let factor = ada.factor(&totp::KIND).await.expect("an app");
     watch.text("a name", "Countess of Lovelace");
-    app.portal.rename_factor(&ada.visit, factor, "Countess of Lovelace").await.done();
-    app.portal.leave_note(&ada.visit, "/", &ADA).await.expect("a store");
+    app.portal.holders.rename_factor(&ada.visit, factor, "Countess of Lovelace").await.done();
+    app.portal.notes.put(&ada.visit, "/", &ADA).await.expect("a store");
     watch.looks("a factor was renamed and a note left");
     ada.asks_for_mail("other@example.org").await.done();
     watch.text("an email code", &ada.mailed_code().await);
     watch.looks("another letter was asked for");
-    app.portal.remove_totp(&ada.visit).await.done();
+    app.portal.totp.remove(&ada.visit).await.done();
     watch.looks("the app was removed");
-    app.portal.leave(&ada.visit).await.done();
+    app.portal.holders.end_visit(&ada.visit).await.done();
     watch.looks("the visit ended");
 }
 

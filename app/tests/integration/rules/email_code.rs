@@ -49,7 +49,7 @@ async fn a_code_dies_with_its_session_and_says_so_beforehand() {
     let ada = app.visitor().await;
     app.advance(Duration::from_mins(58));
     let sent = ada.asks_for_mail(ADA).await.done();
-    let waiting = app.portal.email_code(&ada.visit, Purpose::Prove).await.done().expect("a code that waits");
+    let waiting = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a code that waits");
     let ends = ada.visit.session.ends_at;
     assert_eq!((sent.ends, waiting.ends, ada.letter().await.ends), (ends, ends, ends));
     assert!(ada.letter().await.text.expose().contains("2 minutes"), "{:?}", ada.letter().await.text.expose());
@@ -136,7 +136,7 @@ async fn a_session_has_one_live_code_and_the_next_address_kills_it() {
     app.advance(Duration::from_secs(30));
     ada.asks_for_mail("countess@example.org").await.done();
     assert!(matches!(ada.answers_mail(&first).await.refusal(), Refusal::Wrong { .. }));
-    let waiting = app.portal.email_code(&ada.visit, Purpose::Prove).await.done().expect("a code that waits");
+    let waiting = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a code that waits");
     assert_eq!(waiting.to.to_string(), "countess@example.org");
 }
 
@@ -146,7 +146,7 @@ async fn a_code_that_is_dropped_is_dead_and_buys_no_sooner_letter() {
     let ada = app.visitor().await;
     ada.asks_for_mail(ADA).await.done();
     let code = ada.mailed_code().await;
-    app.portal.drop_email_code(&ada.visit, Purpose::Prove).await.done();
+    app.portal.email_codes.cancel(&ada.visit, Purpose::Prove).await.done();
     assert_eq!(ada.answers_mail(&code).await.refusal(), Refusal::NoCodeAsked);
     let until = app.now() + Duration::from_secs(30);
     assert_eq!(ada.asks_for_mail("countess@example.org").await.refusal(), Refusal::SendTooSoon { until });
@@ -218,7 +218,7 @@ async fn another_address_takes_the_place_of_the_former_and_of_its_proofs() {
     assert_ne!(first.factor, second.factor);
     assert_eq!(ada.factor(&email_code::KIND).await, Some(second.factor));
     assert_eq!(ada.enrolled().await, [email_code::KIND]);
-    app.portal.remove_factor(&ada.visit, second.factor).await.done();
+    app.portal.holders.remove_factor(&ada.visit, second.factor).await.done();
     assert_eq!(ada.level().await, 0, "the first address's proof is gone too");
 }
 
@@ -246,7 +246,7 @@ async fn what_waits_in_the_queue_is_sealed_and_only_this_house_opens_it() {
         assert!(!job.value.windows(plain.len()).any(|window| window == plain.as_bytes()), "{plain}");
     }
     let elsewhere = TestApp::open().await;
-    assert!(elsewhere.portal.open_letter(&job).await.is_ok(), "the same master key");
+    assert!(elsewhere.portal.emails.open_job(&job).await.is_ok(), "the same master key");
     job.value[40] ^= 1;
-    assert!(app.portal.open_letter(&job).await.is_err());
+    assert!(app.portal.emails.open_job(&job).await.is_err());
 }

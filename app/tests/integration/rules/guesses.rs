@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
-use postern_app::portal::UseCaseError;
+use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::{NextTry, Refusal};
 
@@ -91,7 +91,7 @@ async fn right_email_code_that_cannot_be_burned_is_no_failed_try() {
     assert_eq!(ada.mistypes_mail().await, NextTry::Left(4), "a wrong one still counts");
     app.store.set_full(false);
     assert_eq!(ada.mail_tries().await, NextTry::Left(4));
-    let waiting = app.portal.email_code(&ada.visit, Purpose::Prove).await.done().expect("a code that waits");
+    let waiting = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done().expect("a code that waits");
     assert_eq!(waiting.digits, 6);
     ada.answers_mail(&right).await.done();
 }

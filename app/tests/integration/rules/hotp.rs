@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use postern_app::factors::hotp::HotpStatus;
-use postern_app::portal::{Answer, Passed, UseCaseError};
+use postern_app::holders::Passed;
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::hotp::{self, Setting};
 use postern_core::model::{Hint, NextTry, Refusal};
 
@@ -17,7 +18,7 @@ fn from_counter(counter: u64) -> Setting {
 
 /// The next counter expected, as the page tells it.
 async fn expected(visitor: &Visitor) -> u64 {
-    visitor.app.portal.hotp_counter(&visitor.visit).await.done()
+    visitor.app.portal.hotp.counter(&visitor.visit).await.done()
 }
 
 /// Many tabs type the same code at once, every other one through another process.
@@ -115,7 +116,10 @@ async fn a_resync_counts_as_one_try_and_waits_with_the_rest() {
     assert_eq!(ada.resyncs(&token.press(), &token.press()).await.refusal(), Refusal::Throttled { until });
     app.advance(Duration::from_secs(30));
     ada.resyncs(&token.press(), &token.press()).await.done();
-    assert_eq!(app.portal.next_attempt(&ada.visit, &postern_core::factor::hotp::KIND).await.done(), NextTry::Left(5));
+    assert_eq!(
+        app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::hotp::KIND).await.done(),
+        NextTry::Left(5)
+    );
 }
 
 #[tokio::test]
@@ -264,12 +268,12 @@ async fn an_unconfirmed_token_gives_way_lapses_and_never_disturbs_an_app() {
 
     let mut third = ada.begins_hotp().await;
     ada.answers_hotp(&third.press()).await.done();
-    let again = ada.app.portal.begin_hotp(&ada.visit, Setting::default(), None).await;
+    let again = ada.app.portal.hotp.begin_enrolment(&ada.visit, Setting::default(), None).await;
     assert_eq!(again.refusal(), Refusal::AlreadyEnrolled);
-    app.portal.remove_hotp(&ada.visit).await.done();
+    app.portal.hotp.remove(&ada.visit).await.done();
     assert_eq!(ada.answers_hotp(&third.press()).await.refusal(), Refusal::NotEnrolled);
     assert!(matches!(
-        app.portal.hotp_status(&app.portal.load_visit_state(&ada.visit).await.done()).done(),
+        app.portal.hotp.status(&app.portal.holders.load_visit_state(&ada.visit).await.done()).done(),
         HotpStatus::None
     ));
 }
@@ -280,18 +284,18 @@ async fn the_phone_counts_by_itself_and_scans_both_kinds() {
     let ada = app.visitor().await;
     let totp = ada.begins_totp().await;
     let token = ada.begins_hotp_with(from_counter(44)).await;
-    app.portal.phone_scan(&ada.visit).await.done();
-    let shown = async || app.portal.phone_codes(&ada.visit).await.done();
+    app.portal.demo.phone_scan(&ada.visit).await.done();
+    let shown = async || app.portal.demo.phone_codes(&ada.visit).await.done();
     let entries = shown().await;
     assert_eq!(entries.len(), 2);
     assert_eq!(entries[0].code.expose(), &totp.code(app.now()));
     assert_eq!(entries[1].code.expose(), &token.code(44));
     ada.answers_hotp(&token.code(44)).await.done();
     for counter in 45..48 {
-        app.portal.phone_press(&ada.visit, entries[1].factor).await.done();
+        app.portal.demo.phone_press(&ada.visit, entries[1].factor).await.done();
         assert_eq!(shown().await[1].code.expose(), &token.code(counter));
     }
-    app.portal.phone_scan(&ada.visit).await.done();
+    app.portal.demo.phone_scan(&ada.visit).await.done();
     assert_eq!(shown().await[1].code.expose(), &token.code(47), "scanning anew does not turn it back");
     ada.answers_hotp(&token.code(47)).await.done();
     assert_eq!(expected(&ada).await, 48);
@@ -303,7 +307,7 @@ async fn a_pair_is_for_a_token_and_not_for_an_app() {
     let ada = app.visitor().await;
     let phone = ada.enrols_totp().await;
     let digits = phone.code(app.now());
-    let pair = app.portal.resync_hotp(&ada.visit, &code(&digits), &code(&digits)).await;
+    let pair = app.portal.hotp.resync(&ada.visit, &code(&digits), &code(&digits)).await;
     assert_eq!(pair.refusal(), Refusal::NotEnrolled);
     ada.passes_totp(&phone).await.done();
 }

@@ -102,9 +102,9 @@ async fn each_authentication_event_is_logged_once_and_with_no_code_secret_or_who
     }
     ada.answers_totp(&shown).await.refusal();
     expect("problem=throttled");
-    app.portal.remove_totp(&ada.visit).await.done();
+    app.portal.totp.remove(&ada.visit).await.done();
     expect("removed");
-    app.portal.leave(&ada.visit).await.done();
+    app.portal.holders.end_visit(&ada.visit).await.done();
 
     let text = log.text();
     let lower = text.to_ascii_lowercase();
@@ -149,7 +149,7 @@ async fn a_record_that_cannot_be_read_is_told_without_a_word_of_what_is_in_it() 
     let record = rmp_serde::to_vec(&("an older form", ADA)).expect("bytes");
     let sealed = Sealer::new(&masters(&[1])).expect("a key").seal(&place, &record, &SeededEntropy::new(7));
     app.store.write(Write::new(place, Expect::Absent, sealed, None), app.now()).await.expect("a store");
-    let told = app.portal.load_visit_state(&ada.visit).await.fault().to_string();
+    let told = app.portal.holders.load_visit_state(&ada.visit).await.fault().to_string();
     assert!(told.contains("holder") && !told.contains("older form") && !told.contains("yron"), "{told}");
 }
 
@@ -159,10 +159,10 @@ async fn nothing_that_is_printed_for_debugging_shows_what_it_holds() {
     let ada = app.visitor().await;
     let sent = ada.asks_for_mail(ADA).await.done();
     let enrolment = ada.tries_to_begin_totp(postern_core::factor::totp::Setting::default()).await.done();
-    app.portal.phone_scan(&ada.visit).await.done();
-    let waiting = app.portal.email_code(&ada.visit, Purpose::Prove).await.done();
-    let codes = app.portal.phone_codes(&ada.visit).await.done();
-    let look = app.portal.load_visit_state(&ada.visit).await.done();
+    app.portal.demo.phone_scan(&ada.visit).await.done();
+    let waiting = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done();
+    let codes = app.portal.demo.phone_codes(&ada.visit).await.done();
+    let look = app.portal.holders.load_visit_state(&ada.visit).await.done();
     let (letter, code) = (ada.letter().await, ada.mailed_code().await);
     let typed = crate::harness::code(&code);
     let printed = format!("{sent:?} {enrolment:?} {waiting:?} {codes:?} {look:?} {letter:?} {typed:?}");

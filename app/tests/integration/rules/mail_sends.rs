@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
-use postern_app::portal::Settings;
+use postern_app::backend::Settings;
 use postern_core::model::{Refusal, SendLimit};
 
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
@@ -132,16 +132,16 @@ async fn operator_sets_what_a_network_sends_and_what_the_portal_sends_in_all() {
     assert_eq!(letters_from(&app, network(1), to, 5).await, 3);
     let refused = app.visitor_from(network(1)).await.asks_for_mail("other@example.org").await.refusal();
     assert_eq!(limit_of(refused), SendLimit::Network);
-    assert_eq!(app.portal.next_bulk_email_at().await.expect("a store"), None);
+    assert_eq!(app.portal.emails.next_bulk_email_at().await.expect("a store"), None);
     assert_eq!(letters_from(&app, network(2), |n| format!("second{n}@example.org"), 3).await, 3);
     // A letter that nobody asked for counts when it went out.
-    app.portal.count_bulk().await.expect("a store");
+    app.portal.emails.count_bulk().await.expect("a store");
     assert_eq!(letters_from(&app, network(3), |n| format!("third{n}@example.org"), 3).await, 1);
     let refused = app.visitor_from(network(4)).await.asks_for_mail("other@example.org").await.refusal();
     assert_eq!(refused, Refusal::TooManySends { until: app.now() + HOUR, limit: SendLimit::Portal });
-    assert_eq!(app.portal.next_bulk_email_at().await.expect("a store"), Some(app.now() + HOUR));
+    assert_eq!(app.portal.emails.next_bulk_email_at().await.expect("a store"), Some(app.now() + HOUR));
     app.advance(HOUR);
-    assert_eq!(app.portal.next_bulk_email_at().await.expect("a store"), None);
+    assert_eq!(app.portal.emails.next_bulk_email_at().await.expect("a store"), None);
     app.visitor_from(network(4)).await.asks_for_mail("other@example.org").await.done();
 }
 

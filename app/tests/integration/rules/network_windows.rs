@@ -18,7 +18,7 @@ fn network(site: u16, number: u16) -> Network {
 #[tokio::test]
 async fn site_may_do_ten_times_what_a_network_may() {
     let app = TestApp::open().await;
-    let (backend, now) = (app.portal.backend(), app.clock.now());
+    let (backend, now) = (app.portal.backend.clone(), app.clock.now());
     let full_until =
         async |from| backend.network_full_until(from, "visits", &THREE_AN_HOUR, now).await.expect("a store");
     let count = async |from| backend.count_by_network(from, "visits", &THREE_AN_HOUR, now).await.expect("a store");

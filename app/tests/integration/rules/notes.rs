@@ -7,11 +7,11 @@ use postern_core::rules::record_sizes;
 use crate::harness::{TestApp, Visitor, at_once};
 
 async fn leaves(visitor: &Visitor, page: &str, note: &str) {
-    visitor.app.portal.leave_note(&visitor.visit, page, &note).await.expect("a store");
+    visitor.app.portal.notes.put(&visitor.visit, page, &note).await.expect("a store");
 }
 
 async fn takes(visitor: &Visitor, page: &str) -> Option<String> {
-    visitor.app.portal.take_note(&visitor.visit, page).await.expect("a store")
+    visitor.app.portal.notes.take(&visitor.visit, page).await.expect("a store")
 }
 
 #[tokio::test]
@@ -30,9 +30,10 @@ async fn record_larger_than_its_kind_may_be_is_not_written() {
     leaves(&ada, "/totp", "done").await;
     let refused = app
         .portal
-        .leave_note(&ada.visit, "/totp", &"x".repeat(record_sizes::max_bytes("note").expect("a size") + 1))
+        .notes
+        .put(&ada.visit, "/totp", &"x".repeat(record_sizes::max_bytes("note").expect("a size") + 1))
         .await;
-    assert!(matches!(refused, Err(postern_app::portal::InternalError::TooLarge { .. })), "{refused:?}");
+    assert!(matches!(refused, Err(postern_core::engine::InternalError::TooLarge { .. })), "{refused:?}");
     assert_eq!(takes(&ada, "/totp").await.as_deref(), Some("done"));
 }
 

@@ -65,7 +65,7 @@ async fn oathtool_confirms_and_passes_every_counter() {
         for first in [0, 36, 44, 62, (1 << 31) - 1, (1 << 32) - 1, (1 << 53) - 1] {
             let setting = hotp::Setting::choose(None, Some(digits), Some(first), None).expect("a setting");
             let ada = app.visitor().await;
-            let enrolment = app.portal.begin_hotp(&ada.visit, setting, None).await.done();
+            let enrolment = app.portal.hotp.begin_enrolment(&ada.visit, setting, None).await.done();
             let key = enrolment.provisioning.key.expose();
             assert!(enrolment.provisioning.uri.expose().ends_with(&format!("&counter={first}")));
             for counter in first..first + 3 {
@@ -73,7 +73,7 @@ async fn oathtool_confirms_and_passes_every_counter() {
                 assert_eq!(shown.len(), usize::from(digits));
                 ada.answers_hotp(&shown).await.done();
             }
-            assert_eq!(app.portal.hotp_counter(&ada.visit).await.done(), first + 3);
+            assert_eq!(app.portal.hotp.counter(&ada.visit).await.done(), first + 3);
         }
     }
 }

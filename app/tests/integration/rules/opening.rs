@@ -3,7 +3,8 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::portal::{NotReady, OpenError, Settings};
+use postern_app::backend::Settings;
+use postern_app::maintenance::{NotReady, OpenError};
 use postern_core::port::{Expect, Key, Store, Write};
 use postern_core::testing::{MemoryStore, StoppedClock};
 
@@ -53,8 +54,6 @@ async fn an_empty_store_is_set_up_and_the_same_key_opens_it_again() {
 async fn a_wrong_key_and_no_key_are_refused_and_change_nothing() {
     let site = Site::default();
     site.opens_with(&[1]).await.expect("open");
-    // As an older binary left it: a store that is refused is not upgraded, which would shut that binary out.
-    site.puts("version", b"1").await;
     let records = site.identity().await;
     assert!(matches!(site.opens_with(&[2]).await.err(), Some(OpenError::WrongMasterKey)));
     assert!(matches!(site.opens_with(&[2, 3]).await.err(), Some(OpenError::WrongMasterKey)));
@@ -87,12 +86,12 @@ async fn the_newest_key_seals_and_the_older_is_needed_until_a_rotation() {
 
 #[tokio::test]
 async fn a_store_of_a_newer_version_or_of_none_we_know_is_refused() {
-    for version in ["4", "10", "two", "", "-1"] {
+    for version in ["1", "4", "10", "two", "", "-1"] {
         let site = Site::default();
         site.opens_with(&[1]).await.expect("open");
         site.puts("version", version.as_bytes()).await;
         match site.opens_with(&[1]).await.err() {
-            Some(OpenError::NewerStore(told)) => assert_eq!(told, version),
+            Some(OpenError::UnsupportedVersion(told)) => assert_eq!(told, version),
             other => panic!("{version:?}: {other:?}"),
         }
     }
@@ -184,7 +183,7 @@ async fn first_start_that_was_broken_off_is_completed() {
 async fn empty_or_other_store_is_refused_where_one_was_in_use_before() {
     let site = Site::default();
     let app = site.opens_with(&[1]).await.expect("open");
-    let known = app.portal.store_identity().to_owned();
+    let known = app.portal.maintenance.store_identity().to_owned();
     let expecting = Settings { expected_store: Some(known.clone()), ..Settings::default() };
     app.restarted(expecting.clone()).await;
 
@@ -203,15 +202,15 @@ async fn empty_or_other_store_is_refused_where_one_was_in_use_before() {
 async fn emptied_store_gets_its_identity_back_and_the_portal_says_so_for_a_minute() {
     let site = Site::default();
     let app = site.opens_with(&[1]).await.expect("open");
-    assert_eq!(app.portal.check_readiness().await, Ok(()));
+    assert_eq!(app.portal.maintenance.check_readiness().await, Ok(()));
     let before = site.identity().await;
     site.store.restore_snapshot(&MemoryStore::default().snapshot());
-    assert_eq!(app.portal.check_readiness().await, Err(NotReady::StoreEmptied));
+    assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::StoreEmptied));
     assert_eq!(site.identity().await, before, "what was in memory was put back");
     app.advance(Duration::from_secs(59));
-    assert_eq!(app.portal.check_readiness().await, Err(NotReady::StoreEmptied));
+    assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::StoreEmptied));
     app.advance(Duration::from_secs(1));
-    assert_eq!(app.portal.check_readiness().await, Ok(()));
+    assert_eq!(app.portal.maintenance.check_readiness().await, Ok(()));
     site.opens_with(&[1]).await.expect("with the same key");
 }
 
@@ -224,11 +223,11 @@ async fn another_store_in_place_of_the_one_that_was_opened_is_not_ready() {
     other.record("version").await;
     other.opens_with(&[1]).await.expect("open");
     site.store.restore_snapshot(&other.store.snapshot());
-    assert_eq!(app.portal.check_readiness().await, Err(NotReady::OtherStore));
+    assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::OtherStore));
     site.store.restore_snapshot(&before);
-    assert_eq!(app.portal.check_readiness().await, Ok(()));
+    assert_eq!(app.portal.maintenance.check_readiness().await, Ok(()));
     site.puts("version", b"4").await;
-    assert_eq!(app.portal.check_readiness().await, Err(NotReady::NewerStore));
+    assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::NewerStore));
 }
 
 #[tokio::test]
@@ -237,9 +236,9 @@ async fn store_that_takes_no_writes_is_not_ready() {
     let app = site.opens_with(&[1]).await.expect("open");
     // The ping and the three records are answered; the write is not.
     site.store.fail_after(4);
-    assert!(matches!(app.portal.check_readiness().await, Err(NotReady::Store(_))));
+    assert!(matches!(app.portal.maintenance.check_readiness().await, Err(NotReady::Store(_))));
     site.store.set_down(false);
-    assert_eq!(app.portal.check_readiness().await, Ok(()));
+    assert_eq!(app.portal.maintenance.check_readiness().await, Ok(()));
     let kept = site.store.records().into_iter().filter(|(key, _)| key.name().contains("probe"));
     assert_eq!(kept.count(), 0, "a probe leaves nothing behind");
 }
@@ -249,8 +248,8 @@ async fn instance_that_sealed_the_identity_anew_is_no_other_store() {
     let site = Site::default();
     let both = site.opens_with(&[2, 1]).await.expect("open");
     let old = TestApp::over(site.store.clone(), site.clock.clone(), &[1, 2], 7, 1).await.expect("open");
-    assert_eq!(old.portal.check_readiness().await, Ok(()));
-    assert_eq!(both.portal.check_readiness().await, Ok(()));
+    assert_eq!(old.portal.maintenance.check_readiness().await, Ok(()));
+    assert_eq!(both.portal.maintenance.check_readiness().await, Ok(()));
 }
 
 #[tokio::test]

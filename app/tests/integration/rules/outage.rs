@@ -1,6 +1,6 @@
 //! No store, no acceptance; and what a crowd can bring about is no fault of ours.
 
-use postern_app::portal::UseCaseError;
+use postern_core::engine::UseCaseError;
 use postern_core::factor::totp::Setting;
 
 use crate::harness::{ADA, ExpectAnswer, TestApp, at_once};
@@ -16,7 +16,7 @@ async fn while_the_store_is_away_nothing_is_accepted_and_afterwards_the_code_sti
     assert!(ada.answers_mail(&mailed).await.fault().is_outage());
     assert!(ada.answers_totp(&shown).await.fault().is_outage());
     assert!(ada.asks_for_mail(ADA).await.fault().is_outage());
-    assert!(app.portal.begin_visit(ada.visit.network).await.fault().is_outage());
+    assert!(app.portal.holders.begin_visit(ada.visit.network).await.fault().is_outage());
     app.store.set_down(false);
     ada.answers_mail(&mailed).await.done();
     ada.answers_totp(&shown).await.done();

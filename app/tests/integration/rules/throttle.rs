@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use postern_app::portal::{Answer, Passed, UseCaseError};
+use postern_app::holders::Passed;
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::totp::{self, Setting};
 use postern_core::model::{NextTry, Refusal};
 
@@ -52,7 +53,7 @@ async fn four_wrong_are_free_and_from_the_fifth_on_waits_double_up_to_a_quarter_
         let wait = Duration::from_secs(wait);
         assert_eq!(ada.mistypes_totp(&phone).await, NextTry::At(app.now() + wait));
         assert_eq!(
-            app.portal.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
+            app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
             NextTry::At(app.now() + wait)
         );
         app.advance(wait);
@@ -143,7 +144,7 @@ async fn an_answer_whose_record_changes_under_it_is_judged_again_and_counted_onc
     let renamings = (0..20).map(|n| {
         let tab = ada.clone();
         let name = format!("name {n}");
-        tokio::spawn(async move { tab.app.portal.rename_factor(&tab.visit, factor, &name).await.done() })
+        tokio::spawn(async move { tab.app.portal.holders.rename_factor(&tab.visit, factor, &name).await.done() })
     });
     let renamings: Vec<_> = renamings.collect();
     let passing = {

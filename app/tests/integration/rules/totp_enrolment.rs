@@ -50,8 +50,8 @@ async fn an_unconfirmed_secret_lives_for_ten_minutes() {
     ada.mistypes_totp(&phone).await;
     app.clock.set(enrolment.lapses_at);
     assert_eq!(ada.passes_totp(&phone).await.refusal(), Refusal::NotEnrolled);
-    let look = app.portal.load_visit_state(&ada.visit).await.done();
-    assert!(matches!(app.portal.totp_status(&look).done(), TotpStatus::None));
+    let look = app.portal.holders.load_visit_state(&ada.visit).await.done();
+    assert!(matches!(app.portal.totp.status(&look).done(), TotpStatus::None));
 }
 
 #[tokio::test]
@@ -60,9 +60,9 @@ async fn what_has_lapsed_can_be_neither_renamed_nor_removed() {
     let ada = app.visitor().await;
     let id = ada.tries_to_begin_totp(Setting::default()).await.done().id;
     app.advance(TEN_MINUTES);
-    assert_eq!(app.portal.rename_factor(&ada.visit, id, "Phone").await.refusal(), Refusal::NotEnrolled);
-    assert_eq!(app.portal.remove_factor(&ada.visit, id).await.refusal(), Refusal::NotEnrolled);
-    assert_eq!(app.portal.remove_totp(&ada.visit).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.holders.rename_factor(&ada.visit, id, "Phone").await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.holders.remove_factor(&ada.visit, id).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.totp.remove(&ada.visit).await.refusal(), Refusal::NotEnrolled);
 }
 
 #[tokio::test]
@@ -138,10 +138,10 @@ async fn the_app_shows_the_proved_address_or_what_a_program_asked_for_or_visitor
     assert!(ada.begins_totp().await.uri.starts_with("otpauth://totp/Postern:visitor?"));
     ada.proves(ADA).await;
     assert!(ada.begins_totp().await.uri.starts_with("otpauth://totp/Postern:Ada.Byron@Example.org?"));
-    let named = app.portal.begin_totp(&ada.visit, Setting::default(), Some(" CI robot ")).await.done();
+    let named = app.portal.totp.begin_enrolment(&ada.visit, Setting::default(), Some(" CI robot ")).await.done();
     assert!(named.provisioning.uri.expose().starts_with("otpauth://totp/Postern:CI%20robot?"));
     for bad in ["", "   ", "a\nb", &"x".repeat(129)] {
-        let refusal = app.portal.begin_totp(&ada.visit, Setting::default(), Some(bad)).await.refusal();
+        let refusal = app.portal.totp.begin_enrolment(&ada.visit, Setting::default(), Some(bad)).await.refusal();
         assert_eq!(refusal, Refusal::BadSetting("account".to_owned()), "{bad:?}");
     }
 }
@@ -154,12 +154,12 @@ async fn names_have_one_to_forty_characters_and_no_control_characters() {
     let id = ada.factor(&KIND).await.expect("a factor");
     let longest = "\u{e9}".repeat(40);
     for (typed, kept) in [("Phone", "Phone"), ("  My phone ", "My phone"), (&longest, &longest)] {
-        app.portal.rename_factor(&ada.visit, id, typed).await.done();
-        let look = app.portal.load_visit_state(&ada.visit).await.done();
+        app.portal.holders.rename_factor(&ada.visit, id, typed).await.done();
+        let look = app.portal.holders.load_visit_state(&ada.visit).await.done();
         assert_eq!(look.factors().next().expect("a factor").name, kept);
     }
     for bad in ["", "  ", "a\r\nb", "a\0b", &"x".repeat(41)] {
-        let refusal = app.portal.rename_factor(&ada.visit, id, bad).await.refusal();
+        let refusal = app.portal.holders.rename_factor(&ada.visit, id, bad).await.refusal();
         assert_eq!(refusal, Refusal::BadSetting("name".to_owned()), "{bad:?}");
     }
 }
@@ -170,8 +170,8 @@ async fn a_factor_of_somebody_else_is_not_there() {
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     let phone = ada.enrols_totp().await;
     let id = ada.factor(&KIND).await.expect("a factor");
-    assert_eq!(app.portal.rename_factor(&eve.visit, id, "mine").await.refusal(), Refusal::NotEnrolled);
-    assert_eq!(app.portal.remove_factor(&eve.visit, id).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.holders.rename_factor(&eve.visit, id, "mine").await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.holders.remove_factor(&eve.visit, id).await.refusal(), Refusal::NotEnrolled);
     ada.passes_totp(&phone).await.done();
 }
 
@@ -182,10 +182,10 @@ async fn removing_a_factor_takes_its_proofs_and_the_level_with_them() {
     ada.proves(ADA).await;
     let phone = ada.enrols_totp().await;
     assert_eq!(ada.level().await, 2);
-    app.portal.remove_totp(&ada.visit).await.done();
+    app.portal.totp.remove(&ada.visit).await.done();
     assert_eq!(ada.level().await, 1);
     assert_eq!(ada.passes_totp(&phone).await.refusal(), Refusal::NotEnrolled);
-    assert_eq!(app.portal.remove_totp(&ada.visit).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.portal.totp.remove(&ada.visit).await.refusal(), Refusal::NotEnrolled);
     let fresh = ada.begins_totp().await;
     assert_ne!(fresh.secret, phone.secret);
 }

@@ -17,12 +17,12 @@ async fn settled(app: &TestApp) -> Visitor {
     let ada = app.visitor().await;
     ada.proves(ADA).await;
     ada.tries_to_begin_totp(Setting::default()).await.done();
-    app.portal.phone_scan(&ada.visit).await.done();
-    let code = app.portal.phone_codes(&ada.visit).await.done().remove(0).code;
+    app.portal.demo.phone_scan(&ada.visit).await.done();
+    let code = app.portal.demo.phone_codes(&ada.visit).await.done().remove(0).code;
     ada.answers_totp(code.expose()).await.done();
     app.advance(Duration::from_secs(30));
     ada.asks_for_mail(ADA).await.done();
-    app.portal.keep_letter(&ada.letter().await).await.expect("a store");
+    app.portal.demo.deliver(&ada.letter().await).await.expect("a store");
     ada
 }
 
@@ -67,7 +67,7 @@ async fn after_sixty_minutes_nothing_of_a_visit_is_left() {
     app.clock.set(ada.visit.session.ends_at - Duration::from_millis(1));
     assert_eq!(ada.level().await, 2);
     app.clock.set(ada.visit.session.ends_at);
-    assert_eq!(app.portal.load_visit_state(&ada.visit).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.portal.holders.load_visit_state(&ada.visit).await.refusal(), Refusal::NoSession);
     app.advance(Duration::from_mins(1));
     assert_eq!(left_over(&ada).await, Vec::<String>::new());
 }
@@ -89,7 +89,7 @@ async fn a_visit_that_is_ended_leaves_nothing() {
     let ada = settled(&app).await;
     ada.mistypes_mail().await;
     ada.answers_totp("00000000").await.refusal();
-    app.portal.leave(&ada.visit).await.done();
+    app.portal.holders.end_visit(&ada.visit).await.done();
     assert_eq!(left_over(&ada).await, Vec::<String>::new());
     assert_eq!(ada.level().await, 0);
 }
@@ -98,7 +98,7 @@ async fn a_visit_that_is_ended_leaves_nothing() {
 async fn ending_one_visit_leaves_the_others() {
     let app = TestApp::open().await;
     let (ada, eve) = (settled(&app).await, settled(&app).await);
-    app.portal.leave(&eve.visit).await.done();
+    app.portal.holders.end_visit(&eve.visit).await.done();
     assert_eq!(ada.level().await, 2);
 }
 
@@ -112,7 +112,7 @@ async fn a_network_begins_at_most_120_sessions_a_minute() {
     }
     let until = app.now() + Duration::from_mins(1);
     for from in [here, neighbour] {
-        assert_eq!(app.portal.begin_visit(from.into()).await.refusal(), Refusal::TooManySessions { until });
+        assert_eq!(app.portal.holders.begin_visit(from.into()).await.refusal(), Refusal::TooManySessions { until });
     }
     app.visitor_from("2001:db8:0:2::1".parse().expect("an address")).await;
     app.clock.set(until);

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::portal::UseCaseError;
+use postern_core::engine::UseCaseError;
 use postern_core::model::{KeyFlaw, Refusal};
 use postern_core::testing::Authenticator;
 
@@ -147,7 +147,7 @@ async fn asking_is_no_failure_but_has_an_end() {
     }
     visitor.signs_in(&mut key).await;
     let until = loop {
-        match visitor.app.portal.begin_authentication(&visitor.visit).await {
+        match visitor.app.portal.security_keys.begin_authentication(&visitor.visit).await {
             Ok(_) => {}
             Err(UseCaseError::Refused(Refusal::TooManyChallenges { until })) => break until,
             Err(other) => panic!("{other:?}"),

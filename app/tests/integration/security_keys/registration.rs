@@ -35,7 +35,7 @@ async fn a_key_registers_is_kept_whole_and_passes_nothing_by_that() {
     assert_eq!(state.transports, ["usb", "nfc"]);
     assert_eq!(Some(data_encoding::BASE64URL_NOPAD.encode(&state.user_handle)), key.user_handle);
     assert_eq!((state.rp_id.as_str(), state.origin.as_str()), ("door.example.org", ORIGIN));
-    let look = done(visitor.app.portal.load_visit_state(&visitor.visit).await);
+    let look = done(visitor.app.portal.holders.load_visit_state(&visitor.visit).await);
     assert_eq!(look.level.number(), 0);
 }
 
@@ -249,10 +249,10 @@ async fn record_of_a_visitor_stays_below_thirty_two_kibibytes() {
         let read =
             postern_core::factor::security_key::RegistrationAnswer::read(&answer.to_string()).expect("an answer");
         let name = "\u{1f511}".repeat(40);
-        done(visitor.app.portal.finish_registration(&visitor.visit, &read, Some(&name)).await);
+        done(visitor.app.portal.security_keys.finish_registration(&visitor.visit, &read, Some(&name)).await);
     }
     let place = postern_core::port::Key::new(visitor.visit.session.holder, "holder");
-    let now = visitor.app.portal.now();
+    let now = visitor.app.portal.backend.now();
     let stored = postern_core::port::Store::load(&*visitor.app.store, &place, now).await.expect("a store");
     let bytes = stored.expect("a record").value.len();
     println!("a visitor's record with 10 keys of the greatest size: {bytes} bytes");
@@ -299,8 +299,8 @@ async fn a_holder_has_so_many_keys_and_no_more_and_each_has_a_name() {
         visitor.registers(&mut Authenticator::new(seed)).await;
     }
     assert_eq!(visitor.keys().await.last().map(|key| key.record.name.clone()).as_deref(), Some("Security key 10"));
-    let one_more = visitor.app.portal.begin_registration(&visitor.visit, None).await;
-    assert!(matches!(one_more, Err(postern_app::portal::UseCaseError::Refused(Refusal::TooManyKeys))));
+    let one_more = visitor.app.portal.security_keys.begin_registration(&visitor.visit, None).await;
+    assert!(matches!(one_more, Err(postern_core::engine::UseCaseError::Refused(Refusal::TooManyKeys))));
 }
 
 #[tokio::test]

@@ -2,9 +2,12 @@
 
 use std::sync::Arc;
 
+use postern_app::Services;
+use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
 use postern_app::factors::webauthn::{Key, KeyAdded};
-use postern_app::portal::{Answer, Passed, Portal, PortalServices, Settings, UseCaseError};
+use postern_app::holders::Passed;
+use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::security_key::{AnswerError, AssertionAnswer, RegistrationAnswer};
 use postern_core::model::{Browser, FactorId, KeyFlaw, Network, Refusal, Secret, Visit};
 use postern_core::port::Store;
@@ -17,7 +20,7 @@ pub const ORIGIN: &str = "https://door.example.org";
 
 #[derive(Clone)]
 pub struct TestApp {
-    pub portal: Arc<Portal>,
+    pub portal: Arc<Services>,
     pub clock: Arc<StoppedClock>,
     pub store: Arc<MemoryStore>,
 }
@@ -32,7 +35,7 @@ pub struct Visitor {
 impl TestApp {
     pub async fn open() -> Self {
         let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
-        let outside = PortalServices {
+        let outside = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
@@ -40,14 +43,14 @@ impl TestApp {
             on_email_queued: Arc::new(|| {}),
         };
         let settings = Settings { origin: ORIGIN.to_owned(), ..Settings::default() };
-        let portal = Portal::open(outside, &[Secret::new([1; 32])], settings, FactorModules::built_in(1).methods())
+        let portal = Services::open(outside, &[Secret::new([1; 32])], settings, FactorModules::built_in(1).methods())
             .await
             .expect("a house that opens");
         Self { portal: Arc::new(portal), clock, store }
     }
 
     pub async fn visitor(&self) -> Visitor {
-        let session = self.portal.begin_visit(Network::LOCAL).await.expect("a session");
+        let session = self.portal.holders.begin_visit(Network::LOCAL).await.expect("a session");
         Visitor { app: self.clone(), visit: Visit { session, network: Network::LOCAL, browser: Browser::default() } }
     }
 }
@@ -57,28 +60,28 @@ impl Visitor {
         TestApp::open().await.visitor().await
     }
 
-    fn portal(&self) -> &Portal {
+    fn portal(&self) -> &Services {
         &self.app.portal
     }
 
     pub async fn begins_registration(&self) -> Value {
-        let options = done(self.portal().begin_registration(&self.visit, None).await);
+        let options = done(self.portal().security_keys.begin_registration(&self.visit, None).await);
         serde_json::to_value(options).expect("JSON")
     }
 
     pub async fn begins_sign_in(&self) -> Value {
-        let options = done(self.portal().begin_authentication(&self.visit).await);
+        let options = done(self.portal().security_keys.begin_authentication(&self.visit).await);
         serde_json::to_value(options).expect("JSON")
     }
 
     pub async fn finishes_registration(&self, answer: &Value) -> Answer<KeyAdded> {
         let answer = RegistrationAnswer::read(&answer.to_string()).map_err(Refusal::BadRegistration)?;
-        self.portal().finish_registration(&self.visit, &answer, None).await
+        self.portal().security_keys.finish_registration(&self.visit, &answer, None).await
     }
 
     pub async fn finishes_sign_in(&self, answer: &Value) -> Answer<Passed> {
         let answer = AssertionAnswer::read(&answer.to_string()).map_err(Refusal::BadAssertion)?;
-        self.portal().finish_authentication(&self.visit, &answer).await
+        self.portal().security_keys.finish_authentication(&self.visit, &answer).await
     }
 
     /// Registers with one part of the answer changed.
@@ -110,18 +113,18 @@ impl Visitor {
     }
 
     pub async fn keys(&self) -> Vec<Key> {
-        let look = done(self.portal().load_visit_state(&self.visit).await);
-        done(self.portal().keys(&look))
+        let look = done(self.portal().holders.load_visit_state(&self.visit).await);
+        done(self.portal().security_keys.list(&look))
     }
 
     /// How many things have happened to this holder.
     pub async fn events(&self) -> usize {
         let log = postern_core::port::Key::new(self.visit.session.holder, "activity");
-        self.app.store.recent(&log, 100, self.portal().now()).await.expect("a store").len()
+        self.app.store.recent(&log, 100, self.portal().backend.now()).await.expect("a store").len()
     }
 
     pub async fn removes(&self, id: FactorId) {
-        done(self.portal().remove_key(&self.visit, id).await);
+        done(self.portal().security_keys.remove(&self.visit, id).await);
     }
 }
 

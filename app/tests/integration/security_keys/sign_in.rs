@@ -51,7 +51,7 @@ async fn the_options_name_the_holders_own_keys() {
 #[tokio::test]
 async fn without_a_key_there_is_nothing_to_sign_in_with() {
     let visitor = Visitor::of_a_house().await;
-    let begun = visitor.app.portal.begin_authentication(&visitor.visit).await.map(|_| ());
+    let begun = visitor.app.portal.security_keys.begin_authentication(&visitor.visit).await.map(|_| ());
     assert_eq!(refusal(begun), Refusal::NotEnrolled);
 }
 

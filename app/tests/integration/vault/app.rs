@@ -3,8 +3,9 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_app::Services;
+use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
-use postern_app::portal::{Portal, PortalServices, Settings};
 use postern_app::vault::{Added, EncSecret, Entry, Name, Replacement, UseCaseError, UserHash, VaultRefusal, Vaults};
 use postern_core::model::{Network, Secret, Timestamp};
 use postern_core::port::Clock as _;
@@ -64,17 +65,17 @@ pub fn told<T>(answer: Result<T, UseCaseError>) -> Result<T, VaultRefusal> {
 impl TestApp {
     pub async fn open() -> Self {
         let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
-        let outside = PortalServices {
+        let outside = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
             heavy: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
-        let portal = Portal::open(outside, &[master()], Settings::default(), FactorModules::built_in(1).methods())
+        let portal = Services::open(outside, &[master()], Settings::default(), FactorModules::built_in(1).methods())
             .await
             .expect("a house that opens");
-        Self { vaults: Vaults::new(portal.backend()), store, clock }
+        Self { vaults: Vaults::new(portal.backend.clone()), store, clock }
     }
 
     /// All vaults together weigh no more than so much.

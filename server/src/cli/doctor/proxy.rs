@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use data_encoding::BASE64URL_NOPAD;
 use http::StatusCode;
-use postern_app::portal;
 use postern_core::model::Network;
 use reqwest::redirect::Policy;
 
@@ -43,7 +42,7 @@ pub(super) async fn examine(config: &Config) -> Finding {
 
 /// Returns how a request to the public origin arrives, or the status with which something else answers there.
 async fn ask(config: &Config) -> Result<Result<Arrival, StatusCode>, Box<dyn Error>> {
-    let proof = portal::seal_canary(&config.known_master_keys()?.unwrap_or_default(), &SystemEntropy);
+    let proof = postern_app::maintenance::seal_canary(&config.known_master_keys()?.unwrap_or_default(), &SystemEntropy);
     let client = reqwest::Client::builder().redirect(Policy::none()).timeout(TIMEOUT).build()?;
     let request = client.get(format!("{}{PATH}", config.public_origin.as_str()));
     let response = request.header(PROOF, BASE64URL_NOPAD.encode(&proof.unwrap_or_default())).send().await?;

@@ -8,8 +8,8 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use clap::Args;
+use postern_app::Services;
 use postern_app::clients::PortableUser;
-use postern_app::portal::Portal;
 
 use self::source::Source;
 use super::export::ClientPair;
@@ -44,7 +44,7 @@ pub async fn import<E: From<CommandError>>(
     config: &Config,
     args: ImportArgs,
     json: bool,
-    open_portal: impl AsyncFn(&Config) -> Result<Arc<Portal>, E>,
+    open_portal: impl AsyncFn(&Config) -> Result<Arc<Services>, E>,
 ) -> Result<(), E> {
     let ImportArgs { pair, rp_id, dry_run, files } = args;
     let secret = pair.secret()?;

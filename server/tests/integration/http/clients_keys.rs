@@ -1,6 +1,5 @@
 //! `/api/v1/mfa/api-key`: keys by mail, activated once; who is let in with one, and who is not any more.
 
-use postern_app::clients::Clients;
 use postern_app::words::overview;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -244,7 +243,7 @@ async fn a_client_that_is_disabled_is_refused_at_once_by_every_process() {
     let mut service = service(&app).await;
     let mut elsewhere = service.at(second);
     assert!(service.is_authorized().await && elsewhere.is_authorized().await);
-    let operators = Clients::new(postern::app::portal(&app.config()).await.expect("a portal"));
+    let operators = postern::app::portal(&app.config()).await.expect("a portal").clients.clone();
     operators.disable_for_operator(&service.key).await.expect("it is disabled");
     assert!(!service.is_authorized().await && !elsewhere.is_authorized().await);
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use postern_app::factors::FactorModule;
-use postern_app::portal::{FactorAnswer, FactorMethod};
+use postern_app::holders::{FactorAnswer, FactorMethod};
 use postern_app::web::context::RequestContext;
 use postern_app::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay};
 use postern_app::web::flash::Outcome;
@@ -79,12 +79,12 @@ impl FactorModule for PrintedList {
     fn forms(&self) -> Vec<FormRoute> {
         let begin = async |context: RequestContext, _: FormFields| {
             let codes = || Secret::new(b"111111 222222 333333 444444".to_vec());
-            context.portal().begin_enrolment(&context.visit, &KIND, 1, "My sheet", |_| Ok(codes())).await?;
+            context.portal().holders.begin_enrolment(&context.visit, &KIND, 1, "My sheet", |_| Ok(codes())).await?;
             Ok((Outcome::NoMessage, Page::Account))
         };
         let check = async |context: RequestContext, fields: FormFields| {
             let answer = FactorAnswer::new(KIND, fields.required("code")?);
-            context.after(context.portal().answer_step_up(&context.visit, &answer).await?).await?;
+            context.after(context.portal().sign_in.step_up(&context.visit, &answer).await?).await?;
             Ok((Outcome::FactorConfirmed, Page::Account))
         };
         vec![FormRoute::new(BEGIN, Page::Account, begin), FormRoute::new(CHECK, Page::Account, check)]

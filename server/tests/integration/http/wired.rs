@@ -16,10 +16,10 @@ use postern::quorum::Streams;
 use postern::router::{self, RouterConfig};
 use postern::signals::Draining;
 use postern::store::Sessions;
-use postern_app::clients::Clients;
+use postern_app::Services;
+use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
 use postern_app::gate::{Gate, GateSettings};
-use postern_app::portal::{Portal, PortalServices, Settings};
 use postern_app::quorum::Quorum;
 use postern_app::vault::Vaults;
 use postern_app::web::context::AppServices;
@@ -34,7 +34,7 @@ pub struct Wired {
     pub router: Router,
     pub clock: Arc<StoppedClock>,
     store: Arc<dyn Store>,
-    portal: Arc<Portal>,
+    portal: Arc<Services>,
 }
 
 impl Wired {
@@ -48,7 +48,7 @@ impl Wired {
         let _ = any_spawner::Executor::init_tokio();
         let config = Config::load(&ConfigSources::default()).unwrap_or_else(|mistakes| panic!("{mistakes}"));
         let clock = Arc::new(StoppedClock::default());
-        let outside = PortalServices {
+        let outside = Adapters {
             store: Arc::clone(&store),
             clock: clock.clone(),
             entropy: Arc::new(SystemEntropy),
@@ -58,16 +58,16 @@ impl Wired {
         let origin = config.public_origin.as_str();
         let settings = Settings { origin: origin.to_owned(), ..Settings::default() };
         let factors = FactorModules::built_in(1);
-        let portal = Portal::open(outside, &[Secret::new([7; 32])], settings, factors.methods()).await;
+        let portal = Services::open(outside, &[Secret::new([7; 32])], settings, factors.methods()).await;
         let portal = Arc::new(portal.expect("it opens"));
         let (files, assets) = assets::routes();
-        let clients = Clients::new(Arc::clone(&portal));
+        let clients = portal.clients.clone();
         let app = AppServices {
             portal: Arc::clone(&portal),
             clients,
-            quorum: Quorum::new(portal.backend()),
-            vaults: Vaults::new(portal.backend()),
-            gate: Gate::new(Arc::clone(&portal), GateSettings::default()),
+            quorum: Quorum::new(portal.backend.clone()),
+            vaults: Vaults::new(portal.backend.clone()),
+            gate: Gate::new(portal.holders.clone(), GateSettings::default()),
             factors: factors.catalog(),
             assets,
             origin: origin.to_owned(),
@@ -108,7 +108,7 @@ impl Wired {
                 .expect("a store")
                 .expect("a letter");
             self.store.finish(job.id).await.expect("a store");
-            let letter = self.portal.open_letter(&job).await.expect("a letter of ours").expect("something to say");
+            let letter = self.portal.emails.open_job(&job).await.expect("a letter of ours").expect("something to say");
             let mut words = letter.subject.expose().split_whitespace();
             if let Some(code) = words.find(|word| word.len() >= 6 && word.bytes().all(|b| b.is_ascii_digit())) {
                 return code.to_owned();
@@ -118,7 +118,7 @@ impl Wired {
 
     /// The key and the secret of a client.
     pub async fn client(&self) -> (String, String) {
-        let (clients, network, ada) = (Clients::new(Arc::clone(&self.portal)), Network::LOCAL, "ada@example.org");
+        let (clients, network, ada) = (self.portal.clients.clone(), Network::LOCAL, "ada@example.org");
         clients.ask_key(network, ada, None).await.expect("a letter");
         let now = self.clock.now();
         let job = self
@@ -128,7 +128,7 @@ impl Wired {
             .expect("a store")
             .expect("a letter");
         self.store.finish(job.id).await.expect("a store");
-        let letter = self.portal.open_letter(&job).await.expect("a letter of ours").expect("something to say").text;
+        let letter = self.portal.emails.open_job(&job).await.expect("a letter of ours").expect("something to say").text;
         let key = letter.expose().lines().find(|line| line.parse::<ApiKey>().is_ok()).expect("a key").to_owned();
         let secret = clients.activate(network, ada, &key).await.expect("a secret");
         (key, secret.to_text().expose().clone())

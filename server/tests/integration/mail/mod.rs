@@ -10,8 +10,9 @@ use std::time::Duration;
 
 use postern::config::{Config, ConfigSources, Mail};
 use postern::mail::{self, Carrier, Outbox, Smtp};
+use postern_app::Services;
+use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
-use postern_app::portal::{Portal, PortalServices, Settings};
 use postern_core::model::{
     Browser, HolderId, Language, Letter, MailAddress, Network, Secret, Session, SessionHandle, SessionKind, Visit,
 };
@@ -230,7 +231,7 @@ async fn an_operator_sends_a_test_email_in_either_language() {
 #[tokio::test]
 async fn the_demos_outbox_shows_a_session_its_own_letters_newest_first_for_an_hour() {
     let clock = Arc::new(StoppedClock::default());
-    let outside = PortalServices {
+    let outside = Adapters {
         store: Arc::new(MemoryStore::default()),
         clock: clock.clone(),
         entropy: Arc::new(SeededEntropy::new(1)),
@@ -238,7 +239,7 @@ async fn the_demos_outbox_shows_a_session_its_own_letters_newest_first_for_an_ho
         on_email_queued: Arc::new(|| {}),
     };
     let settings = Settings::default();
-    let portal = Portal::open(outside, &[Secret::new([7; 32])], settings, FactorModules::built_in(1).methods())
+    let portal = Services::open(outside, &[Secret::new([7; 32])], settings, FactorModules::built_in(1).methods())
         .await
         .expect("an empty store");
     let portal = Arc::new(portal);
@@ -263,7 +264,7 @@ async fn the_demos_outbox_shows_a_session_its_own_letters_newest_first_for_an_ho
         browser: Browser::default(),
     };
     let subjects = async |visit: Visit| {
-        let Ok(letters) = portal.letters(&visit).await else { panic!("the store is up") };
+        let Ok(letters) = portal.demo.outbox(&visit).await else { panic!("the store is up") };
         letters.iter().map(|letter| letter.subject.expose().clone()).collect::<Vec<_>>()
     };
     assert_eq!(subjects(visit(7)).await, ["second", "first"]);

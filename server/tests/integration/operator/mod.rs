@@ -147,8 +147,8 @@ async fn a_command_does_not_upgrade_a_store_of_an_older_version() {
     let store = postern.process.store().await;
     let older = Write::new(version.clone(), Expect::Anything, b"1".to_vec(), None);
     store.write(older, SystemClock.now()).await.expect("a store");
-    let why = postern.accounts(&["list"]).expect_err("only the portal upgrades it");
-    assert!(why.contains("start this version of the portal first"), "{why}");
+    let why = postern.accounts(&["list"]).expect_err("another version");
+    assert!(why.contains("the store has version 1"), "{why}");
     let found = store.load(&version, SystemClock.now()).await.expect("a store").expect("a version");
     assert_eq!(found.value, b"1");
 }

@@ -84,7 +84,7 @@ impl TestApp {
 
     /// What is under the API, over the store of a portal that does not run, or over the one that all share.
     async fn clients(&self) -> Clients {
-        Clients::new(app::portal(&self.postern.config()).await.expect("a portal"))
+        app::portal(&self.postern.config()).await.expect("a portal").clients.clone()
     }
 }
 

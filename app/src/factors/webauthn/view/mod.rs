@@ -7,10 +7,10 @@ use leptos::prelude::*;
 
 use super::words::words;
 use crate::factors::oath::view::go_on;
+use crate::factors::webauthn::PasskeyDetails;
 use crate::pages::parts::{
     Card, Disclosure, Heading, Kind, Link, NoteView, PASSKEYS_SCRIPT, Passkeys, Submit, TextField,
 };
-use crate::portal::PasskeyDetails;
 use crate::words::refusals;
 use postern_core::model::Timestamp;
 

@@ -13,8 +13,8 @@ mod trusted;
 
 use leptos::prelude::*;
 
+use crate::factors::webauthn::PasskeyDetails;
 use crate::pages::parts::{ButtonLink, Heading, Kind, Note, NoteView, PASSKEYS_SCRIPT, Passkeys};
-use crate::portal::PasskeyDetails;
 use crate::words::account::words;
 use crate::words::gate;
 use postern_core::model::Timestamp;

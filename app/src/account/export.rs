@@ -1,0 +1,122 @@
+//! The export of an account's data.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use super::service::Accounts;
+use postern_core::assurance::AccountAction;
+use postern_core::engine::Answer;
+use postern_core::factor::email_code::KIND as EMAIL;
+use postern_core::model::{Account, AppPassword, EventKind, GroupName, Refusal, Timestamp, Visit};
+use postern_core::port::SideEffects;
+
+/// What is stored about an account, in readable form and without secrets.
+#[derive(Clone, Debug, Serialize)]
+pub struct Export {
+    pub exported_at: String,
+    pub address: String,
+    pub created_at: String,
+    pub groups: Vec<GroupName>,
+    pub factors: Vec<ExportedFactor>,
+    pub sessions: Vec<ExportedSession>,
+    pub app_passwords: Vec<ExportedAppPassword>,
+    pub activity: Vec<ExportedEvent>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub struct ExportedFactor {
+    pub kind: String,
+    pub name: String,
+    pub added_at: String,
+    pub last_used_at: Option<String>,
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub struct ExportedSession {
+    pub browser: String,
+    pub network: String,
+    pub begun_at: String,
+    pub last_seen_at: String,
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub struct ExportedAppPassword {
+    pub name: String,
+    /// The level for each host.
+    pub hosts: BTreeMap<String, u8>,
+    pub created_at: String,
+    pub expires_at: Option<String>,
+    pub last_used_at: Option<String>,
+    /// The network of its last use.
+    pub network: Option<String>,
+}
+
+impl From<&AppPassword> for ExportedAppPassword {
+    fn from(password: &AppPassword) -> Self {
+        let last = password.last_use.as_ref();
+        Self {
+            name: password.name.clone(),
+            hosts: password.levels.clone(),
+            created_at: password.created_at.rfc3339(),
+            expires_at: password.expires_at.map(Timestamp::rfc3339),
+            last_used_at: last.map(|last| last.at.rfc3339()),
+            network: last.map(|last| last.network.clone()),
+        }
+    }
+}
+
+#[derive(Clone, Debug, Serialize)]
+pub struct ExportedEvent {
+    pub at: String,
+    pub what: EventKind,
+    pub factor: String,
+    pub network: String,
+}
+
+impl Accounts {
+    /// Returns the stored data of the account except its secrets, and notifies the owner.
+    pub async fn export(&self, visit: &Visit) -> Answer<Export> {
+        let state = self.holders.load_visit_state(visit).await?;
+        let Account { created_at, groups, app_passwords, .. } = state.account().ok_or(Refusal::NoSession)?;
+        self.holders
+            .update_and_notify(visit, |holder, now| {
+                self.holders.authorize(AccountAction::Manage, visit, holder, now)?;
+                let event = Some(self.holders.activity.event(visit, EventKind::Exported, &EMAIL, now)?);
+                Ok((
+                    (),
+                    SideEffects::event(event),
+                    self.holders.notifier.prepare(holder, visit, EventKind::Exported, "", now)?,
+                ))
+            })
+            .await?;
+        let factors = state.enrolled().chain(state.suspended()).map(|factor| ExportedFactor {
+            kind: factor.kind.to_string(),
+            name: factor.name.clone(),
+            added_at: factor.added_at.rfc3339(),
+            last_used_at: factor.last_used_at.map(Timestamp::rfc3339),
+        });
+        let sessions = state.sessions().into_iter().map(|(_, opened)| ExportedSession {
+            browser: opened.browser.clone(),
+            network: opened.network.clone(),
+            begun_at: opened.at.rfc3339(),
+            last_seen_at: opened.seen_at.rfc3339(),
+        });
+        let activity = self.activity(visit).await?.into_iter().map(|event| ExportedEvent {
+            at: event.at.rfc3339(),
+            what: event.what,
+            factor: event.factor.to_string(),
+            network: event.network,
+        });
+        Ok(Export {
+            exported_at: state.now.rfc3339(),
+            address: state.address()?.map(|address| address.to_string()).unwrap_or_default(),
+            created_at: created_at.rfc3339(),
+            groups: groups.clone(),
+            factors: factors.collect(),
+            sessions: sessions.collect(),
+            app_passwords: app_passwords.iter().map(ExportedAppPassword::from).collect(),
+            activity: activity.collect(),
+        })
+    }
+}

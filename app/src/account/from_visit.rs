@@ -1,0 +1,110 @@
+//! Turns a visitor into an account. The visitor's record becomes the account's in one write; nothing is copied.
+
+use super::service::Accounts;
+use crate::holders::{SignedIn, UniqueKey, VisitState, account_visit, address_of, credentials, logged, session_origin};
+use postern_core::assurance;
+use postern_core::engine::Answer;
+use postern_core::factor::email_code;
+use postern_core::model::{
+    Account, DeviceId, EventKind, FactorId, FactorRecord, Holder, MailAddress, Refusal, SessionEntry, Timestamp, Visit,
+};
+use postern_core::port::SideEffects;
+use postern_core::rules::step_up::FRESH;
+
+/// A factor that an account created from this visit can keep.
+#[derive(Clone, Debug)]
+pub struct ClaimableFactor {
+    pub record: FactorRecord,
+    /// Whether it was passed within the last 10 minutes. Only then can it be kept.
+    pub lately: bool,
+}
+
+impl Accounts {
+    /// Returns the confirmed factors of a visit, the address first.
+    pub fn claimable_factors(&self, visit: &Visit, state: &VisitState) -> Vec<ClaimableFactor> {
+        let shown = |record: &FactorRecord| {
+            let lately = lately(state.holder(), visit, record.id, state.now);
+            ClaimableFactor { record: record.clone(), lately }
+        };
+        state.enrolled().map(shown).collect()
+    }
+
+    /// Creates an account from this visit, with the address that it proved and the selected factors. Removes all
+    /// others.
+    pub async fn create_from_visit(&self, visit: &Visit, ticked: &[FactorId]) -> Answer<SignedIn> {
+        let outcome = self.adopt(visit, ticked).await;
+        logged(visit, &email_code::KIND, "kept in an account", outcome)
+    }
+
+    async fn adopt(&self, visit: &Visit, ticked: &[FactorId]) -> Answer<SignedIn> {
+        let now = self.backend.now();
+        if visit.is_signed_in() {
+            return Err(Refusal::AddressOfAccount.into());
+        }
+        let (holder, _) = self.holders.load(visit, now).await?.ok_or(Refusal::NotPassedLately)?;
+        let address = check_recently_passed(visit, &holder, ticked, now)?;
+        if self.holders.index.find_by_address(&address, now).await?.is_some() {
+            return Err(Refusal::AddressTaken.into());
+        }
+        self.holders.index.check_sign_up(&address, now).await?;
+        self.holders.index.reserve(UniqueKey::Address(&address), visit.session.holder, now).await?;
+        let mut kept = holder;
+        kept.factors.retain(|factor| ticked.contains(&factor.id));
+        for credential in credentials(&kept)? {
+            self.holders.index.reserve(UniqueKey::Credential(&credential), visit.session.holder, now).await?;
+        }
+        let inside = account_visit(visit, visit.session.holder, now);
+        let device = self.holders.new_device(visit.session.holder);
+        self.holders
+            .update_and_notify(visit, |holder, now| {
+                // Another tab may have proved a different address in the meantime, which is not reserved.
+                let still = check_recently_passed(visit, holder, ticked, now)?;
+                if still.lookup_form() != address.lookup_form() {
+                    return Err(Refusal::NotPassedLately.into());
+                }
+                become_account(holder, &inside, device, ticked, now);
+                let event =
+                    Some(self.holders.activity.event(&inside, EventKind::AccountMade, &email_code::KIND, now)?);
+                let notifications = self.holders.notifier.prepare(holder, &inside, EventKind::AccountMade, "", now)?;
+                Ok(((), SideEffects::event(event), notifications))
+            })
+            .await?;
+        self.holders.index.protect_addresses(&inside).await;
+        self.holders.index.accept_invitation(&address, now).await;
+        let signed_in = self.holders.complete_sign_in(visit, &inside, device, now).await;
+        Ok(SignedIn { is_new: true, ..signed_in })
+    }
+}
+
+/// Returns whether this visit has passed a factor within the last 10 minutes.
+fn lately(holder: &Holder, visit: &Visit, id: FactorId, now: Timestamp) -> bool {
+    let proofs = holder.proofs(visit.session.handle).iter();
+    proofs.filter(|proof| proof.factor == id).any(|proof| now <= proof.at + FRESH)
+}
+
+/// Returns the address. Refuses unless it and all selected factors were passed within the last 10 minutes.
+fn check_recently_passed(visit: &Visit, holder: &Holder, ticked: &[FactorId], now: Timestamp) -> Answer<MailAddress> {
+    let address = address_of(holder)?.ok_or(Refusal::NotPassedLately)?;
+    let email = holder.only(&email_code::KIND).map(|record| record.id);
+    let enrolled = |id: &FactorId| holder.factor(*id).is_some_and(|factor| factor.confirmed_at.is_some());
+    let passed = |id: &FactorId| enrolled(id) && lately(holder, visit, *id, now);
+    let all = email.iter().chain(ticked).all(passed);
+    if all { Ok(address) } else { Err(Refusal::NotPassedLately.into()) }
+}
+
+/// Turns the visitor's record into an account and the visit into a session of it. Removes the factors that were not
+/// selected.
+fn become_account(holder: &mut Holder, inside: &Visit, device: DeviceId, ticked: &[FactorId], now: Timestamp) {
+    let handle = inside.session.handle;
+    let kept = |factor: &FactorRecord| factor.kind == email_code::KIND || ticked.contains(&factor.id);
+    let left: Vec<FactorId> = holder.factors.iter().filter(|factor| !kept(factor)).map(|factor| factor.id).collect();
+    for id in left {
+        holder.remove(id, Some(handle));
+    }
+    let proofs = holder.proofs(handle).to_vec();
+    holder.open(SessionEntry { handle, proofs, opened: Some(session_origin(inside)) });
+    let mut account = Account::new(inside.browser.language, now);
+    account.renew_device(&inside.browser.devices, device);
+    holder.account = Some(account);
+    assurance::record_addition(holder, ticked, now);
+}

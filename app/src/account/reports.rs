@@ -1,0 +1,166 @@
+//! "This wasn't me": the link in notifications by which an owner reports an unauthorised change. The link contains a
+//! sealed ticket; the account's record shows whether it was used.
+
+use std::sync::Arc;
+
+use crate::backend::Backend;
+use crate::holders::{Holders, ReportEffects, ReportTicket, UniqueKey, account_visit, language_of, report_ticket_key};
+use crate::words::{language, not_me};
+use postern_core::assurance;
+use postern_core::engine::{Answer, UseCaseError};
+use postern_core::factor::email_code::{self, KIND as EMAIL};
+use postern_core::model::{EventKind, FactorId, Holder, PendingSignIn, Refusal, Session, Timestamp, Visit};
+use postern_core::port::SideEffects;
+use postern_core::rules::limits;
+
+/// The event that a link is about, and what reporting it would do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TicketDetails {
+    pub what: EventKind,
+    pub at: Timestamp,
+    pub network: String,
+    pub effects: ReportEffects,
+}
+
+/// What is needed to restore the address that received a report link.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RestoreRequirement {
+    /// Only the link, because the account has never had a second factor.
+    Link,
+    /// The link and a factor from before the change.
+    OlderFactor,
+    /// No such factor is usable, so an operator has to set the address.
+    Operator,
+}
+
+/// Handles "This wasn't me" reports and restores replaced addresses.
+#[derive(Clone)]
+pub struct Reports {
+    backend: Arc<Backend>,
+    holders: Holders,
+}
+
+impl Reports {
+    pub(crate) fn new(holders: Holders) -> Self {
+        Self { backend: Arc::clone(&holders.backend), holders }
+    }
+
+    /// Returns an unexpired ticket with its account.
+    async fn load_report_ticket(&self, visit: &Visit, text: &str) -> Answer<(ReportTicket, Holder)> {
+        let Some(ticket) = self.holders.links.open_ticket::<ReportTicket>(&report_ticket_key(), text) else {
+            tracing::info!(target: "postern::auth", result = "forged ticket", network = %visit.network);
+            return Err(Refusal::TicketOver.into());
+        };
+        let now = self.backend.now();
+        let found = self.holders.repository.load(ticket.holder, now).await?.filter(|_| now < ticket.expires_at);
+        Ok((ticket, found.ok_or(Refusal::TicketOver)?.0))
+    }
+
+    /// Returns what a link is about, without using it.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::TicketOver`] if the link is invalid, void or expired; [`Refusal::TicketUsed`] if it was used.
+    pub async fn preview(&self, visit: &Visit, text: &str) -> Answer<TicketDetails> {
+        let (ticket, holder) = self.load_report_ticket(visit, text).await?;
+        let effects = ticket.effects(&holder, self.backend.now())?;
+        Ok(TicketDetails { what: ticket.what, at: ticket.at, network: ticket.network, effects })
+    }
+
+    /// Reports a change as unauthorised, in one write; see [`assurance::report`].
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::preview`].
+    pub async fn report(&self, visit: &Visit, text: &str) -> Answer<ReportEffects> {
+        let (ticket, holder) = self.load_report_ticket(visit, text).await?;
+        let id = ticket.holder;
+        self.holders.index.renew_entries(id, &holder, self.backend.now()).await?;
+        let mut reporter = visit.clone();
+        reporter.session.holder = id;
+        let reported = self.holders.update_account(id, |holder, now| {
+            let effects = ticket.effects(holder, now)?;
+            assurance::report(holder, ticket.scope.address, ticket.since(holder), now);
+            let event =
+                self.holders.activity.external_event(id, EventKind::Disowned, visit.network.to_string(), now)?;
+            let summary = language::write_in(language_of(holder), || {
+                let done = not_me::done(effects.sessions_ended, &effects.suspended, effects.app_passwords);
+                [done, not_me::steps(effects.needs_recovery, self.backend.settings.support.as_deref())]
+                    .concat()
+                    .join(" ")
+            });
+            let mut notifications =
+                self.holders.notifier.prepare(holder, &reporter, EventKind::Disowned, &summary, now)?;
+            if let Some((former, mut copy)) = ticket.former_address(holder, now).zip(notifications.first().cloned()) {
+                copy.letter.to = email_code::State::read(&former.record.state)?.address;
+                notifications.push(copy);
+            }
+            Ok((effects, SideEffects::event(Some(event)), notifications))
+        });
+        let effects = reported.await.map_err(|error| match error {
+            // The account was deleted in the meantime.
+            UseCaseError::Refused(Refusal::NotEnrolled) => Refusal::TicketOver.into(),
+            other => other,
+        })?;
+        tracing::info!(target: "postern::auth", holder = %id, network = %visit.network, "unauthorised change reported");
+        Ok(effects)
+    }
+
+    /// Returns what is needed to restore the address that received a report link; `None` if it was not replaced. The link
+    /// may have been used for a report.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::TicketOver`] if the link is invalid or expired.
+    pub async fn address_restore_requirement(&self, visit: &Visit, text: &str) -> Answer<Option<RestoreRequirement>> {
+        let (ticket, holder) = self.load_report_ticket(visit, text).await?;
+        let now = self.backend.now();
+        Ok(ticket.former_address(&holder, now).and_then(|former| restore_requirement(&holder, former.record.id, now)))
+    }
+
+    /// Begins to restore the address that received a report link. Returns the visitor's session with a pending sign-in,
+    /// which an older factor completes, or `None` if no factor was needed and the address is restored.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::TicketOver`] if the link cannot restore an address.
+    pub async fn begin_address_restore(&self, visit: &Visit, text: &str) -> Answer<Option<Session>> {
+        let (ticket, holder) = self.load_report_ticket(visit, text).await?;
+        let (id, now) = (ticket.holder, self.backend.now());
+        let former = &ticket.former_address(&holder, now).ok_or(Refusal::TicketOver)?.record;
+        let address = email_code::State::read(&former.state)?.address;
+        self.holders.index.reserve(UniqueKey::Address(&address), id, now).await?;
+        self.holders.index.renew_entries(id, &holder, now).await?;
+        if restore_requirement(&holder, former.id, now) == Some(RestoreRequirement::OlderFactor) {
+            let epoch = holder.account.as_ref().map(|account| account.sign_in_epoch).unwrap_or_default();
+            let ends_at = visit.session.ends_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
+            let pending =
+                PendingSignIn { holder: id, address, proved_at: now, epoch, ends_at, restores: Some(former.id) };
+            return Ok(Some(Session { pending: Some(pending), ..visit.session.clone() }));
+        }
+        let owner = account_visit(visit, id, now);
+        self.holders
+            .update_account(id, |holder, now| {
+                let former = ticket.former_address(holder, now).ok_or(Refusal::TicketOver)?.record.id;
+                if restore_requirement(holder, former, now) != Some(RestoreRequirement::Link) {
+                    return Err(Refusal::TicketOver.into());
+                }
+                let notifications = self.holders.restore_address(holder, former, &owner, now)?;
+                let event = self.holders.activity.event(&owner, EventKind::AddressRestored, &EMAIL, now)?;
+                Ok((None, SideEffects::event(Some(event)), notifications))
+            })
+            .await
+    }
+}
+
+fn restore_requirement(holder: &Holder, address: FactorId, now: Timestamp) -> Option<RestoreRequirement> {
+    let account = holder.account.as_ref()?;
+    let former = account.former_address(address, now)?;
+    Some(if !account.has_had_second_factor && !assurance::requires_second_factor(holder) {
+        RestoreRequirement::Link
+    } else if holder.factors.iter().any(|factor| assurance::can_restore(factor, former)) {
+        RestoreRequirement::OlderFactor
+    } else {
+        RestoreRequirement::Operator
+    })
+}

@@ -1,0 +1,200 @@
+//! What operators can see: all accounts, the details of one, and the reasons why somebody cannot sign in.
+
+use std::net::IpAddr;
+
+use futures::stream::{self, Stream};
+
+use super::service::AdminService;
+use super::views::{AccountLine, AccountView, EventView, FactorView, Reason, SessionView, Why, written};
+use crate::holders::keys::HOLDER;
+use crate::holders::{address_of, is_live};
+use postern_core::assurance;
+use postern_core::engine::{Answer, InternalError};
+use postern_core::factor::{email_code, recovery_codes, security_key};
+use postern_core::model::{
+    Event, FactorRecord, Grade, Holder, HolderId, MailAddress, Network, NextTry, Refusal, SessionOrigin, Timestamp,
+    summarize,
+};
+use postern_core::port::{Scope, StoredValue};
+use postern_core::rules::limits;
+
+/// The maximum number of events in the details of an account.
+const EVENTS: usize = 10;
+
+/// The maximum number of events of one kind among them.
+const MAX_EVENTS_PER_KIND: usize = 5;
+
+impl AdminService {
+    /// Returns all accounts in pages, in no particular order. Reads the whole store. Accounts with a damaged record are
+    /// left out.
+    pub async fn list_accounts(&self) -> Answer<impl Stream<Item = Answer<Vec<AccountLine>>>> {
+        let now = self.backend.now();
+        let scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
+        Ok(stream::try_unfold(scan, move |mut scan| async move {
+            let Some(values) = scan.next().await? else { return Ok(None) };
+            let lines = values.into_iter().filter_map(|value| self.line_of(&value, now).transpose());
+            Ok(Some((lines.collect::<Result<_, _>>()?, scan)))
+        }))
+    }
+
+    fn line_of(&self, value: &StoredValue, now: Timestamp) -> Result<Option<AccountLine>, InternalError> {
+        let holder: Option<Holder> = self.backend.records.open_scanned(value)?;
+        holder.map_or(Ok(None), |holder| InternalError::skip_unreadable(line(&holder, now)))
+    }
+
+    /// Returns the details of an account. Refuses with [`Refusal::NotEnrolled`] if the address has none.
+    pub async fn account(&self, address: &MailAddress) -> Answer<AccountView> {
+        let now = self.backend.now();
+        let found = self.holders.index.find_by_address(address, now).await?.ok_or(Refusal::NotEnrolled)?;
+        let AccountLine { address, created_at, last_used_at, app_passwords, .. } =
+            line(&found.holder, now)?.ok_or(Refusal::NotEnrolled)?;
+        let usable = second_factors(&found.holder).map(|record| factor(record, false));
+        let suspended = found.holder.suspended().map(|record| factor(record, true));
+        let factors = usable.chain(suspended).collect::<Result<_, InternalError>>()?;
+        let sessions = sessions(&found.holder, now).into_iter().map(session).collect();
+        let activity = self.holders.activity.list(found.id, now).await?;
+        let activity = summarize(&activity, EVENTS, MAX_EVENTS_PER_KIND).into_iter().map(event).collect();
+        Ok(AccountView { address, created_at, last_used_at, factors, sessions, app_passwords, activity })
+    }
+
+    /// Returns the reasons why somebody cannot sign in, as far as the portal can tell. `from` is the IP address from
+    /// which they try, if known.
+    pub async fn diagnose(&self, address: &MailAddress, from: Option<IpAddr>) -> Answer<Why> {
+        let now = self.backend.now();
+        let mut reasons = match self.holders.index.find_by_address(address, now).await? {
+            Some(found) => self.reasons_with_account(found.id, &found.holder, now).await?,
+            None => vec![self.reason_without_account(address, now).await?],
+        };
+        reasons.extend(self.reasons_for_missing_code(address, from.map(Network::from), now).await?);
+        Ok(Why { address: address.into(), reasons })
+    }
+
+    async fn reason_without_account(&self, address: &MailAddress, now: Timestamp) -> Result<Reason, InternalError> {
+        if self.holders.index.is_protected(address).await? {
+            return Ok(Reason::AddressReserved);
+        }
+        if let Some(until) = self.holders.index.invited_until(address, now).await? {
+            return Ok(Reason::Invited { until: written(until) });
+        }
+        Ok(if self.backend.settings.sign_up.allows(address) { Reason::NoAccount } else { Reason::SignUpClosed })
+    }
+
+    async fn reasons_with_account(
+        &self,
+        id: HolderId,
+        holder: &Holder,
+        now: Timestamp,
+    ) -> Result<Vec<Reason>, InternalError> {
+        let mut reasons = Vec::new();
+        for kind in self.holders.factors.kinds() {
+            if !second_factors(holder).any(|record| record.kind == kind) {
+                continue;
+            }
+            let factor = kind.to_string();
+            match self.holders.next_try(id, &kind, now).await? {
+                NextTry::At(until) => reasons.push(Reason::FactorWaits { factor, until: written(until) }),
+                NextTry::Never => reasons.push(Reason::FactorBlocked { factor }),
+                NextTry::Left(_) => {}
+            }
+        }
+        let required = assurance::required_grade(holder);
+        if assurance::kinds_with_grade(holder, required.min(Grade::Code)).is_empty() {
+            reasons.push(Reason::RecoveryLinkNeeded);
+        } else if assurance::kinds_with_grade(holder, required).is_empty() {
+            reasons.push(Reason::ApprovedKeyNeeded);
+        }
+        if holder.suspended().next().is_some() {
+            reasons.push(Reason::FactorsSuspended);
+        }
+        if self.holders.lacks_second_factor(holder) {
+            reasons.push(Reason::SecondFactorNeeded);
+        }
+        if let Some(codes) = holder.only(&recovery_codes::KIND)
+            && recovery_codes::State::read(&codes.state)?.remaining() == 0
+        {
+            reasons.push(Reason::NoRecoveryCodeLeft);
+        }
+        Ok(reasons)
+    }
+
+    async fn reasons_for_missing_code(
+        &self,
+        address: &MailAddress,
+        from: Option<Network>,
+        now: Timestamp,
+    ) -> Result<Vec<Reason>, InternalError> {
+        let mut reasons = Vec::new();
+        for (limit, key, window) in self.emails.send_limits(address, from) {
+            if let Some(until) = self.backend.store.full_until(&key, &window, now).await? {
+                reasons.push(Reason::SendsUsedUp { limit, until: written(until) });
+            }
+        }
+        let guesses = self.backend.store.throttle_state(&self.email_codes.failures_key(address), now).await?;
+        if guesses.failures >= limits::FAILURES_FOR_LONG_CODES {
+            reasons.push(Reason::LongerCodes);
+        }
+        Ok(reasons)
+    }
+}
+
+/// Returns the summary of an account; `None` for a visitor.
+fn line(holder: &Holder, now: Timestamp) -> Result<Option<AccountLine>, InternalError> {
+    let (Some(account), Some(address)) = (&holder.account, address_of(holder)?) else { return Ok(None) };
+    let sessions = sessions(holder, now);
+    let seen = sessions.iter().map(|opened| opened.seen_at).max();
+    Ok(Some(AccountLine {
+        address: (&address).into(),
+        created_at: written(account.created_at),
+        last_used_at: written(seen.unwrap_or(account.last_sign_in).max(account.last_sign_in)),
+        factors: second_factors(holder).map(|record| record.kind.to_string()).collect(),
+        sessions: sessions.len(),
+        app_passwords: account.app_passwords.len(),
+        groups: account.groups.clone(),
+    }))
+}
+
+/// Returns the confirmed factors except the email address, including recovery codes.
+fn second_factors(holder: &Holder) -> impl Iterator<Item = &FactorRecord> {
+    holder.factors.iter().filter(|record| record.confirmed_at.is_some() && record.kind != email_code::KIND)
+}
+
+fn sessions(holder: &Holder, now: Timestamp) -> Vec<&SessionOrigin> {
+    let opened = holder.sessions.iter().filter_map(|session| session.opened.as_ref());
+    let mut live: Vec<_> = opened.filter(|opened| is_live(opened, now)).collect();
+    live.sort_by_key(|opened| std::cmp::Reverse(opened.seen_at));
+    live
+}
+
+fn factor(record: &FactorRecord, suspended: bool) -> Result<FactorView, InternalError> {
+    let is_codes = record.kind == recovery_codes::KIND;
+    let left = is_codes.then(|| recovery_codes::State::read(&record.state)).transpose()?;
+    Ok(FactorView {
+        id: record.id.to_string(),
+        kind: record.kind.to_string(),
+        name: record.name.clone(),
+        added_at: written(record.added_at),
+        last_used_at: record.last_used_at.map(written),
+        left: left.map(|codes| codes.remaining()),
+        fingerprint: security_key::fingerprint(record),
+        needs_approval: record.provenance.needs_approval,
+        suspended,
+    })
+}
+
+fn session(opened: &SessionOrigin) -> SessionView {
+    SessionView {
+        browser: opened.browser.clone(),
+        network: opened.network.clone(),
+        begun_at: written(opened.at),
+        last_seen_at: written(opened.seen_at),
+    }
+}
+
+fn event(event: &Event) -> EventView {
+    EventView {
+        at: written(event.at),
+        what: event.what.to_string(),
+        factor: event.factor.to_string(),
+        network: event.network.clone(),
+    }
+}

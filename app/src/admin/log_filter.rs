@@ -1,0 +1,41 @@
+//! The log filter that an operator has set for all instances.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::service::AdminService;
+use postern_core::engine::{Answer, InternalError};
+use postern_core::model::Timestamp;
+use postern_core::port::{Expect, Key, PORTAL_SLOT, SideEffects};
+
+/// How long an instance can take to notice the filter.
+const LASTS: Duration = Duration::from_hours(1);
+
+/// A log filter, and when it was set.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LogFilter {
+    pub filter: String,
+    pub set_at: Timestamp,
+}
+
+impl AdminService {
+    /// Passes a log filter on to all instances.
+    pub async fn save_log_filter(&self, filter: &str) -> Answer<()> {
+        let now = self.backend.now();
+        let set = LogFilter { filter: filter.to_owned(), set_at: now };
+        let records = &self.backend.records;
+        records.write(&place(), Expect::Anything, &set, Some(now + LASTS), SideEffects::default(), now).await?;
+        Ok(())
+    }
+
+    /// Returns the log filter that was set last within an hour.
+    pub async fn log_filter(&self) -> Answer<Option<LogFilter>> {
+        let found = self.backend.records.load(&place(), self.backend.now()).await;
+        Ok(InternalError::skip_unreadable(found)?.map(|(set, _)| set))
+    }
+}
+
+fn place() -> Key {
+    Key::new(PORTAL_SLOT, "log-filter")
+}

@@ -1,0 +1,273 @@
+//! What operators can do with accounts. There is no authentication here: only commands call these functions, and
+//! whoever runs them has access to the store anyway. Owners are notified of every change, so that they notice if an
+//! operator was tricked into one.
+
+use std::sync::Arc;
+
+use super::views::{self, Invited, IssuedRecoveryLink};
+use crate::backend::Backend;
+use crate::email::EmailQueue;
+use crate::factors::email::EmailCodes;
+use crate::holders::{
+    ChangeOrigin, FoundAccount, Holders, Notifications, UniqueKey, address_of, credentials, deletion_notifications,
+    keys, set_address,
+};
+use crate::letter;
+use crate::words::language;
+use crate::words::notifications::OPERATOR;
+use postern_core::engine::{Answer, InternalError};
+use postern_core::factor::{email_code, security_key};
+use postern_core::model::{
+    Account, EventKind, FactorId, GroupName, Holder, HolderId, Language, MailAddress, RecoveryLink, Refusal, Secret,
+    Timestamp,
+};
+use postern_core::port::{Expect, Lane, SideEffects, Write};
+use postern_core::rules::limits;
+use postern_core::{assurance, figures};
+
+/// The maximum number of groups of an account. Applications get them all in one header.
+const MAX_GROUPS: usize = 32;
+
+/// Lets operators inspect and change accounts.
+#[derive(Clone)]
+pub struct AdminService {
+    pub(super) backend: Arc<Backend>,
+    pub(super) holders: Holders,
+    pub(super) emails: EmailQueue,
+    pub(super) email_codes: EmailCodes,
+}
+
+impl AdminService {
+    pub(crate) fn new(holders: Holders, emails: EmailQueue, email_codes: EmailCodes) -> Self {
+        Self { backend: Arc::clone(&holders.backend), holders, emails, email_codes }
+    }
+
+    /// Resets the counts of wrong answers to the account's factors and of wrong email codes for its address.
+    pub async fn unblock(&self, address: &MailAddress) -> Answer<()> {
+        let found = self.find_account(address).await?;
+        self.reset_all_attempts(found.id, address).await?;
+        self.update_account(&found, EventKind::Unblocked, "unblocked", |_| Ok(String::new())).await
+    }
+
+    /// Removes all second factors, recovery codes and app passwords, and ends all sessions. An account that had a second
+    /// factor then needs a [recovery link](Self::issue_recovery_link).
+    pub async fn reset_factors(&self, address: &MailAddress) -> Answer<()> {
+        let found = self.find_account(address).await?;
+        // Wrong answers were counted for the secrets that are removed.
+        self.reset_all_attempts(found.id, address).await?;
+        self.update_account(&found, EventKind::Reset, "factors reset", |holder| {
+            assurance::revoke_factors(holder, None, |factor| factor.kind != email_code::KIND);
+            assurance::revoke_access(holder, None);
+            account_mut(holder)?.forget_devices();
+            Ok(String::new())
+        })
+        .await
+    }
+
+    /// Removes one usable or suspended second factor. The account's required grade stays.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::BadSetting`] naming `factor` if the account has no such factor.
+    pub async fn remove_factor(&self, address: &MailAddress, id: FactorId) -> Answer<()> {
+        self.update_account(&self.find_account(address).await?, EventKind::Removed, "factor removed", |holder| {
+            let factor = holder.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
+            let name = factor.ok_or_else(|| Refusal::BadSetting("factor".to_owned()))?.name.clone();
+            assurance::revoke_factors(holder, None, |factor| factor.id == id);
+            Ok(name)
+        })
+        .await
+    }
+
+    /// Approves a security key for level 3. A suspended key becomes usable again.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::BadSetting`] naming `fingerprint` if the account has no such key.
+    pub async fn approve_key(&self, address: &MailAddress, fingerprint: &str) -> Answer<()> {
+        self.update_account(&self.find_account(address).await?, EventKind::KeyApproved, "key approved", |holder| {
+            let key = security_key::find_by_fingerprint(holder.all_factors(), fingerprint);
+            let key = key.ok_or_else(|| Refusal::BadSetting("fingerprint".to_owned()))?.clone();
+            assurance::keep_factor(holder, key.id, self.backend.now());
+            assurance::approve_key(holder, key.id, self.backend.now());
+            Ok(key.name)
+        })
+        .await
+    }
+
+    /// Returns a link that, together with an email code, lets the owner enrol new factors. It works once within 24
+    /// hours, replaces an earlier one, and is never emailed.
+    pub async fn issue_recovery_link(&self, address: &MailAddress) -> Answer<IssuedRecoveryLink> {
+        let found = self.find_account(address).await?;
+        let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: self.backend.now() };
+        // A lockout would also refuse the code that confirms a new factor of the same kind.
+        self.reset_all_attempts(found.id, address).await?;
+        self.update_account(&found, EventKind::RecoveryLinkIssued, "recovery link issued", |holder| {
+            account_mut(holder)?.recovery_link = Some(link);
+            Ok(String::new())
+        })
+        .await?;
+        let expires_at = views::written(link.issued_at + limits::RECOVERY_LINK_LIFETIME);
+        Ok(IssuedRecoveryLink { url: Secret::new(self.holders.links.recovery_url(found.id, link)?), expires_at })
+    }
+
+    /// Replaces the address of an account. Revokes all access, and voids all report and recovery links.
+    ///
+    /// # Errors
+    ///
+    /// A refusal if another account has or reserves the new address.
+    pub async fn set_address(&self, address: &MailAddress, new: &MailAddress) -> Answer<()> {
+        let (found, now) = (self.find_account(address).await?, self.backend.now());
+        self.holders.index.reserve(UniqueKey::Address(new), found.id, now).await?;
+        let displaced =
+            self.operator_notification(found.id, &found.holder, EventKind::AddressReplaced, &new.masked())?;
+        self.update_account(&found, EventKind::AddressChanged, "address set", |holder| {
+            set_address(holder, new, None, self.backend.entropy.id(), now)?;
+            assurance::revoke_access(holder, None);
+            let account = account_mut(holder)?;
+            account.recovery_link = None;
+            account.changes.void_links(now);
+            Ok(new.masked())
+        })
+        .await?;
+        figures::follow_up("address reservation", self.holders.index.reload_and_renew_entries(found.id).await);
+        if address.lookup_form() != new.lookup_form() {
+            self.holders.notifier.send(displaced, now).await;
+        }
+        Ok(())
+    }
+
+    /// Frees an address that an account used to have, so that its mailbox can create a new account.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::AddressNotReserved`] if the address is free or is the current address of an account.
+    pub async fn release_address(&self, address: &MailAddress) -> Answer<()> {
+        self.holders.index.free_address(address, None).await
+    }
+
+    /// Ends all sessions, pending sign-ins and browser trust of the account.
+    pub async fn end_all_sessions(&self, address: &MailAddress) -> Answer<()> {
+        self.update_account(&self.find_account(address).await?, EventKind::SessionsEnded, "sessions ended", |holder| {
+            holder.sessions.clear();
+            let account = account_mut(holder)?;
+            account.end_sign_ins();
+            account.trusted_browsers.clear();
+            Ok(String::new())
+        })
+        .await
+    }
+
+    /// Adds an account to a group, or removes it. The gate tells applications the groups, and its rules can name them.
+    pub async fn set_group(&self, address: &MailAddress, group: &GroupName, is_member: bool) -> Answer<()> {
+        let now = self.backend.now();
+        let found = self.find_account(address).await?;
+        self.holders
+            .update_account(found.id, |holder, _| {
+                let groups = &mut account_mut(holder)?.groups;
+                groups.retain(|own| own != group);
+                if is_member {
+                    if groups.len() == MAX_GROUPS {
+                        return Err(Refusal::BadSetting("group".to_owned()).into());
+                    }
+                    groups.insert(groups.partition_point(|own| own < group), group.clone());
+                }
+                Ok(((), SideEffects::default(), Notifications::new()))
+            })
+            .await?;
+        log(found.id, if is_member { "added to a group" } else { "removed from a group" }, now);
+        Ok(())
+    }
+
+    /// Deletes the account and all data that belongs to it.
+    pub async fn delete_account(&self, address: &MailAddress) -> Answer<()> {
+        let now = self.backend.now();
+        let found = self.find_account(address).await?;
+        let news = self.operator_notification(found.id, &found.holder, EventKind::Deleted, "")?;
+        self.holders.index.renew_entries(found.id, &found.holder, now).await?;
+        let deletion_notifications = deletion_notifications(&found.holder, news, now)?;
+        let own = address_of(&found.holder)?.unwrap_or_else(|| address.clone());
+        self.backend.store.delete(&keys::holder(found.id), Expect::Anything, now).await?;
+        figures::follow_up("rest of an account", self.holders.purge_account(found.id, &found.holder, &own, now).await);
+        self.holders.notifier.send(deletion_notifications, now).await;
+        log(found.id, "account deleted", now);
+        Ok(())
+    }
+
+    /// Invites an address by an email in `language` to create an account, even if sign-up is closed. A later invitation
+    /// replaces an earlier one. Refuses with [`Refusal::AddressTaken`] if the address has an account.
+    pub async fn invite(&self, address: &MailAddress, language: Language) -> Answer<Invited> {
+        let now = self.backend.now();
+        if self.holders.index.find_by_address(address, now).await?.is_some() {
+            return Err(Refusal::AddressTaken.into());
+        }
+        if self.holders.index.is_protected(address).await? {
+            return Err(Refusal::AddressReserved.into());
+        }
+        let until = now + limits::INVITATION_LIFETIME;
+        let place = self.holders.index.invitation_key(address);
+        let sealed = self.backend.records.seal(&place, &until)?;
+        self.backend.store.write(Write::new(place, Expect::Anything, sealed, Some(until)), now).await?;
+        let email = language::write_in(language, || letter::invitation(self.emails.sender(), address.clone(), now));
+        self.emails.enqueue(Lane::Bulk, &email).await?;
+        tracing::info!(target: "postern::auth", result = "invited", at = %now, network = OPERATOR);
+        Ok(Invited { address: address.into(), until: views::written(until) })
+    }
+
+    async fn find_account(&self, address: &MailAddress) -> Answer<FoundAccount> {
+        Ok(self.holders.index.find_by_address(address, self.backend.now()).await?.ok_or(Refusal::NotEnrolled)?)
+    }
+
+    /// Changes an account, records the change in its activity, notifies its owner and logs `result`. `change` returns
+    /// the name of what it changed, for the notification.
+    async fn update_account(
+        &self,
+        found: &FoundAccount,
+        what: EventKind,
+        result: &str,
+        mut change: impl FnMut(&mut Holder) -> Answer<String>,
+    ) -> Answer<()> {
+        let now = self.backend.now();
+        self.holders.index.renew_entries(found.id, &found.holder, now).await?;
+        let changed = self.holders.update_account(found.id, |holder, now| {
+            let mut ended: Vec<_> = holder.sessions.iter().map(|session| session.handle).collect();
+            let keys = credentials(holder)?;
+            let name = change(holder)?;
+            ended.retain(|handle| holder.session(*handle).is_none());
+            let event = Some(self.holders.activity.external_event(found.id, what, OPERATOR.to_owned(), now)?);
+            Ok(((ended, keys), SideEffects::event(event), self.operator_notification(found.id, holder, what, &name)?))
+        });
+        let (ended, keys) = changed.await?;
+        self.holders.index.release_keys(&keys, found.id, now).await;
+        self.holders.purge_sessions(&ended, now).await;
+        log(found.id, result, now);
+        Ok(())
+    }
+
+    fn operator_notification(
+        &self,
+        id: HolderId,
+        holder: &Holder,
+        what: EventKind,
+        name: &str,
+    ) -> Result<Notifications, InternalError> {
+        let origin = ChangeOrigin { holder: id, browser: "", network: OPERATOR, asked_by: None };
+        self.holders.notifier.prepare_from(holder, &origin, what, name, self.backend.now())
+    }
+
+    async fn reset_all_attempts(&self, id: HolderId, address: &MailAddress) -> Result<(), InternalError> {
+        for kind in self.holders.factors.kinds() {
+            self.backend.store.reset_attempts(&keys::attempts(id, &kind)).await?;
+        }
+        Ok(self.backend.store.reset_attempts(&self.email_codes.failures_key(address)).await?)
+    }
+}
+
+/// Logs what an operator did to an account. The log names the account by its id, never by its address.
+fn log(id: HolderId, result: &str, now: Timestamp) {
+    tracing::info!(target: "postern::auth", holder = %id, result, at = %now, network = OPERATOR);
+}
+
+fn account_mut(holder: &mut Holder) -> Result<&mut Account, Refusal> {
+    holder.account.as_mut().ok_or(Refusal::NotEnrolled)
+}

@@ -1,0 +1,160 @@
+//! Use cases of recovery codes: create a set, and verify a code.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use crate::backend::Backend;
+use crate::holders::{Holders, Notifications, Passed, VerificationRequest, keys, log, logged};
+use postern_core::assurance::{self, AccountAction};
+use postern_core::engine::{self, Answer};
+use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, draw};
+use postern_core::factor::{self, Submission};
+use postern_core::model::{EventKind, FactorId, FactorRecord, Refusal, Secret, Timestamp, Visit};
+use postern_core::port::{Count, SideEffects, Window, WorkOrder, WorkPriority};
+use postern_core::rules::limits;
+use postern_core::seal::stretch;
+
+/// The maximum number of new sets for one account. A set takes ten times the work of verifying a code.
+const RENEWALS: Window = Window { limit: 10, span: Duration::from_hours(1) };
+
+/// A set of codes, to be shown once.
+#[derive(Debug)]
+pub struct NewRecoveryCodes {
+    pub codes: Vec<Secret<String>>,
+    pub made_at: Timestamp,
+    /// Identifies the set for [`RecoveryCodeService::activate`]. Until then the previous codes stay valid. `None` for a
+    /// first set, which is valid immediately.
+    pub waits: Option<FactorId>,
+}
+
+/// Generates and verifies recovery codes.
+#[derive(Clone)]
+pub struct RecoveryCodeService {
+    backend: Arc<Backend>,
+    holders: Holders,
+}
+
+impl RecoveryCodeService {
+    pub(crate) fn new(holders: Holders) -> Self {
+        Self { backend: Arc::clone(&holders.backend), holders }
+    }
+
+    /// Creates a new set. An existing set stays valid until the owner confirms that the new one is saved. Fails with
+    /// [`Refusal::SecondFactorNeeded`] if the account has no other second factor, as recovery codes only replace one.
+    pub async fn generate(&self, visit: &Visit) -> Answer<NewRecoveryCodes> {
+        let state = self.holders.load_visit_state(visit).await?;
+        state.account().ok_or(Refusal::NoSession)?;
+        // Checked here too, before the expensive work.
+        self.holders.authorize(AccountAction::Manage, visit, state.holder(), state.now)?;
+        if !state.has_second_factor() {
+            return Err(Refusal::SecondFactorNeeded.into());
+        }
+        self.count_renewal(visit, state.now).await?;
+        let (entropy, now) = (Arc::clone(&self.backend.entropy), state.now);
+        let work = move || {
+            let drawn = draw(|bytes| entropy.fill(bytes));
+            let codes = drawn.codes().map(RecoveryCode::grouped).collect();
+            drawn.state(stretch, now).map(|state| (codes, state))
+        };
+        let (codes, state): (Vec<_>, State) =
+            self.backend.heavy.answer(work_of(visit, WorkPriority::Creation), work).await??;
+        let fresh: FactorId = self.backend.entropy.id();
+        let waits = self.holders.update_and_notify(visit, |holder, now| {
+            let grade = self.holders.authorize(AccountAction::Manage, visit, holder, now)?;
+            if holder.suspended().any(|factor| factor.kind == KIND) {
+                return Err(Refusal::Suspended.into());
+            }
+            if !factor::has_second(holder) {
+                return Err(Refusal::SecondFactorNeeded.into());
+            }
+            if let Some(record) = holder.only_mut(&KIND) {
+                let mut present = State::read(&record.state)?;
+                let next = NextSet { id: fresh, shown_to: visit.session.handle, set: state.clone() };
+                present.next = Some(Box::new(next));
+                record.state = present.write();
+                return Ok((Some(fresh), SideEffects::default(), Notifications::new()));
+            }
+            assurance::add_factor(holder, record(fresh, &state, now), grade, visit.session.handle, now);
+            let event = Some(self.holders.activity.event(visit, EventKind::CodesRenewed, &KIND, now)?);
+            Ok((
+                None,
+                SideEffects::event(event),
+                self.holders.notifier.prepare(holder, visit, EventKind::CodesRenewed, "", now)?,
+            ))
+        });
+        let waits = waits.await?;
+        log(visit, &KIND, if waits.is_some() { "drawn" } else { "renewed" });
+        Ok(NewRecoveryCodes { codes, made_at: now, waits })
+    }
+
+    /// Replaces the previous codes with a set that the owner has saved. Fails with [`Refusal::NotConfirmed`] in any
+    /// session but the one that showed the set, or if the set has expired.
+    pub async fn activate(&self, visit: &Visit, set: FactorId) -> Answer<()> {
+        self.holders
+            .update_and_notify(visit, |holder, now| {
+                let present = holder.only(&KIND).ok_or(Refusal::NotConfirmed)?;
+                let next = State::read(&present.state)?.next.filter(|next| {
+                    let is_meant = next.id == set && next.shown_to == visit.session.handle;
+                    is_meant && now < next.set.made_at + limits::UNSAVED_CODES_LIFETIME
+                });
+                let next = next.ok_or(Refusal::NotConfirmed)?;
+                // The record keeps its id, so that a session that was opened with an old code stays valid.
+                let renewed = record(present.id, &next.set, now);
+                let grade = self.holders.authorize(AccountAction::Manage, visit, holder, now)?;
+                assurance::add_factor(holder, renewed, grade, visit.session.handle, now);
+                let event = Some(self.holders.activity.event(visit, EventKind::CodesRenewed, &KIND, now)?);
+                Ok((
+                    (),
+                    SideEffects::event(event),
+                    self.holders.notifier.prepare(holder, visit, EventKind::CodesRenewed, "", now)?,
+                ))
+            })
+            .await?;
+        log(visit, &KIND, "renewed");
+        Ok(())
+    }
+
+    async fn count_renewal(&self, visit: &Visit, now: Timestamp) -> Answer<()> {
+        let count = keys::recovery_renewals(visit.session.holder);
+        match self.backend.store.count(&count, &RENEWALS, now).await? {
+            Count::Within(_) => Ok(()),
+            Count::Over(until) => Err(Refusal::TooManyRenewals { until }.into()),
+        }
+    }
+
+    /// Verifies a code: counts the attempt, stretches the entered code with the salt of the stored code that it names,
+    /// judges it and burns it.
+    pub(super) async fn verify(&self, request: VerificationRequest<'_>, typed: &RecoveryCode) -> Answer<Passed> {
+        let outcome = self.try_verify(request, typed).await;
+        logged(request.visit, &KIND, "passed", outcome)
+    }
+
+    async fn try_verify(&self, request: VerificationRequest<'_>, typed: &RecoveryCode) -> Answer<Passed> {
+        let now = self.backend.now();
+        // Reserved before the attempt is counted, so that a full queue does not count as a failed attempt.
+        let slot = self.backend.heavy.reserve(work_of(request.visit, WorkPriority::Verification))?;
+        let context = self.holders.verification(request);
+        let counted = engine::count(&context, &KIND, now).await?;
+        let stretching = async {
+            let holder = counted.holder(&context)?;
+            let record = holder.as_ref().and_then(|holder| holder.only(&KIND));
+            let Some(state) = record.map(|record| State::read(&record.state)).transpose()? else { return Ok(None) };
+            let unstretched = state.unstretched(typed);
+            Ok(Some(slot.answer(move || unstretched.stretched(stretch)).await??))
+        };
+        let stretched = engine::take_back_if_unjudged(&context, &KIND, &counted, stretching.await, now).await?;
+        let Some(stretched) = stretched else {
+            return engine::refuse_not_enrolled(&context, &KIND).await;
+        };
+        self.holders.verify_counted(request, &KIND, &Submission::Recovery(&stretched), counted, now).await
+    }
+}
+
+/// Returns the order for heavy work on behalf of the visit's holder.
+fn work_of(visit: &Visit, priority: WorkPriority) -> WorkOrder {
+    WorkOrder::new(priority, visit.network).for_subject(format!("holder {}", visit.session.holder))
+}
+
+fn record(id: FactorId, state: &State, now: Timestamp) -> FactorRecord {
+    FactorRecord::confirmed(id, KIND, "Recovery codes".to_owned(), state.write(), now)
+}

@@ -1,0 +1,123 @@
+//! Records events: in the activity log that owners see, and in the authentication log and metrics.
+
+use std::sync::Arc;
+
+use super::keys;
+use crate::backend::Backend;
+use postern_core::engine::{Answer, InternalError, UseCaseError};
+use postern_core::factor::email_code;
+use postern_core::figures;
+use postern_core::model::{ActivityPart, Event, EventKind, FactorKind, HolderId, Timestamp, Visit};
+use postern_core::port::LogEntry;
+
+/// Results that are logged but are not attempts at a factor.
+const NOT_ATTEMPTS: [&str; 2] = ["asked", "kept in an account"];
+
+/// Writes and reads the activity logs of holders.
+#[derive(Clone)]
+pub struct ActivityLog {
+    backend: Arc<Backend>,
+}
+
+impl ActivityLog {
+    pub(crate) fn new(backend: Arc<Backend>) -> Self {
+        Self { backend }
+    }
+
+    /// Returns an entry for the activity log of the visit's holder.
+    pub(crate) fn event(
+        &self,
+        visit: &Visit,
+        what: EventKind,
+        factor: &FactorKind,
+        now: Timestamp,
+    ) -> Result<LogEntry, InternalError> {
+        let event = Event { at: now, what, factor: factor.clone(), network: visit.network.to_string() };
+        // All events of a visitor are in one part of the log. If the visit becomes an account, the next entry in this
+        // part extends the lifetime of all of them.
+        let (part, ends) = if visit.is_signed_in() {
+            (what.part(), now + self.backend.settings.activity_lasts)
+        } else {
+            (ActivityPart::Account, visit.session.ends_at)
+        };
+        self.entry(visit.session.holder, &event, part, ends)
+    }
+
+    /// Returns an entry for the activity log of an account, for an event that no session of the account caused.
+    pub(crate) fn external_event(
+        &self,
+        account: HolderId,
+        what: EventKind,
+        network: String,
+        now: Timestamp,
+    ) -> Result<LogEntry, InternalError> {
+        let event = Event { at: now, what, factor: email_code::KIND, network };
+        self.entry(account, &event, what.part(), now + self.backend.settings.activity_lasts)
+    }
+
+    fn entry(
+        &self,
+        holder: HolderId,
+        event: &Event,
+        part: ActivityPart,
+        ends: Timestamp,
+    ) -> Result<LogEntry, InternalError> {
+        let log = keys::activity(holder, part);
+        let value = self.backend.records.seal(&log, event)?;
+        Ok(LogEntry { log, value, most: part.capacity(), ends: Some(ends) })
+    }
+
+    /// As `Accounts::activity`, for any holder and without checking a session.
+    pub(crate) async fn list(&self, id: HolderId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
+        let logs = ActivityPart::ALL.map(|part| keys::activity(id, part));
+        let found = self.backend.store.recent_each(&logs, ActivityPart::MOST, now).await?;
+        let mut events = Vec::new();
+        for (log, entries) in logs.iter().zip(found) {
+            for sealed in entries {
+                let event = self.backend.records.open::<Event>(log, &sealed).map(Some);
+                events.extend(InternalError::skip_unreadable(event)?);
+            }
+        }
+        events.retain(|event| now < event.at + self.backend.settings.activity_lasts);
+        // The sort is stable: entries of one log with the same time stay in their order.
+        events.sort_by_key(|event| std::cmp::Reverse(event.at));
+        Ok(events)
+    }
+}
+
+/// Logs an authentication event of a visit: the holder, the kind of factor, the result and the network.
+pub(crate) fn log(visit: &Visit, factor: &FactorKind, result: &str) {
+    log_outcome(visit, factor, result, None);
+}
+
+/// As `log`. `problem` is the type of the refusal, if the event is one.
+fn log_outcome(visit: &Visit, factor: &FactorKind, result: &str, problem: Option<&str>) {
+    let (holder, network) = (&visit.session.holder, visit.network);
+    tracing::info!(target: "postern::auth", %holder, %factor, result, problem, %network);
+}
+
+/// Logs the outcome of a use case: `done` if it succeeded, else the refusal. Internal errors are logged where the
+/// request is answered, with a reference. Counts the outcome as an attempt unless `done` is one of `NOT_ATTEMPTS`.
+pub(crate) fn logged<T>(visit: &Visit, factor: &FactorKind, done: &str, outcome: Answer<T>) -> Answer<T> {
+    match &outcome {
+        Ok(_) => log(visit, factor, done),
+        Err(UseCaseError::Refused(refusal)) => {
+            log_outcome(visit, factor, figures::of_refusal(refusal), Some(refusal.code()));
+        }
+        Err(UseCaseError::InternalError(_)) => {}
+    }
+    if !NOT_ATTEMPTS.contains(&done) {
+        figure(factor, &outcome);
+    }
+    outcome
+}
+
+/// Counts an attempt in the metrics, by its result.
+fn figure<T>(factor: &FactorKind, outcome: &Answer<T>) {
+    let result = match outcome {
+        Ok(_) => figures::PASSED,
+        Err(UseCaseError::Refused(refusal)) => figures::of_refusal(refusal),
+        Err(UseCaseError::InternalError(_)) => figures::FAULT,
+    };
+    figures::count_attempt(factor, result);
+}

@@ -1,0 +1,423 @@
+//! Indexes that find an account by its address or by a security key. An entry counts only if the account's record
+//! contains the address or key as well; an entry without confirmation becomes free after ten minutes.
+//!
+//! So that each write needs only one slot of the store, an entry is reserved first, then the account's record is
+//! written, then the entry of the earlier address or key is released.
+//!
+//! The addresses of an account with a second factor are *protected*: their entries outlive the account and its changes
+//! of address. Otherwise a mailbox reader could sign up under the address and inherit its access to applications.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use futures::stream::{self, StreamExt as _, TryStreamExt as _};
+use serde::{Deserialize, Serialize};
+
+use super::keys::HOLDER;
+use super::repository::HolderRepository;
+use super::state::{address_of, has_address};
+use crate::backend::{Backend, WRITES_AT_ONCE};
+use postern_core::engine::{Answer, InternalError};
+use postern_core::factor::{Unreadable, email_code, security_key};
+use postern_core::model::{DeviceId, FactorRecord, Holder, HolderId, MailAddress, Refusal, Timestamp, Visit};
+use postern_core::port::{Expect, Key, Scope, SideEffects, StoredValue};
+use postern_core::{assurance, figures};
+
+/// How long an entry is reserved for a record that is about to be written.
+const RESERVED: Duration = Duration::from_mins(10);
+
+/// How much longer than the account an entry is kept. Entries are renewed at each sign-in, but the lifetime of the
+/// account also grows while a session is used, and by the link in a notification.
+const ENTRY_EXTRA_LIFETIME: Duration = Duration::from_hours(4 * 24);
+
+/// The id that is loaded for an address without an account, so that the response time does not reveal whether it has
+/// one.
+const NOBODY: [u8; 16] = [0; 16];
+
+#[derive(Serialize, Deserialize)]
+struct Entry {
+    holder: HolderId,
+    reserved_at: Timestamp,
+    /// Whether the entry was written without an expiry, because unused accounts are kept forever.
+    #[serde(default)]
+    is_permanent: bool,
+    /// Whether the address stays reserved until the owner or an operator releases it.
+    #[serde(default)]
+    is_protected: bool,
+}
+
+/// What at most one account can have.
+#[derive(Clone, Copy)]
+pub(crate) enum UniqueKey<'a> {
+    Address(&'a MailAddress),
+    /// A credential id. WebAuthn Level 3, 7.1.26.
+    Credential(&'a [u8]),
+}
+
+impl UniqueKey<'_> {
+    /// Returns until when the former owner can restore this address.
+    fn restorable_until(self, holder: &Holder, now: Timestamp) -> Result<Option<Timestamp>, Unreadable> {
+        let (Self::Address(address), Some(account)) = (self, &holder.account) else { return Ok(None) };
+        for former in account.former_addresses(now) {
+            if email_code::State::read(&former.record.state)?.address.lookup_form() == address.lookup_form() {
+                return Ok(Some(former.restorable_until()));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Returns whether the holder's record contains the address or key.
+    fn is_of(self, holder: &Holder) -> Result<bool, Unreadable> {
+        match self {
+            Self::Address(address) => has_address(holder, address),
+            Self::Credential(id) => Ok(credentials(holder)?.iter().any(|own| own == id)),
+        }
+    }
+
+    const fn taken(self) -> Refusal {
+        match self {
+            Self::Address(_) => Refusal::AddressTaken,
+            Self::Credential(_) => Refusal::AlreadyEnrolled,
+        }
+    }
+}
+
+/// An account that was found by its address.
+pub(crate) struct FoundAccount {
+    pub id: HolderId,
+    pub holder: Holder,
+}
+
+/// Finds accounts by email address or credential id, and keeps both unique.
+#[derive(Clone)]
+pub struct AccountIndex {
+    backend: Arc<Backend>,
+    repository: HolderRepository,
+}
+
+impl AccountIndex {
+    pub(crate) fn new(backend: Arc<Backend>, repository: HolderRepository) -> Self {
+        Self { backend, repository }
+    }
+
+    fn entry_key(&self, owned: UniqueKey<'_>) -> Key {
+        match owned {
+            UniqueKey::Address(address) => {
+                Key::new(self.backend.lookup.name("account", &address.lookup_form()), "account-of-address")
+            }
+            UniqueKey::Credential(id) => {
+                Key::new(self.backend.lookup.name("credential", &BASE64URL_NOPAD.encode(id)), "account-of-credential")
+            }
+        }
+    }
+
+    /// Returns the account of an address.
+    pub(crate) async fn find_by_address(
+        &self,
+        address: &MailAddress,
+        now: Timestamp,
+    ) -> Result<Option<FoundAccount>, InternalError> {
+        self.find(UniqueKey::Address(address), now).await
+    }
+
+    /// Returns the account that has an address or a key. Makes the same number of round trips whether there is one or
+    /// not.
+    pub(crate) async fn find(
+        &self,
+        owned: UniqueKey<'_>,
+        now: Timestamp,
+    ) -> Result<Option<FoundAccount>, InternalError> {
+        let entry = self.backend.records.load::<Entry>(&self.entry_key(owned), now).await?;
+        let id = entry.map_or(HolderId::from(NOBODY), |(entry, _)| entry.holder);
+        let Some((holder, _)) = self.repository.load(id, now).await? else { return Ok(None) };
+        let named = holder.account.is_some() && owned.is_of(&holder)?;
+        Ok(named.then_some(FoundAccount { id, holder }))
+    }
+
+    /// Reserves an entry for an account whose record is about to contain the address or key. Refuses if another account
+    /// has it.
+    pub(crate) async fn reserve(&self, owned: UniqueKey<'_>, id: HolderId, now: Timestamp) -> Answer<()> {
+        let place = self.entry_key(owned);
+        let mut update = self.backend.records.update(&place, now);
+        loop {
+            match update.load::<Entry>().await? {
+                Some(entry) if entry.holder != id => self.check_free(&entry, owned, now).await?,
+                Some(entry) if entry.is_protected => return Ok(()),
+                _ => {}
+            }
+            let ends = self.entry_expiry(now);
+            let entry = Entry { holder: id, reserved_at: now, is_permanent: ends.is_none(), is_protected: false };
+            if update.write(&entry, ends, SideEffects::default()).await?.is_some() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Checks that the entry of another account may be taken over.
+    async fn check_free(&self, entry: &Entry, owned: UniqueKey<'_>, now: Timestamp) -> Answer<()> {
+        let holder = self.repository.load(entry.holder, now).await?.map(|(holder, _)| holder).unwrap_or_default();
+        if holder.account.is_some() && owned.is_of(&holder)? {
+            return Err(owned.taken().into());
+        }
+        if let Some(until) = owned.restorable_until(&holder, now)? {
+            return Err(Refusal::AddressReplaced { until }.into());
+        }
+        if entry.is_protected {
+            return Err(Refusal::AddressReserved.into());
+        }
+        if now < entry.reserved_at + RESERVED {
+            return Err(owned.taken().into());
+        }
+        Ok(())
+    }
+
+    /// Deletes an entry, if it still belongs to this account and is not protected.
+    pub(super) async fn release(
+        &self,
+        owned: UniqueKey<'_>,
+        id: HolderId,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let place = self.entry_key(owned);
+        if let Some((entry, revision)) = self.backend.records.load::<Entry>(&place, now).await?
+            && entry.holder == id
+            && !entry.is_protected
+        {
+            self.backend.store.delete(&place, Expect::Revision(revision), now).await?;
+        }
+        Ok(())
+    }
+
+    /// Extends the entries of an account's address and keys to the lifetime that the account has if it is used now.
+    /// Called before the change that uses it: an account whose entry ended earlier could not be found again, and a change
+    /// that is done must not be answered with a fault. Also protects the addresses of an account with a second factor.
+    pub(crate) async fn renew_entries(
+        &self,
+        id: HolderId,
+        holder: &Holder,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let protect = assurance::requires_second_factor(holder);
+        if let Some(address) = address_of(holder)? {
+            self.renew(UniqueKey::Address(&address), id, protect, now).await?;
+        }
+        for former in holder.account.iter().flat_map(|account| account.former_addresses(now)) {
+            let address = email_code::State::read(&former.record.state)?.address;
+            self.renew(UniqueKey::Address(&address), id, protect, now).await?;
+        }
+        for credential in credentials(holder)? {
+            self.renew(UniqueKey::Credential(&credential), id, false, now).await?;
+        }
+        Ok(())
+    }
+
+    /// Adds the entries that accounts lack. A backup of a store that changes meanwhile can have an account without its
+    /// entry. Returns how many were added.
+    pub async fn repair(&self) -> Answer<usize> {
+        let (now, mut added) = (self.backend.now(), 0);
+        let mut scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
+        while let Some(values) = scan.next().await? {
+            let completed = stream::iter(values).map(|value| self.repair_entries(value, now));
+            let added_here: Vec<usize> = completed.buffer_unordered(WRITES_AT_ONCE).try_collect().await?;
+            added += added_here.into_iter().sum::<usize>();
+        }
+        Ok(added)
+    }
+
+    async fn repair_entries(&self, value: StoredValue, now: Timestamp) -> Answer<usize> {
+        let holder = self.backend.records.open_scanned::<Holder>(&value)?.filter(|holder| holder.account.is_some());
+        let (Some(holder), Ok(id)) = (holder, value.key.slot().parse::<HolderId>()) else { return Ok(0) };
+        let (address, credentials) = (address_of(&holder)?, credentials(&holder)?);
+        let address = address.iter().map(UniqueKey::Address);
+        let mut added = 0;
+        for owned in address.chain(credentials.iter().map(|id| UniqueKey::Credential(id))) {
+            if self.backend.records.load::<Entry>(&self.entry_key(owned), now).await?.is_none() {
+                self.reserve(owned, id, now).await?;
+                added += 1;
+            }
+        }
+        if added > 0 {
+            self.renew_entries(id, &holder, now).await?;
+        }
+        Ok(added)
+    }
+
+    fn entry_expiry(&self, now: Timestamp) -> Option<Timestamp> {
+        self.repository.account_expiry(now).map(|ends| ends + ENTRY_EXTRA_LIFETIME)
+    }
+
+    /// Renews an entry, and protects it if `protect`. One that was released stays released.
+    async fn renew(
+        &self,
+        owned: UniqueKey<'_>,
+        id: HolderId,
+        protect: bool,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let key = self.entry_key(owned);
+        let expires_at = self.entry_expiry(now).filter(|_| !protect);
+        let mut update = self.backend.records.update(&key, now);
+        while let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.holder == id && !entry.is_protected)
+        {
+            let is_current = entry.is_permanent && expires_at.is_none() && !protect;
+            let entry = Entry { is_permanent: expires_at.is_none(), is_protected: protect, ..entry };
+            if is_current || update.write(&entry, expires_at, SideEffects::default()).await?.is_some() {
+                break;
+            }
+        }
+        Ok(())
+    }
+
+    /// Protects the addresses of the visit's account after it got a factor or an address. A failure is only logged: every
+    /// sign-in, change of address and deletion protects them first.
+    pub(crate) async fn protect_addresses(&self, visit: &Visit) {
+        if visit.is_signed_in() {
+            figures::follow_up("address reservation", self.reload_and_renew_entries(visit.session.holder).await);
+        }
+    }
+
+    pub(crate) async fn reload_and_renew_entries(&self, id: HolderId) -> Result<(), InternalError> {
+        let Some((holder, _)) = self.repository.load(id, self.backend.now()).await? else { return Ok(()) };
+        self.renew_entries(id, &holder, self.backend.now()).await
+    }
+
+    /// Ends the protection of an account's current address, after its owner removed the last second factor.
+    pub(crate) async fn unprotect_address(&self, address: &MailAddress, id: HolderId) -> Result<(), InternalError> {
+        let key = self.entry_key(UniqueKey::Address(address));
+        let mut update = self.backend.records.update(&key, self.backend.now());
+        if let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.holder == id) {
+            update.write(&Entry { is_protected: false, ..entry }, None, SideEffects::default()).await?;
+        }
+        // Restores the expiry, or the protection if a factor was added in the meantime.
+        self.reload_and_renew_entries(id).await
+    }
+
+    /// Returns whether an address is protected.
+    pub(crate) async fn is_protected(&self, address: &MailAddress) -> Result<bool, InternalError> {
+        let entry = self
+            .backend
+            .records
+            .load::<Entry>(&self.entry_key(UniqueKey::Address(address)), self.backend.now())
+            .await?;
+        Ok(entry.is_some_and(|(entry, _)| entry.is_protected))
+    }
+
+    /// Frees a former address of the account `owner`, or of any account, for sign-up. Refuses with
+    /// [`Refusal::AddressNotReserved`] if it is none, and with [`Refusal::AddressReplaced`] if an owner tries while the
+    /// change can still be undone.
+    pub(crate) async fn free_address(&self, address: &MailAddress, owner: Option<HolderId>) -> Answer<()> {
+        let (owned, now) = (UniqueKey::Address(address), self.backend.now());
+        let key = self.entry_key(owned);
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let entry = update.load::<Entry>().await?.filter(|entry| owner.is_none_or(|id| id == entry.holder));
+            let id = entry.ok_or(Refusal::AddressNotReserved)?.holder;
+            let holder = self.repository.load(id, now).await?.map(|(holder, _)| holder).unwrap_or_default();
+            if owned.is_of(&holder)? {
+                return Err(Refusal::AddressNotReserved.into());
+            }
+            if let Some(until) = owner.and(owned.restorable_until(&holder, now)?) {
+                return Err(Refusal::AddressReplaced { until }.into());
+            }
+            if update.delete().await? {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Releases addresses that were removed from an account's record, unless the account has them again or can restore
+    /// them. If that fails, the entries have no effect, because the record does not contain them, and become free after
+    /// a while.
+    pub(crate) async fn release_addresses(&self, dropped: &[FactorRecord], id: HolderId, now: Timestamp) {
+        figures::follow_up("release of addresses", self.try_release_addresses(dropped, id, now).await);
+    }
+
+    async fn try_release_addresses(
+        &self,
+        dropped: &[FactorRecord],
+        id: HolderId,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        if dropped.is_empty() {
+            return Ok(());
+        }
+        let holder = self.repository.load(id, now).await?.map(|(holder, _)| holder).unwrap_or_default();
+        for record in dropped {
+            let address = email_code::State::read(&record.state)?.address;
+            let owned = UniqueKey::Address(&address);
+            if !owned.is_of(&holder)? && owned.restorable_until(&holder, now)?.is_none() {
+                self.release(owned, id, now).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Releases those of the given keys that the account does not have any more.
+    pub(crate) async fn release_keys(&self, before: &[Vec<u8>], id: HolderId, now: Timestamp) {
+        figures::follow_up("release of keys", self.try_release_keys(before, id, now).await);
+    }
+
+    async fn try_release_keys(&self, before: &[Vec<u8>], id: HolderId, now: Timestamp) -> Result<(), InternalError> {
+        let holder = self.repository.load(id, now).await?.map(|(holder, _)| holder).unwrap_or_default();
+        let still = credentials(&holder)?;
+        for gone in before.iter().filter(|credential| !still.contains(credential)) {
+            self.release(UniqueKey::Credential(gone), id, now).await?;
+        }
+        Ok(())
+    }
+
+    /// Returns the id by which the account of an address recognises a browser, if it does. `brought` are the ids in the
+    /// browser's device cookie.
+    pub(crate) async fn known_device(
+        &self,
+        address: &MailAddress,
+        brought: &[DeviceId],
+        now: Timestamp,
+    ) -> Result<Option<DeviceId>, InternalError> {
+        let account = self.find_by_address(address, now).await?.and_then(|found| found.holder.account);
+        Ok(account.and_then(|account| brought.iter().copied().find(|device| account.knows(*device))))
+    }
+
+    /// Returns the key of an invitation. The record contains the time at which the invitation expires.
+    pub(crate) fn invitation_key(&self, address: &MailAddress) -> Key {
+        Key::new(self.backend.lookup.name("invitation", &address.lookup_form()), "invitation")
+    }
+
+    async fn is_invited(&self, address: &MailAddress, now: Timestamp) -> Result<bool, InternalError> {
+        Ok(self.invited_until(address, now).await?.is_some())
+    }
+
+    pub(crate) async fn invited_until(
+        &self,
+        address: &MailAddress,
+        now: Timestamp,
+    ) -> Result<Option<Timestamp>, InternalError> {
+        Ok(self.backend.records.load::<Timestamp>(&self.invitation_key(address), now).await?.map(|(until, _)| until))
+    }
+
+    /// Deletes the invitation of an address whose account was created.
+    pub(crate) async fn accept_invitation(&self, address: &MailAddress, now: Timestamp) {
+        let deleted = self.backend.store.delete(&self.invitation_key(address), Expect::Anything, now).await;
+        figures::follow_up("used invitation", deleted);
+    }
+
+    /// Returns whether an address belongs to an account, or is reserved for one.
+    pub(crate) async fn has_account(&self, address: &MailAddress, now: Timestamp) -> Result<bool, InternalError> {
+        Ok(self.find_by_address(address, now).await?.is_some() || self.is_protected(address).await?)
+    }
+
+    /// Refuses with [`Refusal::SignUpClosed`] if neither the sign-up policy nor an invitation allows an account for
+    /// this address.
+    pub(crate) async fn check_sign_up(&self, address: &MailAddress, now: Timestamp) -> Answer<()> {
+        if self.backend.settings.sign_up.allows(address) || self.is_invited(address, now).await? {
+            return Ok(());
+        }
+        Err(Refusal::SignUpClosed.into())
+    }
+}
+
+/// Returns the credential ids of a holder's security keys, including suspended ones.
+pub(crate) fn credentials(holder: &Holder) -> Result<Vec<Vec<u8>>, Unreadable> {
+    Ok(security_key::all_keys_of(holder)?.into_iter().map(|key| key.credential_id).collect())
+}

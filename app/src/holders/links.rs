@@ -1,0 +1,182 @@
+//! Report ("This wasn't me") and recovery links. Each contains a sealed ticket; the account record shows whether
+//! it is still valid.
+
+use std::sync::Arc;
+
+use data_encoding::BASE64URL_NOPAD;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+use super::notifier::ChangeOrigin;
+use super::state::is_live;
+use crate::backend::Backend;
+use postern_core::assurance;
+use postern_core::engine::InternalError;
+use postern_core::factor::email_code::KIND as EMAIL;
+use postern_core::model::{
+    ChangeNumber, EventKind, FactorRecord, FormerAddress, Grade, Holder, HolderId, RecoveryLink, Refusal, ReportScope,
+    Timestamp,
+};
+use postern_core::port::Key;
+use postern_core::rules::limits;
+
+/// The maximum length of a ticket, in characters. Real tickets have about 350.
+const MAX_TICKET_LEN: usize = 800;
+
+/// The path of recovery links, and the name of the note that keeps a ticket until the email code is entered.
+pub(crate) const RECOVER: &str = "/recover";
+
+/// The content of a report link.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct ReportTicket {
+    pub holder: HolderId,
+    pub what: EventKind,
+    pub at: Timestamp,
+    pub network: String,
+    pub scope: ReportScope,
+    pub expires_at: Timestamp,
+}
+
+/// What a report does to an account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReportEffects {
+    /// The number of live sessions that end.
+    pub sessions_ended: usize,
+    /// The names of the factors that are suspended, including recovery codes.
+    pub suspended: Vec<String>,
+    /// The number of app passwords that are revoked.
+    pub app_passwords: usize,
+    /// Whether no usable second factor is left, so that signing in needs a recovery link.
+    pub needs_recovery: bool,
+}
+
+impl ReportTicket {
+    /// Returns the address that received the link, if it was replaced and can be restored.
+    pub fn former_address<'h>(&self, holder: &'h Holder, now: Timestamp) -> Option<&'h FormerAddress> {
+        holder
+            .account
+            .as_ref()
+            .filter(|account| !account.changes.is_void(self.scope))?
+            .former_address(self.scope.address, now)
+    }
+
+    pub fn since(&self, holder: &Holder) -> ChangeNumber {
+        holder.account.as_ref().map_or(self.scope.since, |account| account.changes.first_reportable(self.scope))
+    }
+
+    /// Returns what a report would do, or refuses a link that was used or voided.
+    pub fn effects(&self, holder: &Holder, now: Timestamp) -> Result<ReportEffects, Refusal> {
+        let account = holder.account.as_ref().ok_or(Refusal::TicketOver)?;
+        let is_displaced = holder.factor(self.scope.address).is_none() && self.former_address(holder, now).is_none();
+        if is_displaced || account.changes.is_void(self.scope) {
+            return Err(Refusal::TicketOver);
+        }
+        if account.changes.is_reported(self.scope) {
+            return Err(Refusal::TicketUsed);
+        }
+        let (suspect, older): (Vec<&FactorRecord>, _) =
+            holder.factors.iter().partition(|factor| assurance::is_suspect(factor, self.since(holder)));
+        let has_older =
+            older.iter().any(|factor| factor.confirmed_at.is_some() && assurance::grade(factor) > Grade::Mail);
+        let sessions = holder.sessions.iter().filter_map(|session| session.opened.as_ref());
+        Ok(ReportEffects {
+            sessions_ended: sessions.filter(|origin| is_live(origin, now)).count(),
+            suspended: suspect.into_iter().map(|factor| factor.name.clone()).collect(),
+            app_passwords: account.app_passwords.len(),
+            needs_recovery: assurance::requires_second_factor(holder) && !has_older,
+        })
+    }
+}
+
+/// The content of a recovery link.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct RecoveryTicket {
+    pub holder: HolderId,
+    link: RecoveryLink,
+}
+
+impl RecoveryTicket {
+    /// Returns whether this is the account's current, unexpired link.
+    pub fn is_valid(&self, holder: &Holder, now: Timestamp) -> bool {
+        let issued_at = self.link.issued_at;
+        let is_live = issued_at <= now + limits::CLOCK_SKEW && now < issued_at + limits::RECOVERY_LINK_LIFETIME;
+        is_live && holder.account.as_ref().is_some_and(|account| account.recovery_link == Some(self.link))
+    }
+}
+
+/// Seals and opens the tickets in report and recovery links.
+#[derive(Clone)]
+pub struct Links {
+    backend: Arc<Backend>,
+}
+
+impl Links {
+    pub(crate) fn new(backend: Arc<Backend>) -> Self {
+        Self { backend }
+    }
+
+    /// Returns the report link for an email to the account's current address. `holder` is the state after the change.
+    pub(super) fn report_link(
+        &self,
+        holder: &Holder,
+        origin: &ChangeOrigin<'_>,
+        what: EventKind,
+        now: Timestamp,
+    ) -> Result<Option<String>, InternalError> {
+        let (Some(account), Some(email)) = (&holder.account, holder.only(&EMAIL)) else { return Ok(None) };
+        let issued = account.changes.latest();
+        let since = if what.adds_factor() { issued } else { account.changes.upcoming() };
+        let ticket = ReportTicket {
+            holder: origin.holder,
+            what,
+            at: now,
+            network: origin.network.to_owned(),
+            scope: ReportScope { address: email.id, since, issued },
+            expires_at: now + limits::REPORT_LINK_LIFETIME,
+        };
+        self.seal_link("/not-me", &report_ticket_key(), &ticket).map(Some)
+    }
+
+    /// Returns one link that reports everything that two links do, for a digest.
+    pub(super) fn merge_report_links(&self, one: &str, other: &str) -> Result<String, InternalError> {
+        let open = |link: &str| self.open_ticket::<ReportTicket>(&report_ticket_key(), link.rsplit_once('=')?.1);
+        match (open(one), open(other)) {
+            (Some(one), Some(other)) if one.scope.address == other.scope.address => {
+                let scope = ReportScope {
+                    since: one.scope.since.min(other.scope.since),
+                    issued: one.scope.issued.max(other.scope.issued),
+                    ..other.scope
+                };
+                self.seal_link("/not-me", &report_ticket_key(), &ReportTicket { scope, ..other })
+            }
+            _ => Ok(other.to_owned()),
+        }
+    }
+
+    /// Returns the URL of a page with a ticket that is sealed for `key`.
+    fn seal_link(&self, path: &str, key: &Key, ticket: &impl Serialize) -> Result<String, InternalError> {
+        let ticket = BASE64URL_NOPAD.encode(&self.backend.records.seal(key, ticket)?);
+        Ok(format!("{}{path}?ticket={ticket}", self.backend.settings.origin))
+    }
+
+    /// Opens the ticket of a link from [`Self::seal_link`].
+    pub(crate) fn open_ticket<T: DeserializeOwned>(&self, key: &Key, text: &str) -> Option<T> {
+        if text.len() > MAX_TICKET_LEN {
+            return None;
+        }
+        self.backend.records.open(key, &BASE64URL_NOPAD.decode(text.as_bytes()).ok()?).ok()
+    }
+
+    /// Returns the URL of a recovery link.
+    pub(crate) fn recovery_url(&self, holder: HolderId, link: RecoveryLink) -> Result<String, InternalError> {
+        self.seal_link(RECOVER, &recovery_ticket_key(), &RecoveryTicket { holder, link })
+    }
+}
+
+pub(crate) fn report_ticket_key() -> Key {
+    Key::new("letters", "this-was-not-me")
+}
+
+pub(crate) fn recovery_ticket_key() -> Key {
+    Key::new("links", "recovery-link")
+}

@@ -1,0 +1,34 @@
+//! Holders (visitors and accounts): what all features share of them.
+//!
+//! Verifying a second factor takes two round trips to the store. One counts the attempt and loads the holder; the other
+//! is a compare-and-set that consumes the code, records the proof, resets the count and appends the event.
+
+mod activity;
+mod cache;
+mod index;
+pub(crate) mod keys;
+mod links;
+mod notifier;
+mod repository;
+mod service;
+mod sessions;
+mod state;
+mod verification;
+
+pub use activity::ActivityLog;
+pub(crate) use activity::{log, logged};
+pub(crate) use cache::RecordCache;
+pub use index::AccountIndex;
+pub(crate) use index::{FoundAccount, UniqueKey, credentials};
+pub use links::{Links, ReportEffects};
+pub(crate) use links::{RECOVER, RecoveryTicket, ReportTicket, recovery_ticket_key, report_ticket_key};
+pub use notifier::Notifier;
+pub(crate) use notifier::{ChangeOrigin, Notifications, deletion_notifications, language_of};
+pub use repository::HolderRepository;
+pub(crate) use service::DELETIONS;
+pub use service::{Holders, NAME_MEMBER, checked_name};
+pub use sessions::SignedIn;
+pub(crate) use sessions::{NewAccountSession, account_visit, restored_address, session_origin};
+pub use state::VisitState;
+pub(crate) use state::{Privileges, address_factor, address_of, check_admitted, has_address, is_live, set_address};
+pub use verification::{Choice, FactorAnswer, FactorMethod, Passed, VerificationRequest};

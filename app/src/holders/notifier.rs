@@ -1,0 +1,143 @@
+//! Notifications: emails that tell owners about changes to their account and about sign-ins from new browsers.
+
+use std::sync::Arc;
+
+use super::links::Links;
+use super::state::address_of;
+use crate::backend::Backend;
+use crate::email::EmailQueue;
+use crate::letter::{self, News, Notification};
+use crate::words::language;
+use crate::words::notifications::OPERATOR;
+use postern_core::assurance;
+use postern_core::engine::InternalError;
+use postern_core::factor::{email_code, recovery_codes};
+use postern_core::model::{EventKind, FactorId, Holder, HolderId, Language, Letter, SessionHandle, Timestamp, Visit};
+
+/// The origin of a change, as the notification describes it.
+#[derive(Clone, Copy, Debug)]
+pub struct ChangeOrigin<'a> {
+    pub holder: HolderId,
+    pub browser: &'a str,
+    pub network: &'a str,
+    /// The session that caused the change. The demo shows the email to this session.
+    pub asked_by: Option<SessionHandle>,
+}
+
+/// Emails to queue after the change that they report was written.
+pub type Notifications = Vec<Notification>;
+
+/// Renders and queues notification emails.
+#[derive(Clone)]
+pub struct Notifier {
+    backend: Arc<Backend>,
+    emails: EmailQueue,
+    links: Links,
+}
+
+impl Notifier {
+    pub(crate) fn new(backend: Arc<Backend>, emails: EmailQueue, links: Links) -> Self {
+        Self { backend, emails, links }
+    }
+
+    /// Returns the notification for the owner of an account; none for a visitor. `name` describes what changed, for
+    /// instance the name of a factor or a masked address.
+    pub(crate) fn prepare(
+        &self,
+        holder: &Holder,
+        visit: &Visit,
+        what: EventKind,
+        name: &str,
+        now: Timestamp,
+    ) -> Result<Notifications, InternalError> {
+        let (network, asked_by) = (visit.network.to_string(), Some(visit.session.handle));
+        let (holder_id, browser) = (visit.session.holder, visit.browser.name.as_str());
+        self.prepare_from(
+            holder,
+            &ChangeOrigin { holder: holder_id, browser, network: &network, asked_by },
+            what,
+            name,
+            now,
+        )
+    }
+
+    /// As [`Self::prepare`], for a change that was made without a visit.
+    pub(crate) fn prepare_from(
+        &self,
+        holder: &Holder,
+        origin: &ChangeOrigin<'_>,
+        what: EventKind,
+        name: &str,
+        now: Timestamp,
+    ) -> Result<Notifications, InternalError> {
+        let Some(to) = holder.account.as_ref().and(address_of(holder)?) else { return Ok(Notifications::new()) };
+        // A mailbox reader must not be able to undo a recovery, and an owner cannot undo what an operator took away.
+        let is_recovery = origin.asked_by.is_some_and(|session| assurance::is_recovering(holder, session, now));
+        let is_reportable = match what {
+            EventKind::Deleted | EventKind::Disowned | EventKind::AddressRestored => false,
+            EventKind::KeyApproved => true,
+            _ => !is_recovery && origin.network != OPERATOR,
+        };
+        let link = if is_reportable { self.links.report_link(holder, origin, what, now)? } else { None };
+        let support = self.backend.settings.support.as_deref();
+        let ChangeOrigin { browser, network, asked_by, .. } = *origin;
+        let news = News { what, name, at: now, browser, network, link: link.as_deref(), support };
+        let language = language_of(holder);
+        let letter = language::write_in(language, || letter::news(self.emails.sender(), to, &news, asked_by));
+        Ok(vec![Notification { what, network: network.to_owned(), link, language, letter }])
+    }
+
+    /// Returns the notification for a factor that was passed: for a used recovery code, and for a new factor.
+    pub(crate) fn prepare_for_verification(
+        &self,
+        holder: &Holder,
+        visit: &Visit,
+        what: EventKind,
+        factor: FactorId,
+        name: &str,
+        now: Timestamp,
+    ) -> Result<Notifications, InternalError> {
+        let record = holder.factor(factor).filter(|record| record.kind == recovery_codes::KIND);
+        if let Some(record) = record {
+            let left = recovery_codes::State::read(&record.state)?.remaining();
+            return self.prepare(holder, visit, EventKind::RecoveryUsed, &left.to_string(), now);
+        }
+        if what == EventKind::Enrolled {
+            self.prepare(holder, visit, what, name, now)
+        } else {
+            Ok(Notifications::new())
+        }
+    }
+
+    /// Queues notifications. Failures are logged and not returned, because the change that they report is done.
+    pub(crate) async fn send(&self, notifications: Notifications, now: Timestamp) {
+        for notification in &notifications {
+            let merge_links = |one: &str, other: &str| self.links.merge_report_links(one, other);
+            if let Err(fault) = self.emails.enqueue_notification(notification, merge_links, now).await {
+                tracing::error!(%fault, at = %now, "a notification could not be queued");
+            }
+        }
+    }
+}
+
+/// Returns the language of emails to an account: its own, else that of the request.
+pub fn language_of(holder: &Holder) -> Language {
+    holder.account.as_ref().and_then(|account| account.language).unwrap_or_else(language::current)
+}
+
+/// Returns the notifications of a deletion: for the account's address, and for replaced addresses that could still be
+/// restored. Somebody else may have changed the address, and the link in the email about that change does not work once
+/// the account is deleted.
+pub(crate) fn deletion_notifications(
+    holder: &Holder,
+    mut notifications: Notifications,
+    now: Timestamp,
+) -> Result<Notifications, InternalError> {
+    let Some(notification) = notifications.first().cloned() else { return Ok(notifications) };
+    for former in holder.account.iter().flat_map(|account| account.former_addresses(now)) {
+        let to = email_code::State::read(&former.record.state)?.address;
+        let letter = Letter { to, ..notification.letter.clone() };
+        notifications.push(Notification { letter, ..notification.clone() });
+    }
+    Ok(notifications)
+}

@@ -1,0 +1,301 @@
+//! The sessions in a holder's record: opening, validating and ending them.
+
+use std::time::Duration;
+
+use super::activity::log;
+use super::index::FoundAccount;
+use super::keys;
+use super::notifier::Notifications;
+use super::service::Holders;
+use super::state::{VisitState, has_address, is_live};
+use postern_core::assurance::level;
+use postern_core::engine::{Answer, InternalError};
+use postern_core::factor::email_code::{self, KIND as EMAIL};
+use postern_core::figures;
+use postern_core::model::{
+    DeviceId, EventKind, FormerAddress, Holder, HolderId, Network, PendingSignIn, Proof, Refusal, Session,
+    SessionEntry, SessionHandle, SessionKind, SessionOrigin, Timestamp, TrustedBrowser, Visit,
+};
+use postern_core::port::{Count, Expect, SideEffects, Window};
+use postern_core::rules::level::Level;
+use postern_core::rules::limits;
+
+/// The maximum number of sessions that one network may begin.
+const BEGINNINGS: Window = Window { limit: 120, span: Duration::from_mins(1) };
+
+/// A session of an account that is about to be opened.
+pub struct NewAccountSession {
+    pub entry: SessionEntry,
+    /// The account's `sign_in_epoch` when the email code was passed. If it has changed, the session is not opened.
+    pub epoch: u64,
+    /// The id by which the account will recognise the browser.
+    pub device: DeviceId,
+    /// Whether a passkey opens the session alone.
+    pub by_passkey: bool,
+    /// Whether an email code is enough in this browser from now on.
+    pub trusts_browser: bool,
+    /// The former address that the sign-in restores.
+    pub restores: Option<FormerAddress>,
+}
+
+impl NewAccountSession {
+    /// Returns a session that an email code opens, alone or with a second factor.
+    pub const fn new(entry: SessionEntry, epoch: u64, device: DeviceId) -> Self {
+        Self { entry, epoch, device, by_passkey: false, trusts_browser: false, restores: None }
+    }
+
+    /// Returns whether the session may still be opened: the account has all factors that were passed, and pending
+    /// sign-ins were not ended.
+    pub fn is_good(&self, holder: &Holder) -> bool {
+        let epoch = holder.account.as_ref().map(|account| account.sign_in_epoch);
+        let restored = self.restores.as_ref().map(|former| former.record.id);
+        let is_held = |proof: &Proof| holder.factor(proof.factor).is_some() || Some(proof.factor) == restored;
+        epoch == Some(self.epoch) && self.entry.proofs.iter().all(is_held)
+    }
+}
+
+/// A completed sign-in.
+#[derive(Clone, Debug)]
+pub struct SignedIn {
+    /// The browser's new session, to be stored under a new id.
+    pub session: Session,
+    /// The ids for the browser's device cookie: that of this account first, then those of other accounts.
+    pub devices: Vec<DeviceId>,
+    /// Whether the sign-in created the account.
+    pub is_new: bool,
+}
+
+impl Holders {
+    /// Returns a new visitor's session. Refuses with [`Refusal::TooManySessions`] if the network has begun too many.
+    pub async fn begin_visit(&self, network: Network) -> Answer<Session> {
+        let now = self.backend.now();
+        if let Count::Over(until) = self.backend.count_by_network(network, "beginnings", &BEGINNINGS, now).await? {
+            return Err(Refusal::TooManySessions { until }.into());
+        }
+        let entropy = &*self.backend.entropy;
+        let (handle, holder) = (entropy.id(), entropy.id());
+        let kind = SessionKind::Visitor;
+        let ends_at = now + limits::VISITOR_SESSION_LIFETIME;
+        Ok(Session { handle, holder, kind, begun_at: now, ends_at, pending: None })
+    }
+
+    /// Loads the holder of a visit and returns the state of both.
+    pub async fn load_visit_state(&self, visit: &Visit) -> Answer<VisitState> {
+        let now = self.backend.now();
+        let holder = self.load(visit, now).await?.map(|(holder, _)| holder).unwrap_or_default();
+        Ok(self.visit_state(visit, holder, now))
+    }
+
+    /// As [`Self::load_visit_state`], for a holder that was loaded already.
+    fn visit_state(&self, visit: &Visit, holder: Holder, now: Timestamp) -> VisitState {
+        let level = level(&holder, visit.session.handle);
+        let must_enrol = holder.account.is_some() && (level == Level::NONE || self.lacks_second_factor(&holder));
+        VisitState { session: visit.session.clone(), now, level, must_enrol, holder }
+    }
+
+    /// Ends a session because its user asks for it. A visitor's holder is deleted with it; an account stays.
+    pub async fn end_visit(&self, visit: &Visit) -> Answer<()> {
+        if visit.is_signed_in() { self.sign_out(visit).await } else { self.delete_visitor(visit).await }?;
+        figures::count_session_end(visit.session.kind);
+        Ok(())
+    }
+
+    /// Ends a visitor's session and deletes everything that was enrolled in it. The caller deletes the session's own
+    /// record.
+    async fn delete_visitor(&self, visit: &Visit) -> Answer<()> {
+        let now = self.backend.now();
+        self.purge(visit.session.holder, now).await?;
+        self.purge_sessions(&[visit.session.handle], now).await;
+        Ok(())
+    }
+
+    /// Deletes the data that ended sessions left under their handles. Failures are logged and not returned.
+    pub(crate) async fn purge_sessions(&self, handles: &[SessionHandle], now: Timestamp) {
+        for handle in handles {
+            figures::follow_up("rest of a session", self.purge_session(*handle, now).await);
+        }
+    }
+
+    /// Deletes the session's email codes, the demo's data, and the counts of attempts. The window that limits its email
+    /// codes stays until it expires.
+    async fn purge_session(&self, handle: SessionHandle, now: Timestamp) -> Result<(), InternalError> {
+        for purpose in email_code::Purpose::ALL {
+            self.backend.store.delete(&keys::email_code(handle, purpose), Expect::Anything, now).await?;
+            self.backend.store.reset_attempts(&keys::email_code_attempts(handle, purpose)).await?;
+        }
+        self.backend.store.delete(&keys::phone(handle), Expect::Anything, now).await?;
+        self.clear_log(keys::outbox(handle), now).await
+    }
+
+    /// Checks that a session of an account is live, and returns its state; `None` for a visitor. Records at most once a
+    /// minute that the session is used.
+    pub async fn admit(&self, visit: &Visit) -> Answer<Option<VisitState>> {
+        if !visit.is_signed_in() {
+            return Ok(None);
+        }
+        let now = self.backend.now();
+        let (mut holder, revision) = self.load(visit, now).await?.ok_or(Refusal::NoSession)?;
+        let mut sessions = holder.sessions.iter_mut().filter(|session| session.handle == visit.session.handle);
+        if let Some(opened) = sessions.next().and_then(|session| session.opened.as_mut())
+            && opened.seen_at + limits::LAST_SEEN_PRECISION <= now
+        {
+            opened.seen_at = now;
+            opened.network = visit.network.to_string();
+            // On a conflict, the next request records it.
+            self.write(visit, &holder, Expect::Revision(revision), SideEffects::default(), now).await?;
+        }
+        Ok(Some(self.visit_state(visit, holder, now)))
+    }
+
+    /// Returns the account whose second factor the pending sign-in requires, and the time of the request.
+    pub(crate) async fn account_of_pending_sign_in(&self, visit: &Visit) -> Answer<(Holder, Timestamp)> {
+        let now = self.backend.now();
+        let (_, holder) = self.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
+        Ok((holder, now))
+    }
+
+    /// Prepares the session that a passkey of this account opens alone. Returns the visit as it will be.
+    pub(crate) async fn prepare_passkey_session(
+        &self,
+        visit: &Visit,
+        found: &FoundAccount,
+        now: Timestamp,
+    ) -> Answer<(Visit, NewAccountSession)> {
+        self.index.renew_entries(found.id, &found.holder, now).await?;
+        let inside = account_visit(visit, found.id, now);
+        let entry =
+            SessionEntry { handle: inside.session.handle, proofs: Vec::new(), opened: Some(session_origin(&inside)) };
+        let epoch = found.holder.account.as_ref().map(|account| account.sign_in_epoch).unwrap_or_default();
+        let opening = NewAccountSession::new(entry, epoch, self.new_device(found.id));
+        Ok((inside, NewAccountSession { by_passkey: true, ..opening }))
+    }
+
+    /// Returns the pending sign-in of this session with its account. `None` if the account does not have the address
+    /// any more or has ended its pending sign-ins.
+    pub(crate) async fn pending_sign_in<'v>(
+        &self,
+        visit: &'v Visit,
+        now: Timestamp,
+    ) -> Result<Option<(&'v PendingSignIn, Holder)>, InternalError> {
+        let pending = visit.session.pending.as_ref().filter(|pending| now < pending.ends_at);
+        let Some(waiting) = pending else { return Ok(None) };
+        let Some((holder, _)) = self.repository.load(waiting.holder, now).await? else { return Ok(None) };
+        let epoch = holder.account.as_ref().map(|account| account.sign_in_epoch);
+        let is_own = match waiting.restores {
+            Some(_) => restored_address(waiting, &holder, now).is_some(),
+            None => has_address(&holder, &waiting.address)?,
+        };
+        let still = epoch == Some(waiting.epoch) && is_own;
+        Ok(still.then_some((waiting, holder)))
+    }
+
+    /// Returns a new id by which an account recognises a browser. Its first four bytes are a keyed hash of the
+    /// account's id. Only the portal can tell from them which account it is, so that the new id replaces the account's
+    /// earlier one in the browser's cookie.
+    pub(crate) fn new_device(&self, account: HolderId) -> DeviceId {
+        let mut bytes: [u8; 16] = [0; 16];
+        self.backend.entropy.fill(&mut bytes);
+        let mark = self.backend.lookup.hash("device", &[account.as_bytes()]);
+        for (byte, marked) in bytes.iter_mut().zip(mark.iter().take(4)) {
+            *byte = *marked;
+        }
+        DeviceId::from(bytes)
+    }
+
+    /// Adds a session to an account's record and remembers its browser. Returns a notification if the browser is new.
+    pub(crate) fn open_session(
+        &self,
+        holder: &mut Holder,
+        inside: &Visit,
+        opening: &NewAccountSession,
+        now: Timestamp,
+    ) -> Result<Notifications, InternalError> {
+        holder.sessions.retain(|session| session.opened.as_ref().is_some_and(|opened| is_live(opened, now)));
+        holder.open(opening.entry.clone());
+        let surplus = holder.sessions.len().saturating_sub(limits::MAX_SESSIONS);
+        holder.sessions.sort_by_key(|session| session.opened.as_ref().map(|opened| opened.seen_at));
+        holder.sessions.drain(..surplus);
+        let Some(account) = &mut holder.account else { return Ok(Notifications::new()) };
+        account.last_sign_in = now;
+        account.trusted_browsers.renew(&inside.browser.devices, opening.device, now);
+        if let Some(lasts) = self.backend.settings.browser_trust.filter(|_| opening.trusts_browser) {
+            account.trusted_browsers.add(TrustedBrowser {
+                session: opening.entry.handle,
+                device: opening.device,
+                browser: inside.browser.name.clone(),
+                since: now,
+                last_used: now,
+                ends: now + lasts,
+            });
+        }
+        let is_new = account.renew_device(&inside.browser.devices, opening.device);
+        if is_new {
+            self.notifier.prepare(holder, inside, EventKind::SignedIn, "", now)
+        } else {
+            Ok(Notifications::new())
+        }
+    }
+
+    /// Deletes the holder that the visitor had before the sign-in. Returns the new session, and the ids for the device
+    /// cookie.
+    pub(crate) async fn complete_sign_in(
+        &self,
+        before: &Visit,
+        inside: &Visit,
+        device: DeviceId,
+        now: Timestamp,
+    ) -> SignedIn {
+        if before.session.holder != inside.session.holder && !before.is_signed_in() {
+            // Most visitors have enrolled nothing; only if there was a record is there more to delete.
+            let visitor = before.session.holder;
+            let forgotten = match self.backend.store.delete(&keys::holder(visitor), Expect::Anything, now).await {
+                Ok(true) => self.purge(visitor, now).await,
+                Ok(false) => Ok(()),
+                Err(fault) => Err(fault.into()),
+            };
+            figures::follow_up("rest of a visit", forgotten);
+        }
+        let others = inside.browser.devices.iter().filter(|other| !other.is_of_same_account(&device));
+        let devices = std::iter::once(device).chain(others.copied()).collect();
+        SignedIn { session: inside.session.clone(), devices, is_new: false }
+    }
+
+    /// Removes this session from the account. The caller deletes the session's own record.
+    pub async fn sign_out(&self, visit: &Visit) -> Answer<()> {
+        let now = self.backend.now();
+        self.update(visit, |holder, now| {
+            holder.sessions.retain(|session| session.handle != visit.session.handle);
+            let event = Some(self.activity.event(visit, EventKind::SignedOut, &EMAIL, now)?);
+            Ok(((), SideEffects::event(event)))
+        })
+        .await?;
+        self.purge_sessions(&[visit.session.handle], now).await;
+        log(visit, &EMAIL, "signed out");
+        Ok(())
+    }
+
+    pub(crate) fn trusted_browsers<'h>(&self, holder: &'h Holder, now: Timestamp) -> Vec<&'h TrustedBrowser> {
+        let Some((account, lasts)) = holder.account.as_ref().zip(self.backend.settings.browser_trust) else {
+            return Vec::new();
+        };
+        account.trusted_browsers.live(lasts, now).collect()
+    }
+}
+
+/// Returns the former address that a pending sign-in restores.
+pub(crate) fn restored_address(pending: &PendingSignIn, holder: &Holder, now: Timestamp) -> Option<FormerAddress> {
+    holder.account.as_ref()?.former_address(pending.restores?, now).cloned()
+}
+
+/// Returns the visit as it is after the sign-in.
+pub(crate) fn account_visit(visit: &Visit, holder: HolderId, now: Timestamp) -> Visit {
+    let (kind, ends_at) = (SessionKind::Account, now + limits::ACCOUNT_SESSION_LIFETIME);
+    let session = Session { handle: visit.session.handle, holder, kind, begun_at: now, ends_at, pending: None };
+    Visit { session, ..visit.clone() }
+}
+
+/// Returns what the account's record says about the beginning of a session.
+pub(crate) fn session_origin(inside: &Visit) -> SessionOrigin {
+    let (at, browser, network) = (inside.session.begun_at, inside.browser.name.clone(), inside.network.to_string());
+    SessionOrigin { at, seen_at: at, browser, network, is_remembered: false, is_recovery: false }
+}

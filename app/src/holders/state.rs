@@ -1,0 +1,181 @@
+//! The loaded state of a session and its holder, and the rules on it that need no I/O.
+
+use postern_core::assurance;
+use postern_core::engine::InternalError;
+use postern_core::factor::email_code::{KIND, State};
+use postern_core::factor::{Unreadable, recovery_codes};
+use postern_core::model::{
+    Account, FactorId, FactorKind, FactorRecord, Grade, Holder, MailAddress, Refusal, Session, SessionEntry,
+    SessionHandle, SessionOrigin, Timestamp, Visit,
+};
+use postern_core::rules::level::Level;
+use postern_core::rules::limits;
+
+/// A visit and its holder as they were loaded.
+#[derive(Debug)]
+pub struct VisitState {
+    pub session: Session,
+    /// When the holder was loaded.
+    pub now: Timestamp,
+    pub level: Level,
+    /// Whether the account can do nothing but add a second factor, because the portal requires one or the session
+    /// was opened by a recovery link.
+    pub must_enrol: bool,
+    pub(crate) holder: Holder,
+}
+
+impl VisitState {
+    /// Factors that are confirmed or that this session is enrolling, oldest first, without enrolments that have expired.
+    pub fn factors(&self) -> impl Iterator<Item = &FactorRecord> {
+        self.holder
+            .factors
+            .iter()
+            .filter(|factor| !factor.has_lapsed(self.now) && factor.is_visible_to(self.session.handle))
+    }
+
+    /// Confirmed factors, oldest first.
+    pub fn enrolled(&self) -> impl Iterator<Item = &FactorRecord> {
+        self.factors().filter(|factor| factor.confirmed_at.is_some())
+    }
+
+    /// The factor of a kind of which a holder has at most one, confirmed or being enrolled.
+    pub fn only(&self, kind: &FactorKind) -> Option<&FactorRecord> {
+        self.factors().find(|factor| factor.kind == *kind)
+    }
+
+    /// The confirmed email address.
+    pub fn address(&self) -> Result<Option<MailAddress>, InternalError> {
+        Ok(address_of(&self.holder)?)
+    }
+
+    pub(crate) const fn holder(&self) -> &Holder {
+        &self.holder
+    }
+
+    /// The account that the session is signed in to.
+    pub const fn account(&self) -> Option<&Account> {
+        self.holder.account.as_ref()
+    }
+
+    /// The factors that a report has suspended.
+    pub fn suspended(&self) -> impl Iterator<Item = &FactorRecord> {
+        self.holder.suspended()
+    }
+
+    /// Whether an email code alone is not enough, even if no second factor is usable.
+    pub fn has_second_factor(&self) -> bool {
+        assurance::requires_second_factor(&self.holder)
+    }
+
+    /// How many recovery codes are left, and how many the set had; `None` without a set.
+    pub fn recovery_codes_left(&self) -> Result<Option<(usize, usize)>, InternalError> {
+        let record = self.only(&recovery_codes::KIND);
+        let set = record.map(|record| recovery_codes::State::read(&record.state)).transpose()?;
+        Ok(set.map(|set| (set.remaining(), set.entries.len())))
+    }
+
+    /// When this session last passed a factor.
+    pub fn proved_at(&self, factor: FactorId) -> Option<Timestamp> {
+        let proofs = self.holder.proofs(self.session.handle).iter();
+        proofs.filter(|proof| proof.factor == factor).map(|proof| proof.at).max()
+    }
+
+    /// Returns whether the session has passed this factor and no other, except the email code.
+    pub fn is_opened_by(&self, factor: FactorId) -> bool {
+        let mut beside_mail = self.holder.proofs(self.session.handle).iter().filter(|proof| proof.grade > Grade::Mail);
+        beside_mail.all(|proof| proof.factor == factor) && self.proved_at(factor).is_some()
+    }
+
+    /// The live sessions of the account, the most recently used first.
+    pub fn sessions(&self) -> Vec<(&SessionEntry, &SessionOrigin)> {
+        let all = self.holder.sessions.iter().filter_map(|session| Some((session, session.opened.as_ref()?)));
+        let mut live: Vec<_> = all.filter(|(_, opened)| is_live(opened, self.now)).collect();
+        live.sort_by_key(|(_, opened)| std::cmp::Reverse(opened.seen_at));
+        live
+    }
+}
+
+/// Returns whether a session of an account is live: it was used within the idle limit and is not too old. A session
+/// whose times are in the future was written by a clock that was ahead, and is not live.
+pub fn is_live(opened: &SessionOrigin, now: Timestamp) -> bool {
+    let is_ahead = opened.at.max(opened.seen_at) > now + limits::CLOCK_SKEW;
+    !is_ahead
+        && now < opened.seen_at + limits::SESSION_IDLE_TIMEOUT
+        && now < opened.at + limits::ACCOUNT_SESSION_LIFETIME
+}
+
+/// Refuses with [`Refusal::NoSession`] if the session has ended or does not belong to the holder.
+pub fn check_admitted(visit: &Visit, holder: Option<&Holder>, now: Timestamp) -> Result<(), Refusal> {
+    visit.session.check_live(now)?;
+    let has_ended = |holder: &Holder| {
+        let handle = visit.session.handle;
+        let is_proved =
+            || assurance::level(holder, handle) > Level::NONE || assurance::is_recovering(holder, handle, now);
+        holder.session_origin(handle).is_some_and(|opened| !is_live(opened, now) || !is_proved())
+    };
+    match holder {
+        None if !visit.is_signed_in() => Ok(()),
+        Some(holder) if holder.admits(&visit.session) && !has_ended(holder) => Ok(()),
+        _ => Err(Refusal::NoSession),
+    }
+}
+
+/// What a session can do. When that grows, the session needs a new id, so that a copied cookie gains nothing.
+#[derive(Clone, Copy)]
+pub struct Privileges {
+    pub level: Level,
+    fresh: Option<Grade>,
+}
+
+impl Privileges {
+    pub fn of(holder: &Holder, session: SessionHandle, now: Timestamp) -> Self {
+        let fresh = holder.account.as_ref().and_then(|_| assurance::fresh_grade(holder, session, now));
+        Self { level: assurance::level(holder, session), fresh }
+    }
+
+    pub fn exceed(self, before: Self) -> bool {
+        self.level > before.level || self.fresh > before.fresh
+    }
+}
+
+/// Returns the confirmed address of a holder.
+pub fn address_of(holder: &Holder) -> Result<Option<MailAddress>, Unreadable> {
+    let state = holder.only(&KIND).map(|record| State::read(&record.state));
+    Ok(state.transpose()?.map(|state| state.address))
+}
+
+/// Returns whether a holder has this address. Two spellings of one mailbox count as the same address.
+pub fn has_address(holder: &Holder, address: &MailAddress) -> Result<bool, Unreadable> {
+    Ok(address_of(holder)?.is_some_and(|own| own.lookup_form() == address.lookup_form()))
+}
+
+/// Returns the email factor for a confirmed address.
+pub fn address_factor(address: &MailAddress, id: FactorId, now: Timestamp) -> FactorRecord {
+    FactorRecord {
+        last_used_at: Some(now),
+        ..FactorRecord::confirmed(id, KIND, address.to_string(), State { address: address.clone() }.write(), now)
+    }
+}
+
+/// Makes this the only address of a holder and returns the id of its email factor. An address that the holder already
+/// has keeps its id. Another one gets the id `fresh` and replaces the earlier factor: proofs made by that are removed,
+/// and all sessions that passed it end, except `by`.
+pub fn set_address(
+    holder: &mut Holder,
+    address: &MailAddress,
+    by: Option<SessionHandle>,
+    fresh: FactorId,
+    now: Timestamp,
+) -> Result<FactorId, Unreadable> {
+    if has_address(holder, address)?
+        && let Some(record) = holder.only_mut(&KIND)
+    {
+        record.last_used_at = Some(now);
+        return Ok(record.id);
+    }
+    if let Some(earlier) = holder.only(&KIND).map(|record| record.id) {
+        holder.remove(earlier, by);
+    }
+    holder.factors.insert(0, address_factor(address, fresh, now));
+    Ok(fresh)
+}

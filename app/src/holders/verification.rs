@@ -1,0 +1,389 @@
+//! Verification of factors: for visitors, for sessions of accounts, and for sign-ins that open such a session.
+
+use std::time::Duration;
+
+use async_trait::async_trait;
+
+use super::activity::{log, logged};
+use super::keys;
+use super::notifier::Notifications;
+use super::service::Holders;
+use super::sessions::NewAccountSession;
+use super::state::{Privileges, check_admitted};
+use postern_core::assurance::{self, AccountAction};
+use postern_core::engine::{
+    self, Answer, Committed, CountedAttempt, InternalError, Records, UseCaseError, VerificationContext, Verified,
+};
+use postern_core::factor::{Factor, Factors, Notice, Submission, recovery_codes};
+use postern_core::figures;
+use postern_core::model::{
+    Code, EventKind, FactorId, FactorKind, FactorRecord, Grade, Holder, HolderId, NextTry, Proof, Refusal, Secret,
+    Timestamp, Visit,
+};
+use postern_core::port::{Expect, Key, SideEffects};
+use postern_core::rules::level::Level;
+use postern_core::rules::limits;
+use postern_core::rules::throttle::{Policy, ThrottleState};
+
+/// The result of a right answer.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Passed {
+    pub factor: FactorId,
+    /// Whether this answer confirmed an enrolment.
+    pub confirmed_now: bool,
+    pub level: Level,
+    /// Whether the level or the grade of the fresh proofs rose. If so, the session needs a new id.
+    pub rose: bool,
+}
+
+/// An answer to a challenge, typed by a person or filled in by a script.
+#[derive(Debug)]
+pub struct FactorAnswer {
+    pub kind: FactorKind,
+    pub(crate) text: Secret<String>,
+}
+
+impl FactorAnswer {
+    pub fn new(kind: FactorKind, text: impl Into<String>) -> Self {
+        Self { kind, text: Secret::new(text.into()) }
+    }
+}
+
+/// A kind of factor with the verification of its answers.
+#[async_trait]
+pub trait FactorMethod: Factor {
+    /// Parses an answer and verifies it. Refuses a malformed answer before an attempt is counted.
+    async fn verify(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
+        let code: Code = answer.parse().map_err(|_| Refusal::NotACode)?;
+        holders.verify(request, &self.kind(), &Submission::Code(&code)).await
+    }
+}
+
+/// Who answers, and the session of an account that a right answer opens, if it opens one.
+#[derive(Clone, Copy)]
+pub struct VerificationRequest<'a> {
+    /// The current visit or, if a session is to be opened, the visit as it will be.
+    pub(crate) visit: &'a Visit,
+    pub(crate) opens: Option<&'a NewAccountSession>,
+}
+
+impl<'a> From<&'a Visit> for VerificationRequest<'a> {
+    fn from(visit: &'a Visit) -> Self {
+        Self { visit, opens: None }
+    }
+}
+
+impl<'a> VerificationRequest<'a> {
+    /// Returns the request of a sign-in, whose right answer opens a session.
+    pub(crate) const fn opening(inside: &'a Visit, opens: &'a NewAccountSession) -> Self {
+        Self { visit: inside, opens: Some(opens) }
+    }
+
+    /// Returns whether the answer opens a session alone, so that the key must verify its user.
+    pub(crate) fn is_by_passkey(&self) -> bool {
+        self.opens.is_some_and(|opening| opening.by_passkey)
+    }
+
+    /// Checks that the sender may answer for this holder.
+    fn check(self, holder: &Holder, now: Timestamp) -> Result<(), Refusal> {
+        match self.opens {
+            None => check_admitted(self.visit, Some(holder), now),
+            Some(opening) if opening.is_good(holder) => Ok(()),
+            Some(_) => Err(Refusal::NoSignIn),
+        }
+    }
+}
+
+/// A factor that the owner can choose to pass.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Choice {
+    pub kind: FactorKind,
+    /// The name that its owner gave it, if it is the only one of its kind.
+    pub name: Option<String>,
+    /// The number of digits of its codes, if it has codes and, of several, all have as many.
+    pub digits: Option<u8>,
+    pub next: NextTry,
+}
+
+impl Holders {
+    /// Returns the context in which the verification engine handles a request. Kinds of factor that do something
+    /// between counting an attempt and judging it pass the context to the engine themselves.
+    pub(crate) fn verification<'a>(&'a self, request: VerificationRequest<'a>) -> HolderVerification<'a> {
+        HolderVerification { holders: self, request, place: keys::holder(request.visit.session.holder) }
+    }
+
+    /// Counts an attempt at a factor, then judges what was submitted.
+    pub(crate) async fn verify(
+        &self,
+        request: VerificationRequest<'_>,
+        kind: &FactorKind,
+        submission: &Submission<'_>,
+    ) -> Answer<Passed> {
+        let now = self.backend.now();
+        let outcome = match engine::count(&self.verification(request), kind, now).await {
+            Ok(counted) => self.verify_counted(request, kind, submission, counted, now).await,
+            Err(error) => Err(error),
+        };
+        logged(request.visit, kind, "passed", outcome)
+    }
+
+    /// Judges an answer whose attempt was counted. Then notifies the owner if necessary.
+    pub(crate) async fn verify_counted(
+        &self,
+        request: VerificationRequest<'_>,
+        kind: &FactorKind,
+        submission: &Submission<'_>,
+        counted: CountedAttempt,
+        now: Timestamp,
+    ) -> Answer<Passed> {
+        let attempt = counted.attempt();
+        match engine::judge(&self.verification(request), kind, submission, counted, now).await {
+            Ok((passed, notifications)) => {
+                self.notifier.send(notifications, now).await;
+                if passed.confirmed_now {
+                    self.index.protect_addresses(request.visit).await;
+                }
+                Ok(passed)
+            }
+            Err(error) => {
+                self.notify_if_guessed(request, kind, attempt, &error, now).await;
+                Err(error)
+            }
+        }
+    }
+
+    /// Notifies the owner of the wrong answer that begins the waits, and of the one that locks the factor. Whoever gave
+    /// them had already passed the email code.
+    async fn notify_if_guessed(
+        &self,
+        request: VerificationRequest<'_>,
+        kind: &FactorKind,
+        attempt: u32,
+        error: &UseCaseError,
+        now: Timestamp,
+    ) {
+        let what = match error {
+            UseCaseError::Refused(Refusal::Wrong { next: NextTry::At(_), .. })
+                if attempt == limits::FACTOR.free_attempts =>
+            {
+                EventKind::WrongAnswers
+            }
+            UseCaseError::Refused(Refusal::Wrong { next: NextTry::Never, .. }) => EventKind::FactorLocked,
+            _ => return,
+        };
+        // The caller gets the same error, whether or not the notification can be sent.
+        figures::follow_up("warning of guesses", self.notify_of_guesses(request.visit, kind, what, now).await);
+    }
+
+    async fn notify_of_guesses(
+        &self,
+        visit: &Visit,
+        kind: &FactorKind,
+        what: EventKind,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let Some((holder, _)) = self.repository.load(visit.session.holder, now).await? else { return Ok(()) };
+        if holder.account.is_none() {
+            return Ok(());
+        }
+        // Attempts are counted by kind, and an account may have several security keys.
+        let of_kind = holder.factors.iter().filter(|factor| factor.kind == *kind);
+        let name = of_kind.map(|factor| factor.name.as_str()).collect::<Vec<_>>().join(", ");
+        self.backend.store.append(self.activity.event(visit, what, kind, now)?, now).await?;
+        self.notifier.send(self.notifier.prepare(&holder, visit, what, &name, now)?, now).await;
+        log(visit, kind, if what == EventKind::FactorLocked { "locked" } else { "five wrong answers" });
+        Ok(())
+    }
+
+    /// Returns when the next attempt at a factor of the session's holder is allowed, without counting one.
+    pub async fn next_attempt(&self, visit: &Visit, kind: &FactorKind) -> Answer<NextTry> {
+        Ok(self.next_try(visit.session.holder, kind, self.backend.now()).await?)
+    }
+
+    /// Returns when the next attempt at a holder's factor is allowed, without counting one.
+    pub(crate) async fn next_try(
+        &self,
+        id: HolderId,
+        kind: &FactorKind,
+        now: Timestamp,
+    ) -> Result<NextTry, InternalError> {
+        let standing =
+            limits::FACTOR.bounded(self.backend.store.throttle_state(&keys::attempts(id, kind), now).await?, now);
+        Ok(if standing.failures >= limits::FACTOR.blocked_at {
+            let holder = self.repository.load(id, now).await?.map(|(holder, _)| holder).unwrap_or_default();
+            let opens = passed_another_since(&holder, kind, standing);
+            if opens { NextTry::Left(limits::FACTOR.free_attempts) } else { NextTry::Never }
+        } else if now < standing.not_before {
+            NextTry::At(standing.not_before)
+        } else {
+            NextTry::Left(limits::FACTOR.free_attempts.saturating_sub(standing.failures).max(1))
+        })
+    }
+}
+
+/// The verification context of the portal's own requests.
+pub(crate) struct HolderVerification<'a> {
+    holders: &'a Holders,
+    request: VerificationRequest<'a>,
+    place: Key,
+}
+
+#[async_trait]
+impl VerificationContext for HolderVerification<'_> {
+    /// What the session could do, and the grade with which it could authorise a new factor.
+    type Before = (Privileges, Result<Grade, Refusal>);
+    /// Includes the notifications for the owner.
+    type Passed = (Passed, Notifications);
+    type Refusal = Refusal;
+
+    fn records(&self) -> &Records {
+        &self.holders.backend.records
+    }
+
+    fn factors(&self) -> &Factors {
+        &self.holders.factors
+    }
+
+    fn place(&self) -> &Key {
+        &self.place
+    }
+
+    fn policy(&self, now: Timestamp) -> Policy {
+        policy(self.request.visit, now)
+    }
+
+    fn ends(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
+        self.holders.expiry(self.request.visit, holder, now)
+    }
+
+    /// Unlocks a factor if its owner has passed another one since it was locked. The write that resets the count is
+    /// conditional on the record whose proofs were read *before* the count. So one proof unlocks the factor once, even
+    /// if several requests find it locked at the same time.
+    async fn reopen(&self, kind: &FactorKind, now: Timestamp) -> Answer<bool> {
+        let Some((holder, revision)) = self.records().load::<Holder>(&self.place, now).await? else {
+            return Ok(false);
+        };
+        let count = engine::tries(&self.place, kind);
+        let standing = limits::FACTOR.bounded(self.records().store.throttle_state(&count, now).await?, now);
+        if standing.failures < limits::FACTOR.blocked_at {
+            return Ok(true);
+        }
+        if !passed_another_since(&holder, kind, standing) {
+            return Ok(false);
+        }
+        let effects = SideEffects { reset: Some(count), ..SideEffects::default() };
+        engine::write_holder(self, &holder, Expect::Revision(revision), effects, now).await?;
+        Ok(true)
+    }
+
+    fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Self::Before, Refusal> {
+        self.request.check(holder, now)?;
+        let visit = self.request.visit;
+        let may_add = self.holders.authorize(AccountAction::AddFactor, visit, holder, now);
+        Ok((Privileges::of(holder, visit.session.handle, now), may_add))
+    }
+
+    /// A sign-in cannot confirm an enrolment; only the session that began it can.
+    fn may_answer(&self, record: &FactorRecord) -> bool {
+        match self.request.opens {
+            None => record.is_visible_to(self.request.visit.session.handle),
+            Some(NewAccountSession { restores: Some(former), .. }) => assurance::can_restore(record, former),
+            Some(_) => record.confirmed_at.is_some(),
+        }
+    }
+
+    async fn cloned(&self, holder: &Holder, kind: &FactorKind, name: &str, now: Timestamp) -> Answer<()> {
+        let Self { holders, request: VerificationRequest { visit, .. }, .. } = self;
+        holders.backend.store.append(holders.activity.event(visit, EventKind::Cloned, kind, now)?, now).await?;
+        holders.notifier.send(holders.notifier.prepare(holder, visit, EventKind::Cloned, name, now)?, now).await;
+        Ok(())
+    }
+
+    /// Records the notice in the activity log, and notifies the owner if the key may be synced from now on. The answer
+    /// stays accepted if this fails.
+    async fn noticed(
+        &self,
+        holder: &Holder,
+        verified: &Verified,
+        notice: Notice,
+        now: Timestamp,
+    ) -> Result<(), InternalError> {
+        let Self { holders, request: VerificationRequest { visit, .. }, .. } = self;
+        let Verified { kind, name, .. } = verified;
+        let what = match notice {
+            Notice::BecameSynced => EventKind::BecameSynced,
+            Notice::CountNotRisen => EventKind::CountNotRisen,
+        };
+        log(visit, kind, notice.as_str());
+        holders.backend.store.append(holders.activity.event(visit, what, kind, now)?, now).await?;
+        if what == EventKind::BecameSynced {
+            holders.notifier.send(holders.notifier.prepare(holder, visit, what, name, now)?, now).await;
+        }
+        Ok(())
+    }
+
+    fn accept(
+        &self,
+        holder: &mut Holder,
+        (before, may_add): Self::Before,
+        verified: &Verified,
+        now: Timestamp,
+    ) -> Answer<Committed<(Passed, Notifications)>> {
+        let Self { holders, request: VerificationRequest { visit, opens }, .. } = self;
+        let Verified { id, name, kind, confirmed_now, .. } = verified;
+        let handle = visit.session.handle;
+        let what = match opens {
+            Some(opening) if opening.restores.is_some() => EventKind::AddressRestored,
+            Some(_) => EventKind::SignedIn,
+            None if *confirmed_now => EventKind::Enrolled,
+            None => EventKind::Passed,
+        };
+        let factor = holder.factor(*id).ok_or(Refusal::NotEnrolled)?;
+        let grade = if *confirmed_now {
+            let factor = factor.clone();
+            assurance::add_factor(holder, factor, may_add?, handle, now)
+        } else {
+            assurance::grade(factor)
+        };
+        let mut notifications = Notifications::new();
+        if let Some(opening) = opens {
+            if let Some(former) = &opening.restores {
+                notifications = holders.restore_address(holder, former.record.id, visit, now)?;
+            }
+            notifications.extend(holders.open_session(holder, visit, opening, now)?);
+        }
+        if *kind == recovery_codes::KIND
+            && let Some(account) = &mut holder.account
+        {
+            // Whoever needs a recovery code may have lost a device, or somebody else has the codes.
+            account.trusted_browsers.clear();
+        }
+        let proof = Proof { stands_alone: self.request.is_by_passkey(), ..Proof::new(*id, grade, now) };
+        holder.record_proof(handle, proof);
+        assurance::record_user_verification(holder, *id, handle)?;
+        notifications.extend(holders.notifier.prepare_for_verification(holder, visit, what, *id, name, now)?);
+        let after = Privileges::of(holder, handle, now);
+        let passed =
+            Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, rose: after.exceed(before) };
+        Ok(Committed { passed: (passed, notifications), event: Some(holders.activity.event(visit, what, kind, now)?) })
+    }
+}
+
+/// Returns whether the holder has passed a factor of another kind since the last wrong answer to this one. An
+/// account's email code does not count, because whoever guesses has passed it already.
+fn passed_another_since(holder: &Holder, kind: &FactorKind, standing: ThrottleState) -> bool {
+    let last_failure = standing.not_before - limits::FACTOR.wait_after(standing.failures);
+    let other = |proof: &Proof| holder.factor(proof.factor).is_some_and(|factor| factor.kind != *kind);
+    let mut proofs = holder.sessions.iter().flat_map(|session| &session.proofs);
+    proofs
+        .any(|proof| proof.at > last_failure && other(proof) && (holder.account.is_none() || proof.grade > Grade::Mail))
+}
+
+/// Returns the throttle policy of a visit. A visitor's counts expire with the session.
+fn policy(visit: &Visit, now: Timestamp) -> Policy {
+    if visit.is_signed_in() {
+        return limits::FACTOR;
+    }
+    let memory = now.until(visit.session.ends_at).max(Duration::from_secs(1));
+    Policy { memory: memory.min(limits::FACTOR.memory), ..limits::FACTOR }
+}

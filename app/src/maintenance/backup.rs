@@ -1,0 +1,142 @@
+//! What a backup contains, and the records that a later restore needs from the running portal.
+
+use std::sync::Arc;
+
+use futures::stream::{self, Stream};
+
+use super::service::{Maintenance, emptied};
+use super::version::{MOVED, STORE_VERSION};
+use crate::backend::identity_key;
+use crate::holders::keys::HOLDER;
+use postern_core::engine::{Answer, records};
+use postern_core::figures;
+use postern_core::model::{Holder, Timestamp};
+use postern_core::port::{Content, Entropy, Expect, Key, LogEntry, Scope, Store, StoreFault, StoredValue, Write};
+use postern_core::seal::Sealer;
+
+/// Enough for a year of hourly backups.
+pub(super) const MAX_CHECKPOINTS: usize = 10_000;
+
+/// The length of a checkpoint's random id in bytes.
+const CHECKPOINT_ID: usize = 16;
+
+/// Seals hashes of backups and journals, which proves that they are complete and of this portal.
+pub struct BackupSealer {
+    sealer: Arc<Sealer>,
+    entropy: Arc<dyn Entropy>,
+}
+
+impl BackupSealer {
+    /// Seals a hash, which [`Restorer::verifies`](super::Restorer::verifies).
+    pub fn seal(&self, hash: &[u8; 32]) -> Vec<u8> {
+        self.sealer.seal(&backup_seal(), hash, &*self.entropy)
+    }
+
+    /// Returns the ids of the master keys, the newest first.
+    pub fn master_keys(&self) -> Vec<String> {
+        self.sealer.ids()
+    }
+
+    /// Returns the number of the master key that a value is sealed with. `None` for other values, among them those that
+    /// are sealed with the API secret of a client.
+    pub fn master_key_of(&self, value: &StoredValue) -> Option<usize> {
+        match &value.content {
+            Content::Record(record, _) => self.sealer.position(&record.value),
+            Content::Log(newest_first, _) => newest_first.last().and_then(|oldest| self.sealer.position(oldest)),
+            Content::Attempts(..) | Content::Sum(_) => None,
+        }
+    }
+}
+
+impl Maintenance {
+    /// Returns all values that a backup contains, in pages and still encrypted, and their
+    /// [position](postern_core::port::Scan::position).
+    pub async fn backup(&self) -> Answer<(Option<u64>, impl Stream<Item = Answer<Vec<StoredValue>>> + use<>)> {
+        let now = self.backend.now();
+        // Backups of an emptied store would push the good ones out.
+        self.check_identity().await.map_err(|why| StoreFault(why.to_string()))?;
+        if self.store_emptied_at().is_some() || self.backend.store.load(&emptied(), now).await?.is_some() {
+            return Err(StoreFault("it was emptied, so it is not backed up: restore it first".to_owned()).into());
+        }
+        let last_commit = self.backend.store.scan(Scope::Everything, now).await?.position();
+        self.add_checkpoint(last_commit).await;
+        let scan = self.backend.store.scan(Scope::Everything, now).await?;
+        let position = scan.position();
+        let sealer = Arc::clone(&self.backend.records.sealer);
+        let pages = stream::try_unfold((scan, sealer), move |(mut scan, sealer)| async move {
+            let Some(mut values) = scan.next().await? else { return Ok(None) };
+            values.retain(|value| value.is_lasting(now) || is_account_data(&sealer, value));
+            Ok(Some((values, (scan, sealer))))
+        });
+        Ok((position, pages))
+    }
+
+    /// Distinguishes the store from all earlier copies of it. A failure is only logged, so that a full store can still
+    /// be opened and backed up.
+    pub async fn add_checkpoint(&self, last_commit: Option<u64>) {
+        let value = new_checkpoint(&*self.backend.entropy, last_commit);
+        let checkpoint = LogEntry { log: checkpoints(), value, most: MAX_CHECKPOINTS, ends: None };
+        figures::follow_up("backup checkpoint", self.backend.store.append(checkpoint, self.backend.now()).await);
+    }
+
+    /// Returns what seals the hashes of this portal's backups.
+    pub fn backup_sealer(&self) -> BackupSealer {
+        let records = &self.backend.records;
+        BackupSealer { sealer: Arc::clone(&records.sealer), entropy: Arc::clone(&records.entropy) }
+    }
+
+    /// Marks the store as moved, after a backup that is used elsewhere. No portal opens it any more.
+    pub async fn mark_moved(&self) -> Answer<()> {
+        let (store, now) = (&*self.backend.store, self.backend.now());
+        let mark = Write::new(identity_key("version"), Expect::Anything, MOVED.as_bytes().to_vec(), None);
+        store.write(mark, now).await?;
+        Ok(())
+    }
+}
+
+/// Returns a random id, followed by the number of the last commit before it if the store numbers them.
+pub(super) fn new_checkpoint(entropy: &dyn Entropy, position: Option<u64>) -> Vec<u8> {
+    let mut checkpoint = vec![0; CHECKPOINT_ID];
+    entropy.fill(&mut checkpoint);
+    checkpoint.extend(position.into_iter().flat_map(u64::to_be_bytes));
+    checkpoint
+}
+
+pub(super) fn position_before(checkpoint: &[u8]) -> Option<u64> {
+    checkpoint.get(CHECKPOINT_ID..)?.try_into().ok().map(u64::from_be_bytes)
+}
+
+/// The log of the states that this store descends from: a checkpoint for each backup, each restore, and each start of a
+/// portal on the embedded store.
+pub(super) fn checkpoints() -> Key {
+    identity_key("checkpoints")
+}
+
+/// The place under which hashes of backups are sealed.
+pub(super) fn backup_seal() -> Key {
+    identity_key("backup")
+}
+
+/// Returns whether a key is that of a holder or of an entry in an index of accounts.
+pub fn is_account_key(key: &Key) -> bool {
+    key.name() == HOLDER || key.name().starts_with("account-of-")
+}
+
+/// Returns whether a value is an account or an index entry. A backup contains them however soon they expire.
+fn is_account_data(sealer: &Sealer, StoredValue { key, content }: &StoredValue) -> bool {
+    match content {
+        Content::Record(record, _) if key.name() == HOLDER => {
+            records::open::<Holder>(sealer, key, &record.value).is_ok_and(|holder| holder.account.is_some())
+        }
+        _ => is_account_key(key),
+    }
+}
+
+/// Reverses [`Maintenance::mark_moved`].
+pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), StoreFault> {
+    let place = identity_key("version");
+    let found = store.load(&place, now).await?.filter(|found| found.value == MOVED.as_bytes());
+    let Some(found) = found else { return Ok(()) };
+    let version = STORE_VERSION.to_string().into_bytes();
+    store.write(Write::new(place, Expect::Revision(found.revision), version, None), now).await.map(drop)
+}

@@ -1,0 +1,93 @@
+//! The list of master keys that have sealed records. A portal that lacks one of them does not start.
+
+use std::time::Duration;
+
+use serde::{Deserialize, Serialize};
+
+use super::version::OpenError;
+use crate::backend::identity_key;
+use postern_core::model::{ADDRESS_RESTORE_PERIOD, Timestamp};
+use postern_core::port::{Expect, Key, Store, StoreFault, Write, WriteOutcome};
+use postern_core::rules::record_sizes;
+use postern_core::seal::Sealer;
+
+/// The usual grace period of older keys, for sessions, emails and their links, which are not sealed again. It is
+/// a day longer than the link that restores a replaced address.
+pub const OLDER_KEYS_LAST: Duration = Duration::from_hours(8 * 24);
+
+const _: () = assert!(OLDER_KEYS_LAST.as_secs() > ADDRESS_RESTORE_PERIOD.as_secs());
+
+/// The kinds of records that are sealed with the API secret of a client, by the first part of their names.
+const OF_CLIENTS: [&str; 4] = ["totp", "keys", "credential", "rotation"];
+
+pub(super) fn is_of_client(name: &str) -> bool {
+    OF_CLIENTS.contains(&name.split('/').next().unwrap_or(name))
+}
+
+/// Returns whether records and log entries with this name are sealed with a master key.
+pub(super) fn is_sealed_by_portal(name: &str) -> bool {
+    record_sizes::max_bytes(name).is_some() && !is_of_client(name)
+}
+
+/// A master key that sealed records.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct KeyInUse {
+    /// The id that every sealed record carries, in hexadecimal digits.
+    pub id: String,
+    /// When the last record that it sealed expires; `None` while it is in use.
+    pub until: Option<Timestamp>,
+}
+
+pub(super) fn place() -> Key {
+    identity_key("master-keys")
+}
+
+async fn load(store: &dyn Store, now: Timestamp) -> Result<(Vec<KeyInUse>, Expect), StoreFault> {
+    Ok(match store.load(&place(), now).await? {
+        Some(found) => (serde_json::from_slice(&found.value).unwrap_or_default(), Expect::Revision(found.revision)),
+        None => (Vec::new(), Expect::Absent),
+    })
+}
+
+/// Fails if a master key that is still in use is not among those of `sealer`.
+pub(super) async fn check_keys(store: &dyn Store, sealer: &Sealer, now: Timestamp) -> Result<(), OpenError> {
+    let (in_use, _) = load(store, now).await?;
+    let is_missing = |key: &KeyInUse| key.until.is_none_or(|until| now < until) && !sealer.ids().contains(&key.id);
+    let missing: Vec<String> = in_use.into_iter().filter(is_missing).map(|key| key.id).collect();
+    if missing.is_empty() { Ok(()) } else { Err(OpenError::MasterKeyMissing(missing.join(", "))) }
+}
+
+/// Changes the list of keys until no other instance interferes.
+pub(super) async fn update(
+    store: &dyn Store,
+    now: Timestamp,
+    change: impl Fn(&mut Vec<KeyInUse>) + Send,
+) -> Result<(), StoreFault> {
+    loop {
+        let (mut keys, expect) = load(store, now).await?;
+        let before = keys.clone();
+        change(&mut keys);
+        if keys == before {
+            return Ok(());
+        }
+        let value = serde_json::to_vec(&keys).unwrap_or_default();
+        if let WriteOutcome::Done(_) = store.write(Write::new(place(), expect, value, None), now).await? {
+            return Ok(());
+        }
+    }
+}
+
+/// Records that the newest key is in use. In a store that has no list yet, all given keys may have sealed records.
+pub(super) async fn register_newest(store: &dyn Store, sealer: &Sealer, now: Timestamp) -> Result<(), StoreFault> {
+    let ids = sealer.ids();
+    update(store, now, |keys| {
+        let in_use = if keys.is_empty() { &ids[..] } else { &ids[..1] };
+        for id in in_use {
+            match keys.iter_mut().find(|key| key.id == *id) {
+                Some(key) => key.until = None,
+                None => keys.push(KeyInUse { id: id.clone(), until: None }),
+            }
+        }
+    })
+    .await
+}

@@ -1,0 +1,227 @@
+//! Opens the store at start. Checks that it belongs to this portal, that its version is known, and that the master keys
+//! can decrypt it.
+
+use std::sync::Arc;
+use std::sync::atomic::AtomicI64;
+
+use data_encoding::HEXLOWER;
+use zeroize::Zeroize;
+
+use super::master_keys;
+use super::version::{OpenError, STORE_VERSION, check_version};
+use crate::backend::{Adapters, Backend, Settings, identity_key};
+use postern_core::engine::Records;
+use postern_core::model::{Secret, Timestamp};
+use postern_core::port::{Entropy, Expect, Key, LoadedRecord, Store, StoreFault, Write, WriteOutcome};
+use postern_core::seal::{LookupKey, MasterBytes, Sealer};
+
+const CANARY: &[u8] = b"a bird that sings";
+
+/// Opens a store, and initialises it if it is empty. A store that is refused is not modified.
+pub(crate) async fn open_store(
+    adapters: Adapters,
+    masters: &[MasterBytes],
+    settings: Settings,
+) -> Result<(Backend, StoreIdentity), OpenError> {
+    let sealer = Sealer::new(masters).ok_or(OpenError::NoMasterKey)?;
+    let (store, now) = (&*adapters.store, adapters.clock.now());
+    check(store, masters, settings.expected_store.as_deref(), now).await?;
+    let version_key = identity_key("version");
+    let version = load_or_create(store, &version_key, || STORE_VERSION.to_string().into_bytes(), now).await?.value;
+    // Another instance may have initialised the store since the check.
+    check_version(&version)?;
+    let canary = check_canary(&adapters, &sealer, now).await?;
+    let (lookup, lookup_record) = lookup_key(&adapters, &sealer, now).await?;
+    let identity = StoreIdentity::new([(version_key, version), canary, lookup_record], &lookup);
+    master_keys::register_newest(store, &sealer, now).await?;
+    let restored_at = restored_at(store, now).await?;
+    let Adapters { store, clock, entropy, heavy, .. } = adapters;
+    let records = Records { store: Arc::clone(&store), sealer: Arc::new(sealer), entropy: Arc::clone(&entropy) };
+    Ok((Backend { settings, store, clock, entropy, heavy, records, lookup, restored_at }, identity))
+}
+
+/// The key and the value of a record.
+type StoredRecord = (Key, Vec<u8>);
+
+/// Checks the canary, the first record that is sealed with the master key: if it cannot be decrypted, nothing can.
+async fn check_canary(adapters: &Adapters, sealer: &Sealer, now: Timestamp) -> Result<StoredRecord, OpenError> {
+    let place = identity_key("canary");
+    let canary =
+        load_or_create(&*adapters.store, &place, || sealer.seal(&place, CANARY, &*adapters.entropy), now).await?;
+    match sealer.open(&place, &canary.value) {
+        Ok(song) if song.as_slice() == CANARY => {
+            let value = reseal(adapters, sealer, &place, canary, now).await?;
+            Ok((place, value))
+        }
+        _ => Err(OpenError::WrongMasterKey),
+    }
+}
+
+/// Loads the lookup key, or creates it at the first start. It never changes, because all indexes and keyed hashes
+/// depend on it.
+async fn lookup_key(
+    adapters: &Adapters,
+    sealer: &Sealer,
+    now: Timestamp,
+) -> Result<(LookupKey, StoredRecord), OpenError> {
+    let place = identity_key("lookup-key");
+    let make = || {
+        let mut bytes = [0; 32];
+        adapters.entropy.fill(&mut bytes);
+        let sealed = sealer.seal(&place, &bytes, &*adapters.entropy);
+        bytes.zeroize();
+        sealed
+    };
+    let stored = load_or_create(&*adapters.store, &place, make, now).await?;
+    let lookup = open_lookup_key(sealer, &place, &stored.value).ok_or(OpenError::WrongMasterKey)?;
+    let value = reseal(adapters, sealer, &place, stored, now).await?;
+    Ok((lookup, (place, value)))
+}
+
+fn open_lookup_key(sealer: &Sealer, place: &Key, sealed: &[u8]) -> Option<LookupKey> {
+    let bytes: [u8; 32] = sealer.open(place, sealed).ok()?.as_slice().try_into().ok()?;
+    Some(LookupKey::new(Secret::new(bytes)))
+}
+
+/// Returns the record at `key`, or writes what `make` returns. If several instances start at once, one of them writes.
+async fn load_or_create(
+    store: &dyn Store,
+    key: &Key,
+    make: impl Fn() -> Vec<u8>,
+    now: Timestamp,
+) -> Result<LoadedRecord, StoreFault> {
+    loop {
+        if let Some(stored) = store.load(key, now).await? {
+            return Ok(stored);
+        }
+        store.write(Write::new(key.clone(), Expect::Absent, make(), None), now).await?;
+    }
+}
+
+/// Seals an identity record with the newest master key if an earlier one was used, and returns its value. A conflict is
+/// ignored, because another instance has then done the same.
+async fn reseal(
+    adapters: &Adapters,
+    sealer: &Sealer,
+    place: &Key,
+    stored: LoadedRecord,
+    now: Timestamp,
+) -> Result<Vec<u8>, OpenError> {
+    if sealer.is_newest(&stored.value) {
+        return Ok(stored.value);
+    }
+    let Ok(plain) = sealer.open(place, &stored.value) else { return Err(OpenError::WrongMasterKey) };
+    let sealed = sealer.seal(place, &plain, &*adapters.entropy);
+    let write = Write::new(place.clone(), Expect::Revision(stored.revision), sealed.clone(), None);
+    let (WriteOutcome::Done(_) | WriteOutcome::Conflict) = adapters.store.write(write, now).await?;
+    Ok(sealed)
+}
+
+/// The state of a store that can be opened.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Checked {
+    /// No portal has used it yet, or the first start was interrupted.
+    Empty,
+    /// The master keys open it.
+    Opens { identity: String },
+}
+
+/// Checks a store before it is opened. `expected` is the identity of the store that was in use before, if that is known.
+///
+/// Fails if the store has another version, has lost a record that identifies it, is not the expected one, or was sealed
+/// with another master key.
+pub async fn check(
+    store: &dyn Store,
+    masters: &[MasterBytes],
+    expected: Option<&str>,
+    now: Timestamp,
+) -> Result<Checked, OpenError> {
+    if let Some(stamp) = store.load(&identity_key("version"), now).await? {
+        check_version(&stamp.value)?;
+    }
+    let mut found = load_identity(store, now).await?;
+    if found.is_err() {
+        if let Some(expected) = expected {
+            return Err(OpenError::StoreEmptied(expected.to_owned()));
+        }
+        let of_first_start = IDENTITY.into_iter().map(identity_key).chain([master_keys::place()]);
+        if store.is_vacant(&of_first_start.collect::<Vec<_>>(), now).await? {
+            return Ok(Checked::Empty);
+        }
+        // Another instance may have created them in the meantime. Creating them anew beside other data would give every
+        // address a second account.
+        found = load_identity(store, now).await?;
+    }
+    let [_, canary, lookup] = found.map_err(|missing| OpenError::IdentityLost(missing.to_owned()))?;
+    let sealer = Sealer::new(masters).ok_or(OpenError::NoMasterKey)?;
+    let lookup = open_lookup_key(&sealer, &identity_key("lookup-key"), &lookup);
+    let Some(lookup) = lookup.filter(|_| is_canary(&sealer, &canary)) else { return Err(OpenError::WrongMasterKey) };
+    master_keys::check_keys(store, &sealer, now).await?;
+    let identity = identity_text(&lookup);
+    match expected {
+        Some(expected) if expected != identity => {
+            Err(OpenError::OtherStore { expected: expected.to_owned(), found: identity })
+        }
+        _ => Ok(Checked::Opens { identity }),
+    }
+}
+
+/// Loads the records that identify a store, or returns the name of the first one that is missing.
+async fn load_identity(store: &dyn Store, now: Timestamp) -> Result<Result<[Vec<u8>; 3], &'static str>, StoreFault> {
+    let mut records = [const { Vec::new() }; 3];
+    for (name, record) in IDENTITY.into_iter().zip(&mut records) {
+        match store.load(&identity_key(name), now).await? {
+            Some(stored) => *record = stored.value,
+            None => return Ok(Err(name)),
+        }
+    }
+    Ok(Ok(records))
+}
+
+/// Returns a sealed text that proves possession of the master key to `Maintenance::opens_canary`; `None` without a master
+/// key.
+pub fn seal_canary(masters: &[MasterBytes], entropy: &dyn Entropy) -> Option<Vec<u8>> {
+    Sealer::new(masters).map(|sealer| sealer.seal(&identity_key("canary"), CANARY, entropy))
+}
+
+pub(super) fn is_canary(sealer: &Sealer, sealed: &[u8]) -> bool {
+    sealer.open(&identity_key("canary"), sealed).is_ok_and(|song| song.as_slice() == CANARY)
+}
+
+/// The records that identify the store of a portal.
+const IDENTITY: [&str; 3] = ["version", "canary", "lookup-key"];
+
+/// Returns a text that identifies a store. It is not secret.
+fn identity_text(lookup: &LookupKey) -> String {
+    HEXLOWER.encode(&lookup.hash("store identity", &[])[..8])
+}
+
+/// The identity records of the store that was opened.
+pub(crate) struct StoreIdentity {
+    pub(super) records: [(Key, Vec<u8>); 3],
+    text: String,
+    /// When a loss was last noticed, in milliseconds since 1970; 0: never.
+    pub(super) lost_at: AtomicI64,
+}
+
+impl StoreIdentity {
+    pub(super) fn new(records: [(Key, Vec<u8>); 3], lookup: &LookupKey) -> Self {
+        Self { records, text: identity_text(lookup), lost_at: AtomicI64::new(0) }
+    }
+
+    pub(super) fn text(&self) -> &str {
+        &self.text
+    }
+}
+
+/// The record that exists while codes from before a restore could be accepted again.
+pub(super) fn restored() -> Key {
+    identity_key("restored")
+}
+
+/// Returns when the store was restored, if that was within the last minutes.
+async fn restored_at(store: &dyn Store, now: Timestamp) -> Result<Option<Timestamp>, StoreFault> {
+    let found = store.load(&restored(), now).await?;
+    let millis = found.and_then(|found| String::from_utf8_lossy(&found.value).parse().ok());
+    Ok(millis.map(Timestamp::from_millis))
+}

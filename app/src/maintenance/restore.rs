@@ -1,0 +1,527 @@
+//! Restores a backup without undoing revocations.
+//!
+//! If the store that is replaced contains the backup's checkpoint, it is newer than the backup, and each of its readable
+//! values wins. The backup supplies whatever that store has lost. A store without the checkpoint, such as a standby
+//! copy or a Redis that was emptied, must not be replaced if it is in use.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::stream::{self, StreamExt as _, TryStreamExt as _};
+
+use super::backup::{MAX_CHECKPOINTS, backup_seal, checkpoints, new_checkpoint, position_before};
+use super::master_keys;
+use super::open::restored;
+use super::service::Maintenance;
+use super::version::{MOVED, RESTORING, STORE_VERSION};
+use crate::backend::{CODES_LAST, WRITES_AT_ONCE, identity_key};
+use crate::holders::keys::{HOLDER, deletions};
+use crate::holders::{DELETIONS, FactorMethod, address_of, language_of};
+use crate::letter;
+use crate::words::language;
+use postern_core::engine::{Answer, InternalError, records};
+use postern_core::factor::{Factor, Factors};
+use postern_core::model::{Holder, MailAddress, Timestamp};
+use postern_core::port::{
+    Content, Entropy, Expect, Key, Lane, LogEntry, PORTAL_SLOT, Scope, Store, StoreFault, StoredValue, Tally, Write,
+};
+use postern_core::seal::{MasterBytes, Sealer};
+
+/// The commit numbers of two different stores are further apart than this, because each starts at a random number.
+pub const SAME_STORE: u64 = 1 << 40;
+
+/// After this time the file of a move counts as an ordinary backup, because it has probably been restored before.
+const MOVE_PERIOD: Duration = Duration::from_hours(24);
+
+/// How many values are written at once.
+const PAGE: usize = 1_000;
+
+/// The name of a vault's main record, and the slot of the values that all vaults share.
+const VAULT: &str = "vault";
+
+const ALL_VAULTS: &str = "vaults";
+
+/// Returns the keys of the pages that a vault's record refers to, or `None` if the record is unreadable.
+type VaultPages = fn(&Sealer, &Key, &[u8]) -> Option<Vec<Key>>;
+
+/// The contents of a backup, with its journal applied.
+#[derive(Clone, Debug)]
+pub struct Snapshot {
+    pub values: Vec<StoredValue>,
+    /// The time up to which it contains all changes.
+    pub as_of: Timestamp,
+    /// The number of its last commit, if the store numbers them.
+    pub position: Option<u64>,
+    /// Whether the store was closed for a move, so that nothing changed afterwards.
+    pub is_move: bool,
+    /// Whether its vaults replace those of a newer store.
+    pub rolls_back_vaults: bool,
+}
+
+impl Snapshot {
+    /// Replaces the vaults with those of an earlier snapshot. Vaults grant no access, so no revocation is undone.
+    pub fn take_vaults_from(&mut self, earlier: Self) {
+        self.rolls_back_vaults = true;
+        self.values.retain(|value| !is_vault_data(&value.key));
+        self.values.extend(earlier.values.into_iter().filter(|value| is_vault_data(&value.key)));
+    }
+}
+
+/// Describes where the restored data comes from.
+#[derive(Clone, Debug, Default)]
+pub struct RestoreReport {
+    /// The restore completes a move, so nothing is lost or voided.
+    pub is_move: bool,
+    /// The replaced store is newer than the snapshot, and its values were kept.
+    pub used_newer_store: bool,
+    /// The replaced store has accounts, vaults or API keys, but does not continue the snapshot. Writing destroys them.
+    pub has_diverged: bool,
+    pub accounts_from_newer_store: usize,
+    /// The accounts whose changes after the snapshot are lost.
+    pub accounts_from_backup: Vec<MailAddress>,
+    pub vaults_from_newer_store: usize,
+    pub vaults_from_backup: usize,
+    /// The number of other records whose changes after the snapshot are lost, by kind. Excludes vaults.
+    pub records_from_backup: BTreeMap<String, usize>,
+    /// The number of records that are left out because they were deleted or expired after the snapshot.
+    pub deleted_records: usize,
+    /// What could not be read. The operator has to accept these losses.
+    pub problems: BTreeSet<String>,
+}
+
+/// Values of different kinds can have the same key.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum ValueKind {
+    Record,
+    Attempts,
+    Log,
+    Sum,
+}
+
+type Values = BTreeMap<(Key, ValueKind), Content>;
+
+/// The state of merging a snapshot with the store that it replaces.
+struct Merge {
+    /// The values of the snapshot that the newer store has neither replaced nor deleted.
+    backup: Values,
+    /// The values that are ready to be written.
+    merged: Values,
+    deleted_accounts: Vec<Vec<u8>>,
+    checkpoints: Vec<Vec<u8>>,
+    /// The last commit of the snapshot, or of the newer store once that is used.
+    position: Option<u64>,
+    report: RestoreReport,
+}
+
+impl Merge {
+    /// Returns whether a store with these checkpoints and this last commit contains all changes of the snapshot.
+    fn is_continued_by(&self, history: &[Vec<u8>], last_commit: Option<u64>) -> bool {
+        let Some(index) = history.iter().position(|entry| Some(entry) == self.checkpoints.first()) else {
+            return false;
+        };
+        // The journal extends a snapshot beyond its checkpoint, and the store may have branched off in between.
+        let reached = history[..index].last().map_or(last_commit, |next| position_before(next));
+        self.position.is_none_or(|position| reached.is_some_and(|reached| reached.wrapping_sub(position) < SAME_STORE))
+    }
+
+    fn drop_deleted_accounts(&mut self) {
+        let slots: BTreeSet<_> = self.deleted_accounts.iter().map(Vec::as_slice).collect();
+        for values in [&mut self.backup, &mut self.merged] {
+            let removed = values.extract_if(.., |(key, _), _| slots.contains(key.slot().as_bytes()));
+            self.report.deleted_records += removed.filter(|((_, kind), _)| *kind == ValueKind::Record).count();
+        }
+    }
+}
+
+/// Decides what a restored store contains.
+pub struct Restorer {
+    sealer: Sealer,
+    entropy: Arc<dyn Entropy>,
+    factors: Factors,
+    vault_pages: VaultPages,
+    now: Timestamp,
+}
+
+impl Restorer {
+    /// The newest version of the stored data that can be restored.
+    pub const STORE_VERSION: u32 = STORE_VERSION;
+
+    /// Returns `None` if there is no master key.
+    pub fn new(
+        masters: &[MasterBytes],
+        entropy: Arc<dyn Entropy>,
+        methods: &[Arc<dyn FactorMethod>],
+        vault_pages: VaultPages,
+        now: Timestamp,
+    ) -> Option<Self> {
+        let factors = Factors::new(methods.iter().map(|method| -> Arc<dyn Factor> { Arc::clone(method) as _ }));
+        Some(Self { sealer: Sealer::new(masters)?, entropy, factors, vault_pages, now })
+    }
+
+    /// Returns whether a portal with one of the master keys sealed this hash of a backup.
+    pub fn verifies(&self, hash: &[u8; 32], sealed: &[u8]) -> bool {
+        self.sealer.open(&backup_seal(), sealed).is_ok_and(|sealed| sealed.as_slice() == hash)
+    }
+
+    /// Merges a snapshot with the store that it replaces, if there is one. Writes nothing.
+    pub async fn plan(&self, snapshot: Snapshot, replaced: Option<&dyn Store>) -> RestorePlan {
+        let age = snapshot.as_of.until(self.now);
+        let mut backup: Values = snapshot.values.into_iter().map(map_entry).collect();
+        // These are written anew. Unused vaults are counted from the restore.
+        let obsolete = [identity_key("version"), master_keys::place(), Key::new(ALL_VAULTS, "unused-began")];
+        backup.retain(|(key, _), _| !obsolete.contains(key));
+        let mut merge = Merge {
+            deleted_accounts: take_log(&mut backup, deletions()),
+            checkpoints: take_log(&mut backup, checkpoints()),
+            backup,
+            merged: Values::new(),
+            position: snapshot.position,
+            report: RestoreReport { is_move: snapshot.is_move && age < MOVE_PERIOD, ..RestoreReport::default() },
+        };
+        if let Some(replaced) = replaced
+            && let Err(fault) = self.carry_over(&mut merge, replaced, !snapshot.rolls_back_vaults).await
+        {
+            merge.report.is_move = false;
+            merge.report.problems.insert(format!("the store that is replaced cannot be read completely: {fault}"));
+        }
+        merge.drop_deleted_accounts();
+        let Merge { backup, mut merged, deleted_accounts, checkpoints: mut history, position, mut report } = merge;
+        history.insert(0, new_checkpoint(&*self.entropy, position));
+        for ((key, kind), mut content) in backup {
+            match self.prepare(&key, &mut content, !report.is_move) {
+                Ok(Some(address)) => report.accounts_from_backup.push(address),
+                Ok(None) if kind == ValueKind::Record && is_carried_over(&key) => {
+                    *report.records_from_backup.entry(record_kind(&key).to_owned()).or_default() += 1;
+                }
+                Ok(None) => report.vaults_from_backup += usize::from(key.name() == VAULT),
+                Err(fault) => {
+                    report.problems.insert(format!("{fault}. Give all master keys that were in use (master_key)"));
+                    continue;
+                }
+            }
+            // Use after the backup would have extended the lifetime, and is unknown.
+            if let Content::Record(_, Some(ends)) = &mut content {
+                *ends = *ends + age;
+            }
+            merged.insert((key, kind), content);
+        }
+        merged.insert((deletions(), ValueKind::Log), Content::Log(deleted_accounts, Some(self.now + DELETIONS.0)));
+        merged.insert((checkpoints(), ValueKind::Log), Content::Log(history, None));
+        RestorePlan { values: merged, report, now: self.now }
+    }
+
+    async fn carry_over(&self, merge: &mut Merge, store: &dyn Store, with_vaults: bool) -> Result<(), StoreFault> {
+        let mut deleted = store.recent(&deletions(), DELETIONS.1, self.now).await?;
+        prepend_missing(&mut deleted, std::mem::take(&mut merge.deleted_accounts));
+        merge.deleted_accounts = deleted;
+        merge.drop_deleted_accounts();
+
+        let version = store.load(&identity_key("version"), self.now).await?;
+        let version = version.map(|found| String::from_utf8_lossy(&found.value).into_owned()).unwrap_or_default();
+        let is_closed = [MOVED, RESTORING].contains(&version.as_str());
+        merge.report.is_move &= is_closed;
+        let mut scan = store.scan(Scope::Everything, self.now).await?;
+        // Restores append without trimming the log.
+        let history = store.recent(&checkpoints(), 2 * MAX_CHECKPOINTS, self.now).await?;
+        if !merge.is_continued_by(&history, scan.position()) {
+            // Nothing has changed in a closed store since its last checkpoint.
+            let is_superseded = is_closed && history.first().is_none_or(|last| merge.checkpoints.contains(last));
+            while !is_superseded && let Some(values) = scan.next().await? {
+                merge.report.has_diverged |= values.iter().any(|value| self.is_user_data(value));
+            }
+            return Ok(());
+        }
+        if version.parse::<u32>().is_ok_and(|version| version > STORE_VERSION) {
+            return Ok(());
+        }
+        (merge.checkpoints, merge.position, merge.report.used_newer_store) = (history, scan.position(), true);
+        if let Err(error) = master_keys::check_keys(store, &self.sealer, self.now).await {
+            merge.report.problems.insert(error.to_string());
+        }
+        let mut vaults = BTreeMap::<String, Values>::new();
+        while let Some(values) = scan.next().await? {
+            for value in values {
+                if is_carried_over(&value.key) {
+                    self.keep_newer(merge, value);
+                } else if with_vaults && is_vault_data(&value.key) {
+                    vaults.entry(value.key.slot().to_owned()).or_default().extend([map_entry(value)]);
+                }
+            }
+        }
+        self.keep_newer_vaults(merge, vaults);
+        self.drop_deleted(merge, store, with_vaults).await;
+        Ok(())
+    }
+
+    /// Keeps each vault whose record and pages are all readable. `vaults` has the newer store's values by slot.
+    fn keep_newer_vaults(&self, merge: &mut Merge, vaults: BTreeMap<String, Values>) {
+        let mut kept = BTreeSet::new();
+        for (slot, mut values) in vaults {
+            let id = (Key::new(&slot, VAULT), ValueKind::Record);
+            if slot == ALL_VAULTS {
+                // Only the total weight. Without the time of the last count, the portal counts it again.
+                values.retain(|(_, kind), _| *kind == ValueKind::Sum);
+            } else if self.is_intact_vault(&id.0, &values) {
+                merge.report.vaults_from_newer_store += 1;
+            } else {
+                if values.contains_key(&id) && !merge.backup.contains_key(&id) {
+                    merge.report.problems.insert("a vault is damaged, and the backup has no copy of it".to_owned());
+                }
+                continue;
+            }
+            merge.merged.extend(values);
+            kept.insert(slot);
+        }
+        merge.backup.retain(|(key, _), _| !(is_vault_data(key) && kept.contains(key.slot())));
+    }
+
+    fn is_intact_vault(&self, vault: &Key, values: &Values) -> bool {
+        let readable = |key: &Key| match values.get(&(key.clone(), ValueKind::Record)) {
+            Some(Content::Record(record, _)) if self.sealer.open(key, &record.value).is_ok() => Some(record),
+            _ => None,
+        };
+        let pages = readable(vault).and_then(|record| (self.vault_pages)(&self.sealer, vault, &record.value));
+        pages.is_some_and(|pages| pages.iter().all(|page| readable(page).is_some()))
+    }
+
+    /// Returns whether a value is a vault, an API key or an account, even one that is sealed with another master key.
+    fn is_user_data(&self, StoredValue { key, content }: &StoredValue) -> bool {
+        match content {
+            Content::Record(record, _) if key.name() == HOLDER => {
+                !records::open::<Holder>(&self.sealer, key, &record.value).is_ok_and(|holder| holder.account.is_none())
+            }
+            _ => matches!(key.name(), VAULT | "client"),
+        }
+    }
+
+    fn keep_newer(&self, merge: &mut Merge, value: StoredValue) {
+        let is_lasting = value.is_lasting(self.now);
+        let (id, mut content) = map_entry(value);
+        let is_in_backup = merge.backup.contains_key(&id);
+        match self.prepare(&id.0, &mut content, false) {
+            Ok(address) if is_lasting || is_in_backup || address.is_some() => {
+                merge.backup.remove(&id);
+                // A scan may return a value twice.
+                let is_new = merge.merged.insert(id, content).is_none();
+                merge.report.accounts_from_newer_store += usize::from(is_new && address.is_some());
+            }
+            Err(fault) if is_lasting && !is_in_backup => {
+                merge.report.problems.insert(format!("{fault}, and the backup has no copy of it"));
+            }
+            _ => {}
+        }
+    }
+
+    /// Drops the backup's values that were deleted in the newer store, or expired there.
+    ///
+    /// Only accounts leave a trace when they are deleted. If one is missing without that trace, the store has lost data,
+    /// and the absence of other values does not prove that they were deleted.
+    async fn drop_deleted(&self, merge: &mut Merge, store: &dyn Store, with_vaults: bool) {
+        let is_merged = |key: &Key| is_carried_over(key) || (with_vaults && record_kind(key) == VAULT);
+        let mut absent = Vec::new();
+        for (id @ (key, _), content) in merge.backup.iter().filter(|((key, _), _)| is_merged(key)) {
+            match content {
+                Content::Record(_, ends) => {
+                    // Pages are dropped only together with their vault.
+                    let owner = if is_vault_data(key) { Key::new(key.slot(), VAULT) } else { key.clone() };
+                    // The scan skips damaged records, whereas loading one fails.
+                    if !matches!(store.load(&owner, self.now).await, Ok(None)) {
+                        continue;
+                    }
+                    if key.name() == HOLDER && ends.is_none_or(|ends| ends > self.now) {
+                        return;
+                    }
+                    absent.push(id.clone());
+                }
+                Content::Attempts(..) | Content::Sum(_) => absent.push(id.clone()),
+                Content::Log(..) => {}
+            }
+        }
+        for id in &absent {
+            merge.backup.remove(id);
+            merge.report.deleted_records += usize::from(id.1 == ValueKind::Record);
+        }
+    }
+
+    /// Checks that a value is readable. If it is an account, ends its sessions and returns its address.
+    fn prepare(&self, key: &Key, content: &mut Content, is_stale: bool) -> Result<Option<MailAddress>, InternalError> {
+        let sealed = match content {
+            Content::Record(record, _) if key.name() == HOLDER => {
+                let mut holder = records::open::<Holder>(&self.sealer, key, &record.value)?;
+                holder.sessions.clear();
+                if let Some(account) = &mut holder.account {
+                    account.end_sign_ins();
+                }
+                if is_stale {
+                    self.renew_holder(&mut holder)?;
+                }
+                record.value = records::seal(&self.sealer, key, &holder, &*self.entropy)?;
+                return Ok(holder.account.as_ref().and(address_of(&holder)?));
+            }
+            Content::Record(record, _) => std::slice::from_ref(&record.value),
+            Content::Log(entries, _) => entries.as_slice(),
+            Content::Attempts(..) | Content::Sum(_) => &[],
+        };
+        if master_keys::is_sealed_by_portal(key.name())
+            && let Some(why) = sealed.iter().find_map(|sealed| self.sealer.open(key, sealed).err())
+        {
+            return Err(InternalError::Unreadable { place: record_kind(key).to_owned(), why: why.to_string() });
+        }
+        Ok(None)
+    }
+
+    /// Prepares an account that is taken from the backup: voids what may have been used or revoked since.
+    fn renew_holder(&self, holder: &mut Holder) -> Result<(), InternalError> {
+        if let Some(account) = &mut holder.account {
+            account.forget_devices();
+            account.app_passwords.clear();
+            account.recovery_link = None;
+        }
+        let suspended = holder.account.iter_mut().flat_map(|account| &mut account.suspended);
+        for record in holder.factors.iter_mut().chain(suspended) {
+            if let Some(factor) = self.factors.of(&record.kind) {
+                record.state = factor.after_restore(&record.state, self.now)?;
+            }
+        }
+        Ok(())
+    }
+}
+
+/// The contents of a restored store.
+pub struct RestorePlan {
+    values: Values,
+    pub report: RestoreReport,
+    now: Timestamp,
+}
+
+impl RestorePlan {
+    /// Makes a store contain exactly the planned values. Call [`Maintenance::complete_restore`] afterwards.
+    ///
+    /// The store is empty or is the one that is replaced. Records that are carried over are never deleted from it, so an
+    /// interrupted restore can be repeated. No portal opens the store until the last write.
+    pub async fn write(self, store: &dyn Store) -> Result<RestoreReport, StoreFault> {
+        let Self { mut values, report, now } = self;
+        let version = identity_key("version");
+        if !report.used_newer_store {
+            // A repeated restore must not mistake the partly overwritten store for a newer one.
+            clear_log(store, checkpoints(), now).await?;
+        }
+        store.write(Write::new(version.clone(), Expect::Anything, RESTORING.into(), None), now).await?;
+        let (mut scan, mut seen) = (store.scan(Scope::Everything, now).await?, BTreeSet::new());
+        while let Some(page) = scan.next().await? {
+            for (id, existing) in page.into_iter().filter(|value| value.key != version).map(map_entry) {
+                if seen.insert(id.clone()) {
+                    reconcile(store, id.0.clone(), existing, values.get_mut(&id), now).await?;
+                }
+            }
+        }
+        drop(scan);
+        // A repeated restore relies on this order: accounts that are still missing show that other values are too, and
+        // the checkpoints are there only when everything else is.
+        let history: Values = values.extract_if(.., |(key, _), _| *key == checkpoints()).collect();
+        let accounts: Values = values.extract_if(.., |(key, _), _| key.name() == HOLDER).collect();
+        for stage in [values, accounts, history] {
+            let mut stage = stage.into_iter().map(|((key, _), content)| StoredValue { key, content });
+            while stage.len() > 0 {
+                store.import(stage.by_ref().take(PAGE).collect(), now).await?;
+            }
+        }
+        if !report.is_move {
+            let at = now.as_millis().to_string().into_bytes();
+            store.write(Write::new(restored(), Expect::Anything, at, Some(now + CODES_LAST)), now).await?;
+        }
+        store.write(Write::new(version, Expect::Anything, STORE_VERSION.to_string().into_bytes(), None), now).await?;
+        Ok(report)
+    }
+}
+
+impl Maintenance {
+    /// Adds missing index entries to a restored store and, except after a move, queues an email to every account.
+    /// `as_of` is the time of the snapshot.
+    pub async fn complete_restore(&self, report: &RestoreReport, as_of: Timestamp) -> Answer<()> {
+        self.holders.index.repair().await?;
+        if report.is_move {
+            return Ok(());
+        }
+        let now = self.backend.now();
+        let mut scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
+        while let Some(values) = scan.next().await? {
+            let queued = stream::iter(values).map(|value| self.notify_of_restore(value, as_of, now));
+            queued.buffer_unordered(WRITES_AT_ONCE).try_collect::<()>().await?;
+        }
+        Ok(())
+    }
+
+    async fn notify_of_restore(&self, value: StoredValue, as_of: Timestamp, now: Timestamp) -> Answer<()> {
+        let Some(holder) = self.backend.records.open_scanned::<Holder>(&value)? else { return Ok(()) };
+        let Some(to) = holder.account.as_ref().and(address_of(&holder)?) else { return Ok(()) };
+        let email = language::write_in(language_of(&holder), || letter::restored(self.emails.sender(), to, as_of, now));
+        Ok(self.emails.enqueue(Lane::Bulk, &email).await?)
+    }
+}
+
+fn map_entry(StoredValue { key, content }: StoredValue) -> ((Key, ValueKind), Content) {
+    let kind = match content {
+        Content::Record(..) => ValueKind::Record,
+        Content::Attempts(..) => ValueKind::Attempts,
+        Content::Log(..) => ValueKind::Log,
+        Content::Sum(_) => ValueKind::Sum,
+    };
+    ((key, kind), content)
+}
+
+fn record_kind(key: &Key) -> &str {
+    key.name().split('/').next().unwrap_or_default()
+}
+
+fn is_vault_data(key: &Key) -> bool {
+    key.slot() == ALL_VAULTS || matches!(record_kind(key), VAULT | "vault-opened")
+}
+
+/// Returns whether the newer store's value replaces the backup's. New kinds of record are carried over by default.
+/// Vaults are not carried over value by value, but each as a whole.
+fn is_carried_over(key: &Key) -> bool {
+    key.slot() != PORTAL_SLOT && !is_vault_data(key)
+}
+
+fn take_log(values: &mut Values, key: Key) -> Vec<Vec<u8>> {
+    match values.remove(&(key, ValueKind::Log)) {
+        Some(Content::Log(entries, _)) => entries,
+        _ => Vec::new(),
+    }
+}
+
+/// Puts the entries that `log` lacks in front of it.
+fn prepend_missing(log: &mut Vec<Vec<u8>>, entries: impl IntoIterator<Item = Vec<u8>>) {
+    let mut known: BTreeSet<_> = log.iter().cloned().collect();
+    log.splice(..0, entries.into_iter().filter(|entry| known.insert(entry.clone())));
+}
+
+/// Removes an existing value unless importing the planned one overwrites it. Importing a log appends, so entries that
+/// the store already has are removed from the plan.
+async fn reconcile(
+    store: &dyn Store,
+    key: Key,
+    existing: Content,
+    planned: Option<&mut Content>,
+    now: Timestamp,
+) -> Result<(), StoreFault> {
+    match (existing, planned) {
+        (Content::Log(existing, _), Some(Content::Log(planned, _))) if planned.ends_with(&existing) => {
+            planned.truncate(planned.len() - existing.len());
+            Ok(())
+        }
+        (Content::Log(..), _) => clear_log(store, key, now).await,
+        (_, Some(_)) => Ok(()),
+        (Content::Record(..), None) => store.delete(&key, Expect::Anything, now).await.map(drop),
+        (Content::Attempts(..), None) => store.reset_attempts(&key).await,
+        (Content::Sum(sum), None) => {
+            store.tally(&Tally { key, by: 0_i64.saturating_sub_unsigned(sum), most: u64::MAX }).await.map(drop)
+        }
+    }
+}
+
+async fn clear_log(store: &dyn Store, log: Key, now: Timestamp) -> Result<(), StoreFault> {
+    store.append(LogEntry { log, value: Vec::new(), most: 1, ends: Some(now) }, now).await
+}

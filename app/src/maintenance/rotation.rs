@@ -1,0 +1,124 @@
+//! Master key rotation: seals all records with the newest key.
+
+use std::time::Duration;
+
+use futures::stream::{self, Stream, StreamExt as _, TryStreamExt as _};
+use serde::{Deserialize, Serialize};
+
+use super::master_keys::{KeyInUse, is_of_client, is_sealed_by_portal, update};
+use super::service::Maintenance;
+use crate::backend::WRITES_AT_ONCE;
+use postern_core::engine::{Answer, InternalError};
+use postern_core::model::Timestamp;
+use postern_core::port::{Content, Expect, Key, LoadedRecord, Scope, StoredValue, Write, WriteOutcome};
+use postern_core::seal::KeyAge;
+
+/// What a part of a rotation did.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Resealed {
+    /// Records and logs that were sealed again.
+    pub changed: u64,
+    /// Those that the newest key had sealed already.
+    pub newest: u64,
+    /// Those that are sealed with the API secret of a client, which only a rotation of that key changes.
+    pub of_clients: u64,
+    /// Those that changed meanwhile. Another pass finds them.
+    pub contended: u64,
+    /// Those that none of the portal's keys opens.
+    pub unreadable: u64,
+}
+
+impl std::ops::AddAssign for Resealed {
+    fn add_assign(&mut self, more: Self) {
+        self.changed += more.changed;
+        self.newest += more.newest;
+        self.of_clients += more.of_clients;
+        self.contended += more.contended;
+        self.unreadable += more.unreadable;
+    }
+}
+
+impl Maintenance {
+    /// Seals all records with the newest master key, page by page. Requests are served meanwhile. An interrupted
+    /// rotation continues where it ended, because records that are sealed already are left as they are.
+    ///
+    /// Skips records that expire within `grace`, the time for which the older keys are kept.
+    pub async fn reseal(&self, grace: Duration) -> Answer<impl Stream<Item = Answer<Resealed>>> {
+        let scan = self.backend.store.scan(Scope::Everything, self.backend.now()).await?;
+        Ok(stream::try_unfold(scan, move |mut scan| async move {
+            let Some(values) = scan.next().await? else { return Ok(None) };
+            let mut resealed =
+                stream::iter(values).map(|value| self.reseal_one(value, grace)).buffer_unordered(WRITES_AT_ONCE);
+            let mut done = Resealed::default();
+            while let Some(one) = resealed.try_next().await? {
+                done += one;
+            }
+            Ok(Some((done, scan)))
+        }))
+    }
+
+    /// Records that the older keys are not needed after `grace`.
+    pub async fn retire_older_keys(&self, grace: Duration) -> Answer<()> {
+        let (store, now) = (&*self.backend.store, self.backend.now());
+        let newest = self.backend.records.sealer.ids().swap_remove(0);
+        let retire = |keys: &mut Vec<KeyInUse>| {
+            for key in keys.iter_mut().filter(|key| key.id != newest) {
+                key.until = Some(key.until.map_or(now + grace, |until| until.min(now + grace)));
+            }
+            keys.retain(|key| key.until.is_none_or(|until| now < until));
+        };
+        Ok(update(store, now, retire).await?)
+    }
+
+    async fn reseal_one(&self, value: StoredValue, grace: Duration) -> Result<Resealed, InternalError> {
+        let mut done = Resealed::default();
+        let StoredValue { key, content } = value;
+        let (sealed, ends) = match &content {
+            Content::Record(record, ends) => (&record.value, *ends),
+            // One entry that an older key has sealed is enough.
+            Content::Log(entries, ends) => {
+                let is_newest = |entry: &&Vec<u8>| self.backend.records.sealer.is_newest(entry);
+                match entries.iter().find(|entry| !is_newest(entry)).or(entries.first()) {
+                    Some(entry) => (entry, *ends),
+                    None => return Ok(done),
+                }
+            }
+            Content::Attempts(..) | Content::Sum(_) => return Ok(done),
+        };
+        let now = self.backend.now();
+        let is_sealed = is_sealed_by_portal(key.name()) || is_of_client(key.name());
+        if !is_sealed || ends.is_some_and(|ends| ends <= now + grace) {
+            return Ok(done);
+        }
+        match self.backend.records.sealer.age(sealed) {
+            KeyAge::Newest => done.newest += 1,
+            KeyAge::Older => match self.reseal_content(&key, content, now).await {
+                Ok(true) => done.changed += 1,
+                Ok(false) => done.contended += 1,
+                Err(fault) if fault.is_damage() => done.unreadable += 1,
+                Err(fault) => return Err(fault),
+            },
+            KeyAge::Unknown if is_of_client(key.name()) => done.of_clients += 1,
+            KeyAge::Unknown => done.unreadable += 1,
+        }
+        Ok(done)
+    }
+
+    /// Returns `false` if the value has changed since it was read.
+    async fn reseal_content(&self, key: &Key, content: Content, now: Timestamp) -> Result<bool, InternalError> {
+        let (records, store) = (&self.backend.records, &self.backend.store);
+        match content {
+            Content::Record(LoadedRecord { value, revision }, ends) => {
+                let sealed = records.seal_again(key, &value)?;
+                let write = Write::new(key.clone(), Expect::Revision(revision), sealed, ends);
+                Ok(matches!(store.write(write, now).await?, WriteOutcome::Done(_)))
+            }
+            Content::Log(entries, _) => {
+                let sealed = entries.iter().map(|entry| records.seal_again(key, entry));
+                let sealed = sealed.collect::<Result<Vec<_>, _>>()?;
+                Ok(store.replace_entries(key, &entries, &sealed).await?)
+            }
+            Content::Attempts(..) | Content::Sum(_) => Ok(true),
+        }
+    }
+}

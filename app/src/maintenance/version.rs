@@ -1,0 +1,55 @@
+//! The version stamp of the store, and the reasons why a store is refused.
+
+use postern_core::port::StoreFault;
+
+/// The version of the stored data that this binary writes. Stores of other versions are refused.
+pub(super) const STORE_VERSION: u32 = 3;
+
+/// Error returned when the portal cannot be opened.
+#[derive(Debug, thiserror::Error)]
+pub enum OpenError {
+    #[error(transparent)]
+    Store(#[from] StoreFault),
+    #[error("no master key is given")]
+    NoMasterKey,
+    #[error(
+        "the store was sealed with another master key than the one given (master_key): give that one, and a new one only in front of it, with a comma between"
+    )]
+    WrongMasterKey,
+    #[error(
+        "records in the store are sealed with a master key that is not given (id {0}): add it to master_key, and run `postern rotate-keys` before you remove it"
+    )]
+    MasterKeyMissing(String),
+    #[error("the store has version {0}, this postern supports version {STORE_VERSION}")]
+    UnsupportedVersion(String),
+    #[error(
+        "the store was moved: a backup was made of it to be used elsewhere, so nothing may change here any more. If that backup is not used, run `postern restore --undo-move`"
+    )]
+    Moved,
+    #[error("a restore of the store is running or was interrupted: repeat it with `postern restore --replace`")]
+    RestoreUnfinished,
+    #[error("the store holds data but not its {0}, without which none of it can be used: restore it from a backup")]
+    IdentityLost(String),
+    #[error(
+        "the store is empty, but was in use before (store identity {0}): restore it from a backup, or point to the right one"
+    )]
+    StoreEmptied(String),
+    #[error("the store is another one (identity {found}) than was in use before ({expected})")]
+    OtherStore { expected: String, found: String },
+}
+
+/// The version of a store that was moved.
+pub(super) const MOVED: &str = "moved";
+
+/// The version of a store while a restore writes it.
+pub(super) const RESTORING: &str = "restoring";
+
+/// Accepts only the version stamp that this binary writes.
+pub(super) fn check_version(stamp: &[u8]) -> Result<(), OpenError> {
+    match &*String::from_utf8_lossy(stamp) {
+        version if version.parse() == Ok(STORE_VERSION) => Ok(()),
+        MOVED => Err(OpenError::Moved),
+        RESTORING => Err(OpenError::RestoreUnfinished),
+        version => Err(OpenError::UnsupportedVersion(version.to_owned())),
+    }
+}

@@ -1,0 +1,88 @@
+//! Constructs the services of all features.
+
+use std::sync::Arc;
+
+use crate::account::{Accounts, Reports};
+use crate::admin::AdminService;
+use crate::backend::{Adapters, Backend, Settings};
+use crate::clients::Clients;
+use crate::email::EmailQueue;
+use crate::factors::email::EmailCodes;
+use crate::factors::hotp::HotpService;
+use crate::factors::recovery::RecoveryCodeService;
+use crate::factors::totp::TotpService;
+use crate::factors::webauthn::SecurityKeys;
+use crate::holders::{FactorMethod, Holders};
+use crate::maintenance::{Certificates, Maintenance, OpenError, open_store};
+use crate::session::{Notes, SessionSealer, Submissions};
+use crate::sign_in::SignIn;
+use crate::walkthrough::Demo;
+use postern_core::factor::{Factor, Factors};
+use postern_core::seal::MasterBytes;
+
+/// The services of one portal, for the code that wires the process together. No feature depends on this type.
+pub struct Services {
+    pub backend: Arc<Backend>,
+    pub emails: EmailQueue,
+    pub holders: Holders,
+    pub notes: Notes,
+    pub submissions: Submissions,
+    pub session_sealer: SessionSealer,
+    pub email_codes: EmailCodes,
+    pub totp: TotpService,
+    pub hotp: HotpService,
+    pub security_keys: SecurityKeys,
+    pub recovery_codes: RecoveryCodeService,
+    pub sign_in: SignIn,
+    pub accounts: Accounts,
+    pub reports: Reports,
+    pub demo: Demo,
+    pub admin: AdminService,
+    pub maintenance: Maintenance,
+    pub certificates: Certificates,
+    pub clients: Clients,
+}
+
+impl Services {
+    /// Opens the store, initialising it if it is empty. `methods` are the kinds of second factor to offer.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable, has another version or identity, or cannot be decrypted with `masters`.
+    pub async fn open(
+        adapters: Adapters,
+        masters: &[MasterBytes],
+        settings: Settings,
+        methods: Vec<Arc<dyn FactorMethod>>,
+    ) -> Result<Self, OpenError> {
+        let on_email_queued = Arc::clone(&adapters.on_email_queued);
+        let (backend, identity) = open_store(adapters, masters, settings).await?;
+        let backend = Arc::new(backend);
+        let factors = Factors::new(methods.iter().map(|method| Arc::clone(method) as Arc<dyn Factor>));
+        let emails = EmailQueue::new(backend.clone(), on_email_queued);
+        let holders = Holders::new(backend.clone(), factors, emails.clone());
+        let notes = Notes::new(backend.clone());
+        let email_codes = EmailCodes::new(holders.clone(), emails.clone());
+        Ok(Self {
+            submissions: Submissions::new(backend.clone()),
+            session_sealer: SessionSealer::new(backend.clone()),
+            totp: TotpService::new(holders.clone()),
+            hotp: HotpService::new(holders.clone()),
+            security_keys: SecurityKeys::new(holders.clone()),
+            recovery_codes: RecoveryCodeService::new(holders.clone()),
+            sign_in: SignIn::new(holders.clone(), email_codes.clone(), notes.clone(), methods.into()),
+            accounts: Accounts::new(holders.clone(), email_codes.clone()),
+            reports: Reports::new(holders.clone()),
+            demo: Demo::new(holders.clone()),
+            admin: AdminService::new(holders.clone(), emails.clone(), email_codes.clone()),
+            maintenance: Maintenance::new(holders.clone(), emails.clone(), Arc::new(identity)),
+            certificates: Certificates::new(backend.clone()),
+            clients: Clients::new(holders.clone(), emails.clone()),
+            backend,
+            emails,
+            holders,
+            notes,
+            email_codes,
+        })
+    }
+}

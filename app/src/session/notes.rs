@@ -1,0 +1,99 @@
+//! Notes: messages that one request leaves for a later page of the same session. A page has at most one.
+
+use std::fmt;
+use std::sync::Arc;
+use std::time::Duration;
+
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+
+use crate::backend::Backend;
+use crate::holders::keys;
+use postern_core::engine::InternalError;
+use postern_core::model::Visit;
+use postern_core::port::{Expect, Key, Write};
+
+/// How long after an id rotation requests with the old id may still be in flight.
+const ROTATION_GRACE: Duration = Duration::from_secs(2);
+
+/// How long a note is stored, unless it is taken.
+const NOTE_LIFETIME: Duration = Duration::from_mins(10);
+
+/// Stores short-lived values for a session.
+#[derive(Clone)]
+pub struct Notes {
+    backend: Arc<Backend>,
+}
+
+impl Notes {
+    pub(crate) fn new(backend: Arc<Backend>) -> Self {
+        Self { backend }
+    }
+
+    /// Remembers for two seconds that a session id was replaced by a new one. The marker grants nothing.
+    pub async fn mark_rotated(&self, session_id: &str) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let marker = Write::new(self.rotation_key(session_id), Expect::Anything, vec![1], Some(now + ROTATION_GRACE));
+        Ok(self.backend.store.write(marker, now).await.map(drop)?)
+    }
+
+    /// Returns whether a session id was replaced moments ago, so that its browser is about to receive the new one.
+    pub async fn was_just_rotated(&self, session_id: &str) -> Result<bool, InternalError> {
+        Ok(self.backend.store.load(&self.rotation_key(session_id), self.backend.now()).await?.is_some())
+    }
+
+    fn rotation_key(&self, session_id: &str) -> Key {
+        Key::new(self.backend.lookup.name("rotated session", session_id), "rotated")
+    }
+
+    /// Stores a note for a page for 10 minutes, and replaces an earlier one.
+    pub async fn put<T: Serialize>(
+        &self,
+        visit: &Visit,
+        page: impl fmt::Display,
+        note: &T,
+    ) -> Result<(), InternalError> {
+        self.put_with_ttl(visit, page, note, NOTE_LIFETIME).await
+    }
+
+    /// As [`Self::put`], for another lifetime.
+    pub async fn put_with_ttl<T: Serialize>(
+        &self,
+        visit: &Visit,
+        page: impl fmt::Display,
+        note: &T,
+        lifetime: Duration,
+    ) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let key = keys::note(visit.session.handle, page);
+        let sealed = self.backend.records.seal(&key, note)?;
+        self.backend.store.write(Write::new(key, Expect::Anything, sealed, Some(now + lifetime)), now).await?;
+        Ok(())
+    }
+
+    /// Returns a page's note without deleting it.
+    pub async fn get<T: DeserializeOwned>(
+        &self,
+        visit: &Visit,
+        page: impl fmt::Display,
+    ) -> Result<Option<T>, InternalError> {
+        let key = keys::note(visit.session.handle, page);
+        Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(note, _)| note))
+    }
+
+    /// Deletes a page's note, if there is one.
+    pub async fn delete(&self, visit: &Visit, page: impl fmt::Display) -> Result<(), InternalError> {
+        let key = keys::note(visit.session.handle, page);
+        self.backend.store.delete(&key, Expect::Anything, self.backend.now()).await?;
+        Ok(())
+    }
+
+    /// Returns and deletes a page's note, so that at most one request gets it.
+    pub async fn take<T: DeserializeOwned>(
+        &self,
+        visit: &Visit,
+        page: impl fmt::Display,
+    ) -> Result<Option<T>, InternalError> {
+        self.backend.records.take(&keys::note(visit.session.handle, page), self.backend.now()).await
+    }
+}

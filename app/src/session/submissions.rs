@@ -1,0 +1,236 @@
+//! Submissions of forms that must not run twice. The first submission runs under a lease, and its outcome is stored for
+//! a short time. A repeated submission gets that outcome or, later, only the information that it was done.
+//!
+//! A submission is identified by its sender and a keyed hash of everything that was sent, including a random token. Its
+//! outcome is sealed under a key that is derived from what was sent: the store and the master key are not enough to
+//! read it.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest, Sha256};
+
+use crate::backend::Backend;
+use crate::holders::keys;
+use postern_core::engine::{Answer, InternalError, TRIES};
+use postern_core::model::{Network, Secret, SessionHandle, Timestamp};
+use postern_core::port::{Count, Expect, Key, Revision, SideEffects, Window, Write};
+use postern_core::seal::Sealer;
+
+/// How long the outcome of a submission is stored and returned again.
+pub const OUTCOME_LASTS: Duration = Duration::from_mins(2);
+
+/// How long a submission is remembered as done, and the maximum age of a page's token.
+pub const TOKEN_LASTS: Duration = Duration::from_hours(1);
+
+/// How long a submission may run before another request may take over, because the first one may have crashed.
+const LEASE: Duration = Duration::from_secs(30);
+
+/// The maximum size of a stored outcome, in bytes. For a larger one, only the fact that it was done is stored.
+pub const LARGEST_OUTCOME: usize = 512 * 1024;
+
+/// The maximum number of submissions protected for one session, or for one network if there is no session. Further ones
+/// run without protection against repetition.
+const KEPT: Window = Window { limit: 60, span: Duration::from_mins(10) };
+
+/// The token of a page: when it was created, and random bytes that make it unique.
+#[derive(Clone, Debug)]
+pub struct SubmissionToken {
+    made_at: Timestamp,
+    text: String,
+}
+
+impl SubmissionToken {
+    /// Parses a token; `None` if it is malformed.
+    pub fn read(text: &str) -> Option<Self> {
+        let (made_at, random) = text.split_once('-')?;
+        let made_at = Timestamp::from_secs(made_at.parse().ok()?);
+        let bytes = BASE64URL_NOPAD.decode(random.as_bytes()).ok()?;
+        (bytes.len() == 16).then(|| Self { made_at, text: text.to_owned() })
+    }
+
+    pub fn as_str(&self) -> &str {
+        &self.text
+    }
+
+    /// Returns whether the page with this token is too old: an earlier submission of it may have been forgotten.
+    pub fn is_too_old(&self, now: Timestamp) -> bool {
+        now >= self.made_at + TOKEN_LASTS
+    }
+}
+
+/// The sender of a submission.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Submitter {
+    Session(SessionHandle),
+    /// A sender without a session, known only by the network.
+    Network(Network),
+}
+
+/// Identifies a submission in the store.
+pub struct Submission {
+    marker: Key,
+    outcome: Key,
+    by: Submitter,
+    key: Secret<[u8; 32]>,
+}
+
+/// What to do with a submission.
+#[derive(Debug)]
+pub enum Begun {
+    /// Run it, then call [`Submissions::finish`] or [`Submissions::release`].
+    First(Lease),
+    /// Another request is running it.
+    Running,
+    /// It was done. Contains its outcome if that is still stored.
+    Done(Option<Vec<u8>>),
+    /// Run it without storing its outcome.
+    Unprotected,
+}
+
+/// The right to run a submission.
+#[derive(Debug)]
+pub struct Lease(Revision);
+
+#[derive(Serialize, Deserialize)]
+enum Marker {
+    Running { until: Timestamp },
+    Done,
+}
+
+#[derive(Serialize, Deserialize)]
+struct Outcome(#[serde(with = "serde_bytes")] Vec<u8>);
+
+/// Makes form submissions idempotent.
+#[derive(Clone)]
+pub struct Submissions {
+    backend: Arc<Backend>,
+}
+
+impl Submissions {
+    pub(crate) fn new(backend: Arc<Backend>) -> Self {
+        Self { backend }
+    }
+
+    /// Returns a new token for a page.
+    pub fn new_token(&self) -> SubmissionToken {
+        let now = self.backend.now();
+        let mut random = [0; 16];
+        self.backend.entropy.fill(&mut random);
+        let text = format!("{}-{}", now.unix_secs(), BASE64URL_NOPAD.encode(&random));
+        SubmissionToken { made_at: now, text }
+    }
+
+    /// Identifies a form that `by` sent to `path`. `body` contains a token.
+    pub fn identify(&self, by: Submitter, path: &str, body: &[u8]) -> Submission {
+        let name = BASE64URL_NOPAD.encode(&self.backend.lookup.hash("submission", &[path.as_bytes(), body]));
+        let slot = match by {
+            Submitter::Session(handle) => handle.to_string(),
+            Submitter::Network(_) => name.clone(),
+        };
+        let mut digest = Sha256::new_with_prefix(b"postern submission v1");
+        digest.update((path.len() as u64).to_be_bytes());
+        digest.update(path);
+        digest.update(body);
+        Submission {
+            marker: Key::new(&slot, format_args!("submission/{name}")),
+            outcome: Key::new(&slot, format_args!("outcome/{name}")),
+            by,
+            key: Secret::new(digest.finalize().into()),
+        }
+    }
+
+    /// Records which session has this id, so that its submissions are found after the id has changed.
+    pub async fn remember_submitter(&self, session_id: &str, handle: SessionHandle) -> Result<(), InternalError> {
+        let (key, now) = (self.submitter(session_id), self.backend.now());
+        let sealed = self.backend.records.seal(&key, &handle)?;
+        self.backend.store.write(Write::new(key, Expect::Anything, sealed, Some(now + TOKEN_LASTS)), now).await?;
+        Ok(())
+    }
+
+    /// Returns the session that had this id before its id changed.
+    pub async fn recall_submitter(&self, session_id: &str) -> Result<Option<SessionHandle>, InternalError> {
+        let now = self.backend.now();
+        Ok(self.backend.records.load(&self.submitter(session_id), now).await?.map(|(handle, _)| handle))
+    }
+
+    fn submitter(&self, session_id: &str) -> Key {
+        Key::new(self.backend.lookup.name("submitter", session_id), "submitter")
+    }
+
+    /// Takes the lease of a submission, or returns its state if it is running or done.
+    pub async fn begin(&self, submission: &Submission) -> Answer<Begun> {
+        let now = self.backend.now();
+        let Submission { marker, by, .. } = submission;
+        for _ in 0..TRIES {
+            let expect = match self.backend.records.load::<Marker>(marker, now).await? {
+                None => match self.count_submission(*by, now).await? {
+                    Count::Within(_) => Expect::Absent,
+                    Count::Over(_) => return Ok(Begun::Unprotected),
+                },
+                Some((Marker::Done, _)) => return self.outcome(submission, now).await.map(Begun::Done),
+                // A lease that ends later than any lease can was written by a clock that was ahead, and does not count.
+                Some((Marker::Running { until }, _)) if now < until && until <= now + LEASE => {
+                    return Ok(Begun::Running);
+                }
+                Some((Marker::Running { .. }, revision)) => Expect::Revision(revision),
+            };
+            let running = Marker::Running { until: now + LEASE };
+            let ends = Some(now + TOKEN_LASTS);
+            if let Some(taken) =
+                self.backend.records.write(marker, expect, &running, ends, SideEffects::default(), now).await?
+            {
+                return Ok(Begun::First(Lease(taken)));
+            }
+        }
+        Err(InternalError::Contended.into())
+    }
+
+    async fn count_submission(&self, by: Submitter, now: Timestamp) -> Result<Count, InternalError> {
+        match by {
+            Submitter::Session(handle) => Ok(self.backend.store.count(&keys::submissions(handle), &KEPT, now).await?),
+            Submitter::Network(network) => self.backend.count_by_network(network, "submissions", &KEPT, now).await,
+        }
+    }
+
+    async fn outcome(&self, submission: &Submission, now: Timestamp) -> Answer<Option<Vec<u8>>> {
+        let Some((Outcome(sealed), _)) = self.backend.records.load::<Outcome>(&submission.outcome, now).await? else {
+            return Ok(None);
+        };
+        // If the outcome does not open, another version sealed it. The submission still counts as done.
+        let opened = Sealer::with_key(&submission.key).open(&submission.outcome, &sealed).ok();
+        Ok(opened.map(|outcome| outcome.to_vec()))
+    }
+
+    /// Marks a submission as done and stores its outcome; `None` if that is too large to be stored.
+    pub async fn finish(
+        &self,
+        submission: &Submission,
+        lease: Lease,
+        outcome: Option<&[u8]>,
+    ) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let Submission { marker, outcome: place, key, .. } = submission;
+        if let Some(outcome) = outcome.filter(|outcome| outcome.len() <= LARGEST_OUTCOME) {
+            let sealed = Outcome(Sealer::with_key(key).seal(place, outcome, &*self.backend.entropy));
+            let ends = Some(now + OUTCOME_LASTS);
+            self.backend.records.write(place, Expect::Anything, &sealed, ends, SideEffects::default(), now).await?;
+        }
+        let ends = Some(now + TOKEN_LASTS);
+        // On a conflict, the lease had expired and another request is running the submission.
+        self.backend
+            .records
+            .write(marker, Expect::Revision(lease.0), &Marker::Done, ends, SideEffects::default(), now)
+            .await?;
+        Ok(())
+    }
+
+    /// Releases a submission that had no effect, so that it can be sent again.
+    pub async fn release(&self, submission: &Submission, lease: Lease) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        self.backend.store.delete(&submission.marker, Expect::Revision(lease.0), now).await?;
+        Ok(())
+    }
+}

@@ -1,0 +1,282 @@
+//! Signing in: an email code and then, if the account has one, a second factor. Until the second factor is passed there
+//! is no session of the account, only a pending sign-in in the visitor's session, which grants nothing.
+
+use std::sync::Arc;
+
+use crate::backend::Backend;
+use crate::factors::email::{EmailCodes, Sent};
+use crate::holders::{
+    Choice, FactorAnswer, FactorMethod, FoundAccount, Holders, NewAccountSession, Passed, RECOVER, RecoveryTicket,
+    SignedIn, UniqueKey, VerificationRequest, VisitState, account_visit, address_factor, address_of, has_address,
+    logged, recovery_ticket_key, restored_address, session_origin,
+};
+use crate::letter::CodeForm;
+use crate::session::Notes;
+use postern_core::assurance;
+use postern_core::engine::{Answer, InternalError};
+use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
+use postern_core::model::{
+    Account, Code, EventKind, FactorRecord, Grade, Holder, HolderId, MailAddress, NextTry, PendingSignIn, Proof,
+    Refusal, Session, SessionEntry, SessionOrigin, Timestamp, Visit,
+};
+use postern_core::port::{Expect, SideEffects};
+use postern_core::rules::limits;
+use postern_core::rules::sign_up::SignUp;
+
+/// The result of a right email code.
+#[derive(Debug)]
+pub enum SignInOutcome {
+    In(SignedIn),
+    /// The account has a second factor. Contains the session with the pending sign-in, to be stored under a new id.
+    Second(Session),
+}
+
+/// A pending sign-in and the factors that can complete it.
+#[derive(Debug)]
+pub struct PendingSignInState {
+    pub address: MailAddress,
+    /// When the email code was passed.
+    pub proved_at: Timestamp,
+    pub ends_at: Timestamp,
+    pub choices: Vec<Choice>,
+    /// Whether the account has no usable second factor, so that only a recovery link opens it.
+    pub needs_recovery: bool,
+}
+
+/// Signs users in, steps sessions up and redeems recovery links.
+#[derive(Clone)]
+pub struct SignIn {
+    backend: Arc<Backend>,
+    holders: Holders,
+    email_codes: EmailCodes,
+    notes: Notes,
+    methods: Arc<[Arc<dyn FactorMethod>]>,
+}
+
+impl SignIn {
+    pub(crate) fn new(
+        holders: Holders,
+        email_codes: EmailCodes,
+        notes: Notes,
+        methods: Arc<[Arc<dyn FactorMethod>]>,
+    ) -> Self {
+        Self { backend: Arc::clone(&holders.backend), holders, email_codes, notes, methods }
+    }
+
+    /// Verifies an answer by the method of its kind.
+    async fn verify_factor(&self, request: VerificationRequest<'_>, answer: &FactorAnswer) -> Answer<Passed> {
+        let method = self.methods.iter().find(|method| method.kind() == answer.kind).ok_or(Refusal::NotEnrolled)?;
+        method.verify(&self.holders, request, answer.text.expose()).await
+    }
+
+    /// Verifies the email code of a sign-in. Without a second factor this completes the sign-in. If there is no
+    /// account, creates one where the sign-up policy allows it.
+    pub async fn verify_email_code(&self, visit: &Visit, code: &Code) -> Answer<SignInOutcome> {
+        let outcome = match self.email_codes.consume(visit, Purpose::SignIn, code).await {
+            Ok(address) => self.sign_in(visit, address).await,
+            Err(error) => Err(error),
+        };
+        logged(visit, &EMAIL, "passed", outcome)
+    }
+
+    async fn sign_in(&self, visit: &Visit, address: MailAddress) -> Answer<SignInOutcome> {
+        let now = self.backend.now();
+        let Some(found) = self.holders.index.find_by_address(&address, now).await? else {
+            return self.sign_up(visit, address, now).await.map(SignInOutcome::In);
+        };
+        self.holders.index.renew_entries(found.id, &found.holder, now).await?;
+        let epoch = found.holder.account.as_ref().map(|account| account.sign_in_epoch).unwrap_or_default();
+        let link = self.presented_recovery_link(visit, &found).await?;
+        if assurance::requires_second_factor(&found.holder)
+            && link.is_none()
+            && !self.trusts_browser(&found.holder, visit, now)
+        {
+            let ends_at = visit.session.ends_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
+            let pending =
+                Some(PendingSignIn { holder: found.id, address, proved_at: now, epoch, ends_at, restores: None });
+            return Ok(SignInOutcome::Second(Session { pending, ..visit.session.clone() }));
+        }
+        let inside = account_visit(visit, found.id, now);
+        let device = self.holders.new_device(found.id);
+        let opened = self.holders.update_account(found.id, |holder, now| {
+            let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(holder, now));
+            let is_remembered = assurance::requires_second_factor(holder) && !is_recovery;
+            let opened = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&inside) });
+            let entry = SessionEntry { opened, ..session_entry(&inside, holder.only(&EMAIL), now)? };
+            let opening = NewAccountSession::new(entry, epoch, device);
+            // In the meantime the account may have got a second factor or another address.
+            let may_enter = !is_remembered || self.trusts_browser(holder, visit, now);
+            if !may_enter || !has_address(holder, &address)? || !opening.is_good(holder) {
+                return Err(Refusal::NoSignIn.into());
+            }
+            if is_recovery {
+                assurance::redeem_recovery_link(holder, now);
+            }
+            let mut notifications = self.holders.open_session(holder, &inside, &opening, now)?;
+            let what = if is_recovery { EventKind::RecoveryLinkRedeemed } else { EventKind::SignedIn };
+            if is_recovery {
+                notifications = self.holders.notifier.prepare(holder, &inside, what, "", now)?;
+            }
+            Ok(((), SideEffects::event(Some(self.holders.activity.event(&inside, what, &EMAIL, now)?)), notifications))
+        });
+        opened.await?;
+        Ok(SignInOutcome::In(self.holders.complete_sign_in(visit, &inside, device, now).await))
+    }
+
+    /// Creates an account for an address whose email code was passed.
+    async fn sign_up(&self, visit: &Visit, address: MailAddress, now: Timestamp) -> Answer<SignedIn> {
+        self.holders.index.check_sign_up(&address, now).await?;
+        // The same at every try of this visit, so that one that failed does not keep the address from the next.
+        let visitor = visit.session.handle;
+        let hash = self.backend.lookup.hash("new account", &[visitor.as_bytes(), address.lookup_form().as_bytes()]);
+        let id = HolderId::from(*hash.first_chunk().unwrap_or(&[0; 16]));
+        let inside = account_visit(visit, id, now);
+        let device = self.holders.new_device(id);
+        self.holders.index.reserve(UniqueKey::Address(&address), id, now).await?;
+        let mut holder = Holder { account: Some(Account::new(visit.browser.language, now)), ..Holder::default() };
+        holder.factors.push(address_factor(&address, self.backend.entropy.id(), now));
+        let opening = NewAccountSession::new(session_entry(&inside, holder.only(&EMAIL), now)?, 0, device);
+        self.holders.open_session(&mut holder, &inside, &opening, now)?;
+        let event = Some(self.holders.activity.event(&inside, EventKind::AccountMade, &EMAIL, now)?);
+        let notifications = self.holders.notifier.prepare(&holder, &inside, EventKind::AccountMade, "", now)?;
+        let effects = SideEffects::event(event);
+        self.holders.write(&inside, &holder, Expect::Absent, effects, now).await?.ok_or(InternalError::Contended)?;
+        self.holders.notifier.send(notifications, now).await;
+        self.holders.index.accept_invitation(&address, now).await;
+        let signed_in = self.holders.complete_sign_in(visit, &inside, device, now).await;
+        Ok(SignedIn { is_new: true, ..signed_in })
+    }
+
+    /// Returns the pending sign-in of this session, if there is one.
+    pub async fn pending(&self, visit: &Visit) -> Answer<Option<PendingSignInState>> {
+        let now = self.backend.now();
+        let Some((waiting, mut holder)) = self.holders.pending_sign_in(visit, now).await? else { return Ok(None) };
+        if let Some(former) = restored_address(waiting, &holder, now) {
+            holder.factors.retain(|factor| assurance::can_restore(factor, &former));
+        }
+        let needs_recovery = assurance::kinds_with_grade(&holder, Grade::Code).is_empty();
+        let choices = self.choices(waiting.holder, &holder, now).await?;
+        let PendingSignIn { address, proved_at, ends_at, .. } = waiting.clone();
+        Ok(Some(PendingSignInState { address, proved_at, ends_at, choices, needs_recovery }))
+    }
+
+    /// Verifies the second factor of a pending sign-in. The write that burns the answer also opens the account's
+    /// session and, if `trusts_browser`, remembers that the browser is trusted.
+    pub async fn verify_second_factor(
+        &self,
+        visit: &Visit,
+        answer: &FactorAnswer,
+        trusts_browser: bool,
+    ) -> Answer<SignedIn> {
+        let now = self.backend.now();
+        let (waiting, holder) = self.holders.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
+        let inside = account_visit(visit, waiting.holder, now);
+        let device = self.holders.new_device(waiting.holder);
+        let restores = restored_address(waiting, &holder, now);
+        let email = restores.as_ref().map(|former| &former.record).or(holder.only(&EMAIL));
+        let entry = session_entry(&inside, email, waiting.proved_at)?;
+        let opening =
+            NewAccountSession { trusts_browser, restores, ..NewAccountSession::new(entry, waiting.epoch, device) };
+        self.verify_factor(VerificationRequest { visit: &inside, opens: Some(&opening) }, answer).await?;
+        Ok(self.holders.complete_sign_in(visit, &inside, device, now).await)
+    }
+
+    /// Abandons a sign-in, so that another address can be entered. Returns the session without it, to be stored.
+    pub async fn cancel(&self, visit: &Visit) -> Answer<Session> {
+        self.email_codes.cancel(visit, Purpose::SignIn).await?;
+        Ok(Session { pending: None, ..visit.session.clone() })
+    }
+
+    /// Returns the factors that this session can pass for a step-up: those of the account or, without a second factor,
+    /// the email code.
+    pub async fn step_up_choices(&self, state: &VisitState) -> Answer<Vec<Choice>> {
+        let choices = self.choices(state.session.holder, state.holder(), state.now).await?;
+        let mail =
+            || Choice { kind: EMAIL, name: None, digits: None, next: NextTry::Left(limits::FACTOR.free_attempts) };
+        Ok(if state.has_second_factor() { choices } else { vec![mail()] })
+    }
+
+    /// Verifies a factor of this session's own account, for a step-up.
+    pub async fn step_up(&self, visit: &Visit, answer: &FactorAnswer) -> Answer<Passed> {
+        self.verify_factor(visit.into(), answer).await
+    }
+
+    async fn choices(&self, id: HolderId, holder: &Holder, now: Timestamp) -> Result<Vec<Choice>, InternalError> {
+        let mut choices = Vec::new();
+        for method in self.holders.factors.by_strength() {
+            let kind = method.kind();
+            let has = |factor: &&FactorRecord| factor.kind == kind && factor.confirmed_at.is_some();
+            let found: Vec<&FactorRecord> = holder.factors.iter().filter(has).collect();
+            let Some(first) = found.first() else { continue };
+            let name = (found.len() == 1 && method.has_own_name()).then(|| first.name.clone());
+            let (mut digits, next) = (method.code_digits(&first.state)?, self.holders.next_try(id, &kind, now).await?);
+            for other in &found {
+                digits = digits.filter(|digits| method.code_digits(&other.state).is_ok_and(|of| of == Some(*digits)));
+            }
+            choices.push(Choice { kind, name, digits, next });
+        }
+        Ok(choices)
+    }
+
+    /// Returns whether an account trusts the browser of a visit.
+    fn trusts_browser(&self, holder: &Holder, visit: &Visit, now: Timestamp) -> bool {
+        self.holders.trusted_browsers(holder, now).iter().any(|browser| visit.browser.devices.contains(&browser.device))
+    }
+
+    /// Returns for how many days a browser can be trusted; `None`: not at all.
+    pub fn browser_trust_days(&self) -> Option<u64> {
+        self.backend.settings.browser_trust.map(|lasts| lasts.as_secs() / (24 * 60 * 60))
+    }
+
+    /// Returns whether anybody can create an account by signing in.
+    pub fn is_sign_up_open(&self) -> bool {
+        matches!(self.backend.settings.sign_up, SignUp::Open)
+    }
+
+    /// Returns the address of the account that a recovery link is for.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::TicketOver`] if the link is invalid, used, replaced or expired.
+    pub async fn read_recovery_link(&self, text: &str) -> Answer<MailAddress> {
+        let ticket: RecoveryTicket =
+            self.holders.links.open_ticket(&recovery_ticket_key(), text).ok_or(Refusal::TicketOver)?;
+        let found = self.holders.repository.load(ticket.holder, self.backend.now()).await?;
+        let (holder, _) =
+            found.filter(|(holder, _)| ticket.is_valid(holder, self.backend.now())).ok_or(Refusal::TicketOver)?;
+        Ok(address_of(&holder)?.ok_or(Refusal::TicketOver)?)
+    }
+
+    /// Sends a sign-in code to the account of a recovery link. Entering it in this session redeems the link.
+    ///
+    /// # Errors
+    ///
+    /// As [`Self::read_recovery_link`] and `EmailCodes::send`.
+    pub async fn begin_recovery(&self, visit: &Visit, text: &str) -> Answer<Sent> {
+        let address = self.read_recovery_link(text).await?;
+        self.notes.put_with_ttl(visit, RECOVER, &text, limits::VISITOR_SESSION_LIFETIME).await?;
+        self.email_codes.send(visit, CodeForm::SignIn, &address.to_string()).await
+    }
+
+    /// Returns the valid recovery link that this session has presented for an account.
+    async fn presented_recovery_link(
+        &self,
+        visit: &Visit,
+        found: &FoundAccount,
+    ) -> Result<Option<RecoveryTicket>, InternalError> {
+        if found.holder.account.as_ref().is_none_or(|account| account.recovery_link.is_none()) {
+            return Ok(None);
+        }
+        let text: Option<String> = self.notes.get(visit, RECOVER).await?;
+        let ticket =
+            text.and_then(|text| self.holders.links.open_ticket::<RecoveryTicket>(&recovery_ticket_key(), &text));
+        Ok(ticket.filter(|ticket| ticket.holder == found.id && ticket.is_valid(&found.holder, self.backend.now())))
+    }
+}
+
+/// Returns the session's entry in the account's record, with the proof of the email code.
+fn session_entry(inside: &Visit, email: Option<&FactorRecord>, proved_at: Timestamp) -> Result<SessionEntry, Refusal> {
+    let email = email.ok_or(Refusal::NoSignIn)?;
+    let opened = Some(session_origin(inside));
+    Ok(SessionEntry { handle: inside.session.handle, proofs: vec![Proof::new(email.id, GRADE, proved_at)], opened })
+}

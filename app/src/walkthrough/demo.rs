@@ -1,0 +1,161 @@
+//! Helpers for the demo, separate for each session: an authenticator app that "scans" QR codes and shows their codes,
+//! and an outbox with the emails that the session requested.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use crate::backend::Backend;
+use crate::holders::{Holders, keys};
+use postern_core::engine::{Answer, InternalError};
+use postern_core::factor::{Unreadable, hotp, totp};
+use postern_core::model::{FactorId, FactorRecord, Letter, Refusal, Secret, Timestamp, Visit};
+use postern_core::port::{Expect, LogEntry, Write};
+use postern_core::rules::limits;
+
+/// The maximum number of emails in an outbox.
+const LETTERS: usize = 20;
+
+#[derive(Serialize, Deserialize)]
+struct Entry {
+    factor: FactorId,
+    state: Scanned,
+}
+
+/// What the phone reads from a QR code. The counter of an HOTP entry is the phone's own, independent of the portal's.
+#[derive(Serialize, Deserialize)]
+enum Scanned {
+    Totp(totp::State),
+    Hotp(hotp::State),
+}
+
+impl Scanned {
+    /// Returns what the QR code of a factor contains; `None` if its kind has none.
+    fn of(record: &FactorRecord) -> Result<Option<Self>, Unreadable> {
+        if record.kind == totp::KIND {
+            return Ok(Some(Self::Totp(totp::State::read(&record.state)?)));
+        }
+        if record.kind == hotp::KIND {
+            return Ok(Some(Self::Hotp(hotp::State::read(&record.state)?)));
+        }
+        Ok(None)
+    }
+}
+
+/// A code on the phone's screen.
+#[derive(Debug)]
+pub struct PhoneCode {
+    pub factor: FactorId,
+    pub account: String,
+    pub code: Secret<String>,
+    pub moves: Moves,
+}
+
+/// What changes the code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Moves {
+    Time { period: u64, step_ends: Timestamp },
+    Press { counter: u64 },
+}
+
+impl PhoneCode {
+    fn shown(Entry { factor, state }: Entry, now: Timestamp) -> Self {
+        match state {
+            Scanned::Totp(state) => {
+                let moves = Moves::Time { period: state.period, step_ends: state.step_ends(now) };
+                Self { factor, code: state.code_at(now), moves, account: state.account }
+            }
+            Scanned::Hotp(state) => {
+                let moves = Moves::Press { counter: state.counter };
+                Self { factor, code: state.code(), moves, account: state.account }
+            }
+        }
+    }
+}
+
+/// The simulated authenticator app and mailbox of the demo.
+#[derive(Clone)]
+pub struct Demo {
+    backend: Arc<Backend>,
+    holders: Holders,
+}
+
+impl Demo {
+    pub(crate) fn new(holders: Holders) -> Self {
+        Self { backend: Arc::clone(&holders.backend), holders }
+    }
+
+    /// Stores an email in the outbox of the session that requested it, if one did.
+    pub async fn deliver(&self, letter: &Letter) -> Result<(), InternalError> {
+        let Some(handle) = letter.asked_by else { return Ok(()) };
+        let (log, now) = (keys::outbox(handle), self.backend.now());
+        let value = self.backend.records.seal(&log, letter)?;
+        let entry = LogEntry { log, value, most: LETTERS, ends: Some(now + limits::VISITOR_SESSION_LIFETIME) };
+        Ok(self.backend.store.append(entry, now).await?)
+    }
+
+    /// Returns the emails that this session requested, newest first.
+    pub async fn outbox(&self, visit: &Visit) -> Answer<Vec<Letter>> {
+        let log = keys::outbox(visit.session.handle);
+        let sealed = self.backend.store.recent(&log, LETTERS, self.backend.now()).await?;
+        Ok(sealed.iter().map(|sealed| self.backend.records.open(&log, sealed)).collect::<Result<_, _>>()?)
+    }
+
+    /// Returns the codes on the phone's screen.
+    pub async fn phone_codes(&self, visit: &Visit) -> Answer<Vec<PhoneCode>> {
+        let now = self.backend.now();
+        Ok(self.phone_entries(visit, now).await?.into_iter().map(|entry| PhoneCode::shown(entry, now)).collect())
+    }
+
+    /// Adds all pending enrolments with a QR code to the phone. Refuses with [`Refusal::NotEnrolled`] if there are
+    /// none.
+    pub async fn phone_scan(&self, visit: &Visit) -> Answer<()> {
+        let state = self.holders.load_visit_state(visit).await?;
+        let mut entries = self.phone_entries(visit, state.now).await?;
+        let mut scanned = false;
+        for waiting in state.factors().filter(|factor| factor.confirmed_at.is_none()) {
+            let Some(state) = Scanned::of(waiting)? else { continue };
+            scanned = true;
+            if entries.iter().all(|entry| entry.factor != waiting.id) {
+                entries.push(Entry { factor: waiting.id, state });
+            }
+        }
+        if !scanned {
+            return Err(Refusal::NotEnrolled.into());
+        }
+        self.save_phone(visit, &entries, state.now).await
+    }
+
+    /// Shows the next code of an HOTP entry, as pressing its button does.
+    pub async fn phone_press(&self, visit: &Visit, factor: FactorId) -> Answer<()> {
+        let now = self.backend.now();
+        let mut entries = self.phone_entries(visit, now).await?;
+        for entry in entries.iter_mut().filter(|entry| entry.factor == factor) {
+            if let Scanned::Hotp(state) = &mut entry.state {
+                state.counter = state.counter.saturating_add(1);
+            }
+        }
+        self.save_phone(visit, &entries, now).await
+    }
+
+    /// Removes an entry from the phone.
+    pub async fn phone_remove(&self, visit: &Visit, factor: FactorId) -> Answer<()> {
+        let now = self.backend.now();
+        let mut entries = self.phone_entries(visit, now).await?;
+        entries.retain(|entry| entry.factor != factor);
+        self.save_phone(visit, &entries, now).await
+    }
+
+    async fn phone_entries(&self, visit: &Visit, now: Timestamp) -> Answer<Vec<Entry>> {
+        let kept = self.backend.records.load(&keys::phone(visit.session.handle), now).await?;
+        Ok(kept.map(|(entries, _)| entries).unwrap_or_default())
+    }
+
+    /// Writes without a condition: a session has one phone and one user, so the last write wins.
+    async fn save_phone(&self, visit: &Visit, entries: &[Entry], now: Timestamp) -> Answer<()> {
+        let key = keys::phone(visit.session.handle);
+        let sealed = self.backend.records.seal(&key, &entries)?;
+        self.backend.store.write(Write::new(key, Expect::Anything, sealed, Some(visit.session.ends_at)), now).await?;
+        Ok(())
+    }
+}
