@@ -14,7 +14,7 @@ use crate::factors::totp::TotpService;
 use crate::factors::webauthn::SecurityKeys;
 use crate::holders::{FactorMethod, Holders};
 use crate::maintenance::{Certificates, Maintenance, OpenError, open_store};
-use crate::session::{Notes, SessionSealer, Submissions};
+use crate::session::{Notes, Submissions};
 use crate::sign_in::SignIn;
 use crate::walkthrough::Demo;
 use postern_core::factor::{Factor, Factors};
@@ -27,7 +27,6 @@ pub struct Services {
     pub holders: Holders,
     pub notes: Notes,
     pub submissions: Submissions,
-    pub session_sealer: SessionSealer,
     pub email_codes: EmailCodes,
     pub totp: TotpService,
     pub hotp: HotpService,
@@ -65,7 +64,6 @@ impl Services {
         let email_codes = EmailCodes::new(holders.clone(), emails.clone());
         Ok(Self {
             submissions: Submissions::new(backend.clone()),
-            session_sealer: SessionSealer::new(backend.clone()),
             totp: TotpService::new(holders.clone()),
             hotp: HotpService::new(holders.clone()),
             security_keys: SecurityKeys::new(holders.clone()),

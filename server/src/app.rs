@@ -15,6 +15,7 @@ use postern_app::admin::api::{AdminState, Operators, Process, StoreStatus};
 use postern_app::factors::{FactorModule, FactorModules};
 use postern_app::gate::Gate;
 use postern_app::quorum::Quorum;
+use postern_app::session::Sessions;
 use postern_app::vault::Vaults;
 use postern_app::web::context::AppServices;
 use postern_core::model::{Language, MailAddress};
@@ -365,7 +366,11 @@ fn router(
         assets: files,
         origin: Arc::new(config.public_origin.clone()),
         client_hosts: config.client_hosts.clone().into(),
-        sessions: opened.sessions(portal, &platform.clock),
+        sessions: Arc::new(Sessions::new(
+            opened.sessions(portal.backend.clone(), &platform.clock),
+            portal.holders.clone(),
+            config.public_origin.is_https(),
+        )),
         proxies,
         health,
         streams,

@@ -70,16 +70,12 @@ pub fn form(form: FormRoute) -> MethodRouter<AppState> {
     )
 }
 
-fn form_response(FormReply { content, cookie }: FormReply) -> Response {
-    let mut response = match content {
+fn form_response(FormReply { content }: FormReply) -> Response {
+    match content {
         FormContent::SeeOther(page) => Redirect::to(page.path()).into_response(),
         FormContent::Html(page) => html(&page),
         FormContent::File { name, json } => file(name, json),
-    };
-    if let Some(cookie) = cookie {
-        response.headers_mut().append(header::SET_COOKIE, cookie);
     }
-    response
 }
 
 /// Returns a response with a rendered page.

@@ -11,17 +11,16 @@ use http::{Method, StatusCode};
 use postern_app::admin::api::Operators;
 use postern_app::factors::{FactorModule, FactorModules, email, hotp, totp, webauthn};
 use postern_app::pages::views::message::Message;
+use postern_app::session::{CurrentSession, Sessions};
 use postern_app::web::context::AppState;
 use postern_app::web::path::{BEGIN_SESSION, CHOOSE_LANGUAGE, Page};
-use postern_app::web::session::CookieChange;
 use postern_app::{account, admin, api, clients, pages, sign_in, vault};
 use postern_core::engine::Answer;
-use postern_core::model::{Network, Visit};
+use postern_core::model::Visit;
 use serde::Deserialize;
 use serde_json::json;
 use tower::ServiceBuilder;
 use tower_http::catch_panic::CatchPanicLayer;
-use tower_sessions::{Session as StoredSession, SessionStore};
 
 use crate::config::PublicOrigin;
 use crate::gate::{self, Gatekeeper};
@@ -30,11 +29,11 @@ use crate::http::guard::{self, Guard};
 use crate::http::headers::Https;
 use crate::http::large::{self, LargeBodyLimiter};
 use crate::http::network::Proxies;
+use crate::http::session::Visits;
 use crate::http::shared::shared;
 use crate::http::submission::{self, Submissions};
-use crate::http::visit::Visits;
 use crate::http::{
-    arrival, body, compression, cookie, headers, language, network, outcome, run_to_completion, slash, unread, visit,
+    arrival, body, compression, headers, language, network, outcome, run_to_completion, session, slash, unread,
 };
 use crate::quorum::{self, Streams};
 use crate::render::{form, page};
@@ -50,10 +49,10 @@ const VAULT: usize = 4608 * 1024;
 const ROBOTS: &str = "User-agent: *\nAllow: /$\nAllow: /assets/\nDisallow: /\n";
 
 /// What the layers need beside the state of the application.
-pub struct RouterConfig<S> {
+pub struct RouterConfig {
     pub app: AppState,
     pub assets: Router<AppState>,
-    pub sessions: S,
+    pub sessions: Arc<Sessions>,
     pub origin: Arc<PublicOrigin>,
     /// Further host names for the routes of services.
     pub client_hosts: Arc<[String]>,
@@ -66,13 +65,13 @@ pub struct RouterConfig<S> {
     pub factors: FactorModules,
 }
 
-pub fn router<S: SessionStore + Clone>(wiring: RouterConfig<S>) -> Router {
+pub fn router(wiring: RouterConfig) -> Router {
     let RouterConfig { app, assets, sessions, origin, client_hosts, .. } = wiring;
     let RouterConfig { proxies, health, streams, operators, factors, .. } = wiring;
     let https = origin.is_https();
     let of_sessions = |of_sessions| Submissions { app: app.clone(), sessions: sessions.clone(), of_sessions };
     let mut described = api::Description::new(origin.as_str(), app.quorum.max_shares());
-    let visits = |begins| shared(from_fn_with_state(Visits { app: app.clone(), begins }, visit::layer));
+    let visits = |begins| shared(from_fn_with_state(Visits { app: app.clone(), begins }, session::require));
     let is_read = |method: &Method| matches!(*method, Method::GET | Method::HEAD);
     let factor_api =
         email::api::routes().merge(totp::api::routes()).merge(hotp::api::routes()).merge(webauthn::api::routes());
@@ -88,8 +87,7 @@ pub fn router<S: SessionStore + Clone>(wiring: RouterConfig<S>) -> Router {
         .layer(
             ServiceBuilder::new()
                 .layer(shared(from_fn_with_state(of_sessions(true), submission::layer)))
-                .layer(shared(from_fn_with_state(cookie::Cookies { store: sessions.clone(), https }, cookie::layer)))
-                .layer(shared(cookie::sessions(sessions.clone(), https))),
+                .layer(shared(from_fn_with_state((app.clone(), sessions.clone()), session::layer))),
         );
     let quorums = quorum::routes(streams).layer(shared(from_fn_with_state(of_sessions(false), submission::layer)));
     let vaults = described
@@ -203,14 +201,8 @@ async fn key_options(State(app): State<AppState>, Extension(visit): Extension<Vi
 }
 
 /// A new session for a browser whose cookie names one that is over.
-async fn begin_session(
-    State(app): State<AppState>,
-    Extension(network): Extension<Network>,
-    Extension(change): Extension<CookieChange>,
-    stored: StoredSession,
-    Form(then): Form<Then>,
-) -> Response {
-    let begun = visit::live_session(&app, network, &stored, &change).await.map(drop);
+async fn begin_session(State(app): State<AppState>, session: CurrentSession, Form(then): Form<Then>) -> Response {
+    let begun = session.resume_or_begin().await.map(drop);
     at_the_beginning(begun, &app, if then.sign_in.is_some() { Page::SignIn } else { Page::Overview })
 }
 

@@ -1,12 +1,11 @@
 //! `/api/v1/session`: the browser session, which programs share with the pages of the portal.
 
 use postern_core::model::{Timestamp, Visit};
-use tower_sessions::Session as StoredSession;
 
 use crate::api::prelude::*;
 use crate::api::schemas::FactorKind;
+use crate::session::CurrentSession;
 use crate::web::context::AppState;
-use crate::web::session::{self, CookieChange};
 
 pub fn routes() -> OpenApiRouter<AppState> {
     OpenApiRouter::new().routes(routes!(show, end))
@@ -93,13 +92,7 @@ async fn show(State(app): State<AppState>, Extension(visit): Extension<Visit>) -
         ErrorResponses<(SessionRoute, StateChange)>,
     ),
 )]
-async fn end(
-    State(app): State<AppState>,
-    Extension(visit): Extension<Visit>,
-    Extension(change): Extension<CookieChange>,
-    stored: StoredSession,
-) -> ApiResult<StatusCode> {
-    app.portal.holders.end_visit(&visit).await?;
-    session::end(&stored, &change).await?;
+async fn end(Extension(visit): Extension<Visit>, session: CurrentSession) -> ApiResult<StatusCode> {
+    session.end(&visit).await?;
     Ok(StatusCode::NO_CONTENT)
 }

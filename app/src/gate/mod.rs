@@ -12,6 +12,7 @@
 //! | `return_address` | where a browser goes back to after signing in |
 
 mod app_passwords;
+pub mod cookies;
 mod errors;
 mod hand_over;
 mod keys;

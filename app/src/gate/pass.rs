@@ -49,7 +49,7 @@ impl Pass {
             ends_at: self.begun_at + ACCOUNT_SESSION_LIFETIME,
             pending: None,
         };
-        Visit { session, network, browser: Browser::default() }
+        Visit::new(session, network, Browser::default())
     }
 }
 

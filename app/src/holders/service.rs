@@ -9,7 +9,7 @@ use super::keys::{self, deletions};
 use super::links::Links;
 use super::notifier::{Notifications, Notifier};
 use super::repository::HolderRepository;
-use super::state::{VisitState, address_of, check_admitted};
+use super::state::{Privileges, VisitState, address_of, check_admitted};
 use crate::backend::Backend;
 use crate::email::EmailQueue;
 use postern_core::assurance::{self, AccountAction};
@@ -72,7 +72,7 @@ impl Holders {
     pub(crate) async fn update_and_notify<T>(
         &self,
         visit: &Visit,
-        change: impl FnMut(&mut Holder, Timestamp) -> Answer<(T, SideEffects, Notifications)>,
+        mut change: impl FnMut(&mut Holder, Timestamp) -> Answer<(T, SideEffects, Notifications)>,
     ) -> Answer<T> {
         let now = self.backend.now();
         visit.session.check_live(now)?;
@@ -80,7 +80,16 @@ impl Holders {
             check_admitted(visit, found.as_ref(), now)?;
             Ok(found.unwrap_or_default())
         };
-        self.update_record(visit.session.holder, admit, Some(visit.session.ends_at), change).await
+        let (session, mut elevated) = (&visit.session, false);
+        let change = |holder: &mut Holder, now| {
+            let before = Privileges::of(holder, session.handle, now);
+            let result = change(holder, now);
+            elevated = Privileges::of(holder, session.handle, now).exceed(before);
+            result
+        };
+        let outcome = self.update_record(session.holder, admit, Some(session.ends_at), change).await?;
+        visit.elevation.record(elevated);
+        Ok(outcome)
     }
 
     /// Changes an account for somebody who need not have a session of it, such as an operator. Refuses with

@@ -139,6 +139,7 @@ impl Holders {
         let attempt = counted.attempt();
         match engine::judge(&self.verification(request), kind, submission, counted, now).await {
             Ok((passed, notifications)) => {
+                request.visit.elevation.record(passed.rose);
                 self.notifier.send(notifications, now).await;
                 if passed.confirmed_now {
                     self.index.protect_addresses(request.visit).await;

@@ -30,7 +30,6 @@ pub async fn another(context: RequestContext, here: Page) -> Answer<(Outcome, Pa
 }
 
 pub async fn check(context: RequestContext, fields: FormFields, here: Page) -> Answer<(Outcome, Page)> {
-    let passed = context.portal().email_codes.verify(&context.visit, &fields.code("code")?).await?;
-    context.after(passed).await?;
+    context.portal().email_codes.verify(&context.visit, &fields.code("code")?).await?;
     Ok((Outcome::AddressProved, here))
 }

@@ -184,7 +184,6 @@ async fn check(context: RequestContext, fields: FormFields) -> Answer<(Outcome, 
     let waiting = context.portal().email_codes.pending(&context.visit, Purpose::SignIn).await?;
     let signed_in = match context.portal().sign_in.verify_email_code(&context.visit, &code).await {
         Ok(SignInOutcome::Second(session)) => {
-            context.rotate_if_level_rose(true).await?;
             context.save_session(&session).await?;
             return Ok((Outcome::NoMessage, HERE));
         }

@@ -142,7 +142,7 @@ async fn stay(context: RequestContext, kind: FactorKind, outcome: Answer<(Outcom
 async fn answer(context: RequestContext, fields: FormFields, kind: FactorKind) -> Answer<(Outcome, Page)> {
     let passed = async {
         let answer = read_answer(&kind, &fields)?;
-        context.after(context.portal().sign_in.step_up(&context.visit, &answer).await?).await?;
+        context.portal().sign_in.step_up(&context.visit, &answer).await?;
         Ok((Outcome::NoMessage, resume_after_step_up(&context).await))
     };
     let passed = passed.await;
@@ -166,7 +166,7 @@ async fn resend(context: RequestContext, _: FormFields) -> Answer<(Outcome, Page
 
 async fn check(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let passed = async {
-        context.after(context.portal().email_codes.verify(&context.visit, &fields.code("code")?).await?).await?;
+        context.portal().email_codes.verify(&context.visit, &fields.code("code")?).await?;
         Ok((Outcome::NoMessage, resume_after_step_up(&context).await))
     };
     let passed = passed.await;

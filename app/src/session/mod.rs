@@ -1,11 +1,18 @@
-//! Browser sessions.
+//! Browser sessions: creation, expiry, id rotation and cookies.
+//!
+//! Middleware calls [`Sessions::load`] before a handler and [`CurrentSession::commit`] after it. Handlers never rotate
+//! the id or set the cookie themselves. See `docs/decisions/sessions.md`.
 
+pub mod browser;
+pub mod cookies;
+mod lifecycle;
 mod notes;
-mod seal;
+mod store;
 mod submissions;
 
+pub use lifecycle::{CurrentSession, SessionStatus, Sessions};
 pub use notes::Notes;
-pub use seal::SessionSealer;
+pub use store::{EncryptedSessionStore, SessionRecords};
 pub use submissions::{
     Begun, LARGEST_OUTCOME, Lease, OUTCOME_LASTS, Submission, SubmissionToken, Submissions, Submitter, TOKEN_LASTS,
 };

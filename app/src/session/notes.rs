@@ -11,10 +11,7 @@ use crate::backend::Backend;
 use crate::holders::keys;
 use postern_core::engine::InternalError;
 use postern_core::model::Visit;
-use postern_core::port::{Expect, Key, Write};
-
-/// How long after an id rotation requests with the old id may still be in flight.
-const ROTATION_GRACE: Duration = Duration::from_secs(2);
+use postern_core::port::{Expect, Write};
 
 /// How long a note is stored, unless it is taken.
 const NOTE_LIFETIME: Duration = Duration::from_mins(10);
@@ -28,22 +25,6 @@ pub struct Notes {
 impl Notes {
     pub(crate) fn new(backend: Arc<Backend>) -> Self {
         Self { backend }
-    }
-
-    /// Remembers for two seconds that a session id was replaced by a new one. The marker grants nothing.
-    pub async fn mark_rotated(&self, session_id: &str) -> Result<(), InternalError> {
-        let now = self.backend.now();
-        let marker = Write::new(self.rotation_key(session_id), Expect::Anything, vec![1], Some(now + ROTATION_GRACE));
-        Ok(self.backend.store.write(marker, now).await.map(drop)?)
-    }
-
-    /// Returns whether a session id was replaced moments ago, so that its browser is about to receive the new one.
-    pub async fn was_just_rotated(&self, session_id: &str) -> Result<bool, InternalError> {
-        Ok(self.backend.store.load(&self.rotation_key(session_id), self.backend.now()).await?.is_some())
-    }
-
-    fn rotation_key(&self, session_id: &str) -> Key {
-        Key::new(self.backend.lookup.name("rotated session", session_id), "rotated")
     }
 
     /// Stores a note for a page for 10 minutes, and replaces an earlier one.

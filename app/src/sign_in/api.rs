@@ -1,16 +1,13 @@
 //! `/api/v1/passkeys`: signing in to an account with a passkey alone.
 
-use http::{HeaderMap, header};
 use postern_core::factor::security_key::AssertionAnswer;
 use postern_core::model::Visit;
-use tower_sessions::Session as StoredSession;
 
 use crate::api::prelude::*;
 use crate::factors::webauthn::api::Verified;
 use crate::factors::webauthn::schemas::{AuthenticationResponseJSON, RequestOptions};
-use crate::web::browser;
+use crate::session::CurrentSession;
 use crate::web::context::AppState;
-use crate::web::session::{self, CookieChange};
 
 pub fn routes() -> OpenApiRouter<AppState> {
     OpenApiRouter::new().routes(routes!(begin, finish))
@@ -63,15 +60,13 @@ async fn begin(State(app): State<AppState>, Extension(visit): Extension<Visit>) 
 async fn finish(
     State(app): State<AppState>,
     Extension(visit): Extension<Visit>,
-    Extension(change): Extension<CookieChange>,
-    stored: StoredSession,
+    session: CurrentSession,
     Json(answer): Json<AssertionAnswer>,
 ) -> ApiResult<impl IntoResponse> {
     if visit.is_signed_in() {
         return Err(already_signed_in());
     }
     let (id, signed_in) = app.portal.security_keys.sign_in_with_passkey(&visit, &answer).await?;
-    session::replace(&stored, &change, &signed_in.session).await?;
-    let device = browser::cookie(&signed_in.devices, app.is_https()).map(|cookie| (header::SET_COOKIE, cookie));
-    Ok((HeaderMap::from_iter(device), Json(Verified { status: true, id: id.to_string() })))
+    session.sign_in(signed_in).await?;
+    Ok(Json(Verified { status: true, id: id.to_string() }))
 }

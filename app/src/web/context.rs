@@ -1,25 +1,23 @@
 //! What all pages and forms work with: the application state, and the session that sent the request.
 
 use std::ops::Deref;
+use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use http::Extensions;
 use http::request::Parts;
-use http::{Extensions, HeaderValue};
 use leptos::prelude::use_context;
-use tower_sessions::Session as StoredSession;
 
-use super::browser;
 use super::factor::FactorCatalog;
 use super::flash::FlashMessage;
 use super::path::Page;
-use super::session::{self, CookieChange};
 use crate::Services;
 use crate::clients::Clients;
 use crate::gate::Gate;
-use crate::holders::{Passed, SignedIn, VisitState};
+use crate::holders::{SignedIn, VisitState};
 use crate::quorum::Quorum;
+use crate::session::CurrentSession;
 use crate::vault::Vaults;
 use postern_core::engine::{Answer, InternalError};
 use postern_core::model::{Session, Visit};
@@ -123,10 +121,7 @@ pub fn query(name: &str) -> Option<String> {
 pub struct RequestContext {
     pub app: AppState,
     pub visit: Visit,
-    stored: StoredSession,
-    change: CookieChange,
-    /// The device cookie to set in the response, after a sign-in.
-    device_cookie: Arc<Mutex<Option<HeaderValue>>>,
+    pub session: CurrentSession,
     loaded: Option<LoadedState>,
     /// Whether this request has left a message for a page.
     has_left_message: Arc<AtomicBool>,
@@ -148,10 +143,9 @@ impl RequestContext {
     /// As [`of_request`](Self::of_request), for handlers that are not called by Leptos.
     pub fn of(app: AppState, found: &Extensions) -> Result<Self, InternalError> {
         let visit = found.get::<Visit>().ok_or(InternalError::MissingSession)?.clone();
-        let stored = found.get::<StoredSession>().ok_or(InternalError::MissingSession)?.clone();
-        let change = found.get::<CookieChange>().ok_or(InternalError::MissingSession)?.clone();
+        let session = found.get::<CurrentSession>().ok_or(InternalError::MissingSession)?.clone();
         let loaded = found.get::<LoadedState>().cloned();
-        Ok(Self { app, visit, stored, change, device_cookie: Arc::default(), loaded, has_left_message: Arc::default() })
+        Ok(Self { app, visit, session, loaded, has_left_message: Arc::default() })
     }
 
     pub fn portal(&self) -> &Services {
@@ -188,54 +182,34 @@ impl RequestContext {
         self.portal().notes.delete(&self.visit, MESSAGE).await
     }
 
-    /// Gives the session a new id if its level rose.
-    pub async fn after(&self, passed: Passed) -> Result<(), InternalError> {
-        self.rotate_if_level_rose(passed.rose).await
-    }
-
-    /// As [`after`](Self::after), for callers that know only whether the level rose.
-    pub async fn rotate_if_level_rose(&self, rose: bool) -> Result<(), InternalError> {
-        session::rotate_after_rise(rose, &self.stored, &self.change).await
-    }
-
     /// Stores the changed session.
     pub async fn save_session(&self, session: &Session) -> Result<(), InternalError> {
-        session::save(&self.stored, session).await
+        self.session.update(session).await
     }
 
     /// Remembers the page to return to after signing in.
     pub async fn set_return_page(&self, page: Page) -> Result<(), InternalError> {
-        session::set_return_page(&self.stored, page).await
+        self.session.set_return_page(page).await
     }
 
     /// Returns the page to return to after signing in.
     pub async fn return_page(&self) -> Result<Option<Page>, InternalError> {
-        session::return_page(&self.stored).await
+        self.session.return_page().await
     }
 
     /// Returns the page to return to after signing in, and forgets it.
     pub async fn take_return_page(&self) -> Result<Option<Page>, InternalError> {
-        session::take_return_page(&self.stored).await
+        self.session.take_return_page().await
     }
 
     /// Ends the session, and everything enrolled in it if it is a visitor's.
     pub async fn end_session(&self) -> Answer<()> {
-        self.portal().holders.end_visit(&self.visit).await?;
-        Ok(session::end(&self.stored, &self.change).await?)
+        self.session.end(&self.visit).await
     }
 
     /// Signs the browser in: replaces its session by that of the account, under a new id, and sets the device cookie.
     pub async fn signed_in(&self, signed_in: SignedIn) -> Result<(), InternalError> {
-        let SignedIn { session, devices, .. } = signed_in;
-        session::replace(&self.stored, &self.change, &session).await?;
-        let cookie = browser::cookie(&devices, self.app.is_https());
-        *self.device_cookie.lock().unwrap_or_else(PoisonError::into_inner) = cookie;
-        Ok(())
-    }
-
-    /// Returns the device cookie to set in the response, if there was a sign-in.
-    pub(super) fn take_device_cookie(&self) -> Option<HeaderValue> {
-        self.device_cookie.lock().unwrap_or_else(PoisonError::into_inner).take()
+        self.session.sign_in(signed_in).await
     }
 
     /// Ends this session, and returns the context of a new visitor's session under a new id.
@@ -246,8 +220,6 @@ impl RequestContext {
 
     /// Replaces this session by that of a new visitor, and returns its context.
     pub async fn replace_with_visitor_session(&self) -> Answer<Self> {
-        let session = self.portal().holders.begin_visit(self.visit.network).await?;
-        session::replace(&self.stored, &self.change, &session).await?;
-        Ok(Self { visit: Visit { session, ..self.visit.clone() }, loaded: None, ..self.clone() })
+        Ok(Self { visit: self.session.begin().await?, loaded: None, ..self.clone() })
     }
 }

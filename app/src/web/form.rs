@@ -8,7 +8,6 @@ use std::future::Future;
 use std::pin::Pin;
 use std::str::FromStr;
 
-use http::HeaderValue;
 use percent_encoding::percent_decode;
 use serde::Serialize;
 
@@ -137,8 +136,6 @@ impl From<(Outcome, Page)> for FormResponse {
 #[derive(Debug)]
 pub struct FormReply {
     pub content: FormContent,
-    /// The device cookie, after a sign-in.
-    pub cookie: Option<HeaderValue>,
 }
 
 /// As [`FormResponse`], after the message for the next page was stored.
@@ -252,7 +249,7 @@ impl FormRoute {
             }
             Err(UseCaseError::Refused(refusal)) => FormContent::SeeOther(refused(&context, sent, refusal).await?),
         };
-        Ok(FormReply { content, cookie: context.take_device_cookie() })
+        Ok(FormReply { content })
     }
 }
 

@@ -2,9 +2,7 @@
 //! is told.
 
 pub mod answer;
-pub mod browser;
 pub mod context;
-pub mod cookies;
 pub mod factor;
 pub mod flash;
 pub mod form;
@@ -12,5 +10,4 @@ pub mod path;
 pub mod reference;
 pub mod refusal_mark;
 pub mod reply;
-pub mod session;
 pub mod submission;

@@ -22,12 +22,12 @@ use http::{HeaderMap, HeaderName, HeaderValue, StatusCode, header};
 use postern_app::api::ToProblem as _;
 use postern_app::api::refusals::{ErrorResponses, GateRoute, ProgramLimit};
 use postern_app::api::{Problem, problem_kind, tag};
+use postern_app::gate::cookies;
 use postern_app::gate::{
     COOKIE, GateRefusal, GateRequest, HAND_OVER, Identity, PassState, ProgramRefusal, START_COOKIE, UseCaseError,
 };
 use postern_app::pages;
 use postern_app::web::context::AppState;
-use postern_app::web::cookies;
 use postern_app::web::path::Page;
 use postern_core::rules::gate::{Method, Target};
 use utoipa_axum::router::OpenApiRouter;

@@ -1,39 +1,22 @@
 //! `/gate`: the page that a browser comes to from an application, and from which it goes back there.
 
-use axum::Extension;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Redirect, Response};
 use http::header;
 use postern_app::gate::COOKIE;
+use postern_app::gate::cookies;
 use postern_app::pages::{self, GatePage};
+use postern_app::session::CurrentSession;
 use postern_app::web::context::{AppState, RequestContext};
 use postern_app::web::path::Page;
-use postern_app::web::session::CookieChange;
-use postern_app::web::{browser, cookies};
 use postern_core::engine::{Answer, UseCaseError};
-use postern_core::model::{Network, Refusal, Visit};
-use tower_sessions::Session as StoredSession;
+use postern_core::model::{Refusal, Visit};
 
 use crate::http::outcome;
-use crate::http::visit::live_session;
 
 /// Answers the browser. One whose session is over gets a new one at once, because the page after it says why it is there.
-pub async fn open_application(
-    State(app): State<AppState>,
-    Extension(network): Extension<Network>,
-    Extension(change): Extension<CookieChange>,
-    stored: StoredSession,
-    request: Request,
-) -> Response {
-    let answered = async {
-        let session = live_session(&app, network, &stored, &change).await?;
-        answer(
-            &app,
-            Visit { session, network, browser: browser::of_request(request.headers(), app.is_https()) },
-            request,
-        )
-        .await
-    };
+pub async fn open_application(State(app): State<AppState>, session: CurrentSession, request: Request) -> Response {
+    let answered = async { answer(&app, session.resume_or_begin().await?, request).await };
     match answered.await {
         Ok(response) => response,
         // The session ended in this moment.

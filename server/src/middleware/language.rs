@@ -1,20 +1,17 @@
 //! Chooses the language of a response: that of the account, otherwise that of the browser's cookie, otherwise the best
 //! match for `Accept-Language`, otherwise English. Also handles the form of the language menu.
 
-use axum::Extension;
 use axum::extract::{Form, Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Redirect, Response};
 use http::uri::PathAndQuery;
-use http::{Method, StatusCode, Uri, header};
-use postern_app::web::browser;
+use http::{Method, StatusCode, Uri};
+use postern_app::session::{CurrentSession, browser, cookies};
 use postern_app::web::context::AppState;
 use postern_app::web::path::QUERIES;
-use postern_app::web::session;
 use postern_app::words::language::{self, Locale};
-use postern_core::model::{Browser, Language, Network, SessionKind, Visit};
+use postern_core::model::Language;
 use serde::Deserialize;
-use tower_sessions::Session as StoredSession;
 
 use super::outcome;
 
@@ -37,20 +34,12 @@ pub struct Choice {
 }
 
 /// Stores the chosen language in a cookie and, if the browser is signed in, in the account.
-pub async fn choose(
-    State(app): State<AppState>,
-    Extension(network): Extension<Network>,
-    stored: StoredSession,
-    Form(choice): Form<Choice>,
-) -> Response {
+pub async fn choose(State(app): State<AppState>, session: CurrentSession, Form(choice): Form<Choice>) -> Response {
     let Ok(language) = choice.language.parse::<Language>() else { return StatusCode::BAD_REQUEST.into_response() };
     let page = if is_local(&choice.page) { &choice.page } else { "/" };
     let chosen = async {
-        match session::load(&stored).await? {
-            Some(session) if session.kind == SessionKind::Account => {
-                let visit = Visit { session, network, browser: Browser::default() };
-                app.portal.accounts.set_language(&visit, language).await
-            }
+        match session.visit() {
+            Some(visit) if visit.is_signed_in() => app.portal.accounts.set_language(&visit, language).await,
             _ => Ok(()),
         }
     };
@@ -59,7 +48,7 @@ pub async fn choose(
         return outcome::error_page(&error, &app, "/");
     }
     let mut response = Redirect::to(page).into_response();
-    response.headers_mut().append(header::SET_COOKIE, browser::language_cookie(language, app.is_https()));
+    cookies::set(response.headers_mut(), &browser::language_cookie(language, app.is_https()));
     response
 }
 

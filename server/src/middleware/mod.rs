@@ -14,8 +14,7 @@
 //! | `body` | refuses bodies that are too large | |
 //! | `large` | lets whole vaults in and out, within a `byte_budget` | `network` |
 //! | `submission` | runs a form with a submission token once | `network` |
-//! | `cookie` | lets a session cookie out only when it was meant | |
-//! | `visit` | finds or begins the session | `network`, `outcome`, `cookie` |
+//! | `session` | loads the session, and saves or rotates it afterwards | `network`, `outcome` |
 //!
 //! Each of them stands in [`shared::shared`], so that a request does not copy the others. `compression` and `arrival` are
 //! not in the list, as they are for single routes.
@@ -25,7 +24,6 @@ pub mod audience;
 pub mod body;
 pub mod byte_budget;
 pub mod compression;
-pub mod cookie;
 pub mod figures;
 pub mod guard;
 pub mod headers;
@@ -36,8 +34,8 @@ pub mod network;
 pub mod origin;
 pub mod outcome;
 pub mod run_to_completion;
+pub mod session;
 pub mod shared;
 pub mod slash;
 pub mod submission;
 pub mod unread;
-pub mod visit;

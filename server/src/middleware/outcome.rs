@@ -21,7 +21,6 @@ use tracing::Instrument as _;
 use super::audience::Audience;
 use super::figures::{known, route_of};
 use super::headers;
-use crate::store::sessions::{SessionStoreError, watched};
 use crate::telemetry::request_id::{self, RequestId};
 
 pub async fn layer(
@@ -38,9 +37,8 @@ pub async fn layer(
     // The span has the highest level, so that no filter drops it and every log line has the request id.
     let span = tracing::error_span!(target: "postern::http", "request", request_id = %id);
     let answered = async {
-        let (response, trouble) = watched(next.run(request)).await;
-        let store_failed = trouble == Some(SessionStoreError::StoreFailed);
-        let mut response = explain_error(response, store_failed, &app, &path, audience);
+        let response = next.run(request).await;
+        let mut response = explain_error(response, &app, &path, audience);
         set_retry_after(&mut response, app.portal.backend.now());
         response.headers_mut().insert(request_id::HEADER, id.header());
         let (status, duration_ms) = (response.status().as_u16(), milliseconds(begun.elapsed()));
@@ -56,7 +54,7 @@ fn milliseconds(duration: Duration) -> f64 {
 }
 
 /// Replaces an error response that has no explanation with a page or a problem document.
-fn explain_error(response: Response, store_failed: bool, app: &AppState, path: &str, audience: Audience) -> Response {
+fn explain_error(response: Response, app: &AppState, path: &str, audience: Audience) -> Response {
     let status = response.status();
     let has_words = response.headers().get(header::CONTENT_TYPE).is_some_and(|kind| {
         [b"text/html".as_slice(), b"application/"].iter().any(|words| kind.as_bytes().starts_with(words))
@@ -66,8 +64,6 @@ fn explain_error(response: Response, store_failed: bool, app: &AppState, path: &
     {
         return response;
     }
-    let away = status == StatusCode::SERVICE_UNAVAILABLE || (status.is_server_error() && store_failed);
-    let status = if away { StatusCode::SERVICE_UNAVAILABLE } else { status };
     let explain_error = match audience {
         Audience::Program => problem(status, &response, app).into_response(),
         Audience::Person if status == StatusCode::MISDIRECTED_REQUEST => other_host(app),

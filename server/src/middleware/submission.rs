@@ -6,6 +6,7 @@
 //! the first submission replaced.
 
 use std::fmt::Debug;
+use std::sync::Arc;
 use std::time::Duration;
 
 use axum::body::{Body, Bytes, HttpBody, to_bytes};
@@ -15,17 +16,14 @@ use axum::response::{IntoResponse, Response};
 use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 use postern_app::api::media_type;
 use postern_app::pages::views::message::Message;
+use postern_app::session::Sessions;
 use postern_app::session::{Begun, LARGEST_OUTCOME, Lease, Submission, SubmissionToken, Submitter};
 use postern_app::web::context::AppState;
-use postern_app::web::session;
-use postern_app::web::submission::FIELD;
 use postern_core::engine::{Answer, InternalError};
-use postern_core::model::{Network, SessionHandle};
+use postern_core::model::Network;
 use serde::{Deserialize, Serialize};
-use tower_sessions::SessionStore;
-use tower_sessions::session::Id;
 
-use super::{cookie, outcome};
+use super::outcome;
 
 /// The maximum size of a form, in bytes. The layer for bodies refuses larger ones first.
 const LARGEST_FORM: usize = 64 * 1024;
@@ -35,18 +33,14 @@ const POLL: (u32, Duration) = (600, Duration::from_millis(50));
 
 /// The state of the layer.
 #[derive(Clone)]
-pub struct Submissions<S> {
+pub struct Submissions {
     pub app: AppState,
-    pub sessions: S,
+    pub sessions: Arc<Sessions>,
     /// Whether submissions are identified by session. Otherwise they are identified by network.
     pub of_sessions: bool,
 }
 
-pub async fn layer<S: SessionStore + Clone>(
-    State(submissions): State<Submissions<S>>,
-    request: Request,
-    next: Next,
-) -> Response {
+pub async fn layer(State(submissions): State<Submissions>, request: Request, next: Next) -> Response {
     if request.method() != Method::POST || !media_type::is(request.headers(), media_type::FORM) {
         return next.run(request).await;
     }
@@ -81,11 +75,11 @@ pub async fn layer<S: SessionStore + Clone>(
 
 /// Returns the submission token of a form, or `None` if there is none or more than one.
 fn token(body: &[u8]) -> Option<SubmissionToken> {
-    let mut tokens = url::form_urlencoded::parse(body).filter(|(name, _)| name == FIELD);
-    match (tokens.next(), tokens.next()) {
-        (Some((_, token)), None) => SubmissionToken::read(&token),
-        _ => None,
+    #[derive(Deserialize)]
+    struct Form {
+        submission: String,
     }
+    SubmissionToken::read(&serde_html_form::from_bytes::<Form>(body).ok()?.submission)
 }
 
 /// A response as it is stored.
@@ -115,7 +109,7 @@ impl StoredResponse {
     }
 }
 
-impl<S: SessionStore + Clone> Submissions<S> {
+impl Submissions {
     /// Identifies a submission by sender, path and body. Returns `None` if the sender is unknown.
     async fn submission(
         &self,
@@ -130,12 +124,10 @@ impl<S: SessionStore + Clone> Submissions<S> {
             // between two submissions.
             return Ok(network.map(|network| portal.submissions.identify(Submitter::Network(network), path, body)));
         }
-        let ids = self.ids(headers);
-        for id in &ids {
-            if let Some(handle) = self.live(id).await? {
-                portal.submissions.remember_submitter(&id.to_string(), handle).await?;
-                return Ok(Some(portal.submissions.identify(Submitter::Session(handle), path, body)));
-            }
+        let ids = self.sessions.ids(headers);
+        if let Some((id, handle)) = self.sessions.find_handle(&ids).await? {
+            portal.submissions.remember_submitter(&id.to_string(), handle).await?;
+            return Ok(Some(portal.submissions.identify(Submitter::Session(handle), path, body)));
         }
         for id in &ids {
             if let Some(handle) = portal.submissions.recall_submitter(&id.to_string()).await? {
@@ -143,17 +135,6 @@ impl<S: SessionStore + Clone> Submissions<S> {
             }
         }
         Ok(None)
-    }
-
-    /// Returns the session ids of a request.
-    fn ids(&self, headers: &HeaderMap) -> Vec<Id> {
-        cookie::session_ids(headers, self.app.is_https())
-    }
-
-    /// Returns the handle of a session, if it exists.
-    async fn live(&self, id: &Id) -> Result<Option<SessionHandle>, InternalError> {
-        let record = self.sessions.load(id).await.map_err(session::store_fault)?;
-        Ok(record.and_then(|record| session::of_record(&record.data)).map(|session| session.handle))
     }
 
     /// Waits while another request processes the same submission.
@@ -171,12 +152,8 @@ impl<S: SessionStore + Clone> Submissions<S> {
     /// Responds with the stored response. A browser with a valid session does not get the stored cookies, since its own
     /// are newer.
     async fn answer_again(&self, kept: StoredResponse, headers: &HeaderMap) -> Response {
-        let mut has_session = false;
-        if self.of_sessions {
-            for id in self.ids(headers) {
-                has_session |= matches!(self.live(&id).await, Ok(Some(_)));
-            }
-        }
+        let ids = self.sessions.ids(headers);
+        let has_session = self.of_sessions && matches!(self.sessions.find_handle(&ids).await, Ok(Some(_)));
         kept.response(!has_session)
     }
 }

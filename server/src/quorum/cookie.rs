@@ -2,7 +2,7 @@
 
 use http::{HeaderMap, HeaderValue};
 use postern_app::pages::quorum::Flash;
-use postern_app::web::cookies;
+use postern_app::session::cookies;
 
 /// A cookie of a session's page.
 pub struct Cookie {

@@ -15,7 +15,7 @@ pub use self::changes::{Change, ChangeLog};
 pub use self::fail_over::FailOverStore;
 pub use self::instances::{InstanceLease, check_no_instances};
 pub use self::marker::{keep_marker, marker_path, read_marker};
-pub use self::open_store::{About, OpenStore, Sessions, await_open, hand_over, is_shared, is_there, open};
+pub use self::open_store::{About, OpenStore, await_open, hand_over, is_shared, is_there, open};
 pub use self::redb::EmbeddedStore;
 pub use self::redis::RedisStore;
 pub use self::timed::TimedStore;

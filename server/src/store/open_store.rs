@@ -1,20 +1,17 @@
 //! The configured store, and what depends on its kind: how sessions are stored, and whether expired rows must be
 //! removed.
 
-use std::fmt;
 use std::os::unix::fs::{MetadataExt as _, lchown};
 use std::sync::Arc;
 use std::time::Duration;
 
-use async_trait::async_trait;
-use postern_app::Services;
+use postern_app::backend::Backend;
+use postern_app::session::EncryptedSessionStore;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock, Store, StoreFault};
-use tower_sessions::session::{Id, Record};
-use tower_sessions::{SessionStore, session_store};
 
 use super::marker::marker_path;
-use super::sessions::{PortSessions, RedisSessions, SealedSessions, SessionSeal};
+use super::sessions::RedisSessions;
 use super::timed::TimedSessions;
 use super::{ChangeLog, EmbeddedStore, FailOverStore, OpenError, RedisStore, TimedStore};
 use crate::config::{Config, RedisSettings};
@@ -155,14 +152,13 @@ impl OpenStore {
         }
     }
 
-    /// Returns the session store. Records are encrypted, and stored in Redis directly or in the embedded store through
-    /// its port.
-    pub fn sessions(&self, portal: &Arc<Services>, clock: &Arc<dyn Clock>) -> Sessions {
-        let Adapter::Redis(redis) = &self.adapter else { return Sessions::in_store(self.store(), portal, clock) };
+    /// Returns the session store.
+    pub fn sessions(&self, backend: Arc<Backend>, clock: &Arc<dyn Clock>) -> EncryptedSessionStore {
+        let Adapter::Redis(redis) = &self.adapter else { return EncryptedSessionStore::new(backend) };
         let records = RedisSessions::new(redis, Arc::clone(clock));
         match &self.figures {
-            Some(figures) => Sessions::sealed(TimedSessions::new(records, figures), portal, clock),
-            None => Sessions::sealed(records, portal, clock),
+            Some(figures) => EncryptedSessionStore::with_records(TimedSessions::new(records, figures), backend),
+            None => EncryptedSessionStore::with_records(records, backend),
         }
     }
 
@@ -225,60 +221,6 @@ impl CompactionSchedule {
             *self = Self { idle: 0, rest: REST };
         }
         is_due
-    }
-}
-
-/// The session store of the process, of either kind.
-#[derive(Clone, Debug)]
-pub struct Sessions(Arc<dyn SessionStore>);
-
-impl Sessions {
-    /// Stores sessions in any store, through its port.
-    pub fn in_store(store: Arc<dyn Store>, portal: &Arc<Services>, clock: &Arc<dyn Clock>) -> Self {
-        Self::sealed(PortSessions::new(store, Arc::clone(clock)), portal, clock)
-    }
-
-    fn sealed(inner: impl SessionStore, portal: &Arc<Services>, clock: &Arc<dyn Clock>) -> Self {
-        let seal = Arc::new(PortalSeal(Arc::clone(portal)));
-        Self(Arc::new(SealedSessions::new(inner, seal, Arc::clone(clock))))
-    }
-}
-
-#[async_trait]
-impl SessionStore for Sessions {
-    async fn create(&self, record: &mut Record) -> session_store::Result<()> {
-        self.0.create(record).await
-    }
-
-    async fn save(&self, record: &Record) -> session_store::Result<()> {
-        self.0.save(record).await
-    }
-
-    async fn load(&self, id: &Id) -> session_store::Result<Option<Record>> {
-        self.0.load(id).await
-    }
-
-    async fn delete(&self, id: &Id) -> session_store::Result<()> {
-        self.0.delete(id).await
-    }
-}
-
-/// Encrypts sessions with the keys of the portal.
-struct PortalSeal(Arc<Services>);
-
-impl SessionSeal for PortalSeal {
-    fn seal(&self, plain: &[u8], place: &[u8; 16]) -> Vec<u8> {
-        self.0.session_sealer.seal(plain, place)
-    }
-
-    fn open(&self, sealed: &[u8], place: &[u8; 16]) -> Option<Vec<u8>> {
-        self.0.session_sealer.open(sealed, place)
-    }
-}
-
-impl fmt::Debug for PortalSeal {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("PortalSeal")
     }
 }
 

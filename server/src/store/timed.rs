@@ -1,16 +1,15 @@
 //! Store decorators that measure the duration of every operation and count its errors.
 
 use std::collections::HashMap;
-use std::fmt::{self, Debug};
 use std::sync::Arc;
 
 use async_trait::async_trait;
+use postern_app::session::SessionRecords;
 use postern_core::model::Timestamp;
 use postern_core::port::{Lane, LeasedJob, STORE_OPERATIONS, Store, StoreDecorator, StoreFault};
 use tower_sessions::session::{Id, Record};
-use tower_sessions::{SessionStore, session_store};
+use tower_sessions::session_store;
 
-use super::sessions::GONE;
 use crate::figures::{Operation, PortalMetrics};
 
 type Result<T> = std::result::Result<T, StoreFault>;
@@ -70,32 +69,21 @@ impl<S> TimedSessions<S> {
     }
 }
 
-/// Whether an error is a failure of the store. A session that another request has just deleted is not.
-fn is_fault(error: &session_store::Error) -> bool {
-    !matches!(error, session_store::Error::Backend(why) if why == GONE)
-}
-
 #[async_trait]
-impl<S: SessionStore> SessionStore for TimedSessions<S> {
-    async fn create(&self, record: &mut Record) -> session_store::Result<()> {
-        self.create.timed(self.inner.create(record), is_fault).await
+impl<S: SessionRecords> SessionRecords for TimedSessions<S> {
+    async fn insert(&self, record: Record, expires_at: Timestamp) -> session_store::Result<bool> {
+        self.create.timed(self.inner.insert(record, expires_at), |_| true).await
     }
 
-    async fn save(&self, record: &Record) -> session_store::Result<()> {
-        self.save.timed(self.inner.save(record), is_fault).await
+    async fn update(&self, record: Record, expires_at: Timestamp) -> session_store::Result<()> {
+        self.save.timed(self.inner.update(record, expires_at), |_| true).await
     }
 
-    async fn load(&self, id: &Id) -> session_store::Result<Option<Record>> {
-        self.load.timed(self.inner.load(id), is_fault).await
+    async fn get(&self, id: &Id) -> session_store::Result<Option<Record>> {
+        self.load.timed(self.inner.get(id), |_| true).await
     }
 
-    async fn delete(&self, id: &Id) -> session_store::Result<()> {
-        self.delete.timed(self.inner.delete(id), is_fault).await
-    }
-}
-
-impl<S> Debug for TimedSessions<S> {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("TimedSessions")
+    async fn remove(&self, id: &Id) -> session_store::Result<bool> {
+        self.delete.timed(self.inner.remove(id), |_| true).await
     }
 }

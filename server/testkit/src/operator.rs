@@ -79,7 +79,7 @@ impl Postern {
         let now = SystemClock.now();
         let session = portal.holders.begin_visit(Network::LOCAL).await.expect("a session");
         let browser = Browser { name: "Firefox on Linux".to_owned(), ..Browser::default() };
-        let mut visit = Visit { session, network: Network::LOCAL, browser };
+        let mut visit = Visit::new(session, Network::LOCAL, browser);
         portal.email_codes.send(&visit, CodeForm::SignIn, ADA).await.expect("a letter");
         let until = now + Duration::from_mins(1);
         let job = store.lease(Lane::Urgent, until, SystemClock.now()).await.expect("a store").expect("a job");

@@ -50,4 +50,4 @@ pub use send_limit::SendLimit;
 pub use stretching::StretchCost;
 pub use time::Timestamp;
 pub use trusted_browser::{TrustedBrowser, TrustedBrowsers};
-pub use visit::{Browser, Network, PendingSignIn, Session, SessionKind, Visit};
+pub use visit::{Browser, Elevation, Network, PendingSignIn, Session, SessionKind, Visit};

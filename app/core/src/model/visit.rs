@@ -2,6 +2,8 @@
 
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
@@ -76,12 +78,35 @@ pub struct Visit {
     pub network: Network,
     /// What the request says about the browser.
     pub browser: Browser,
+    /// Whether the session has gained privileges during this request.
+    pub elevation: Elevation,
 }
 
 impl Visit {
+    /// Creates a visit that is not tied to a session cookie.
+    pub fn new(session: Session, network: Network, browser: Browser) -> Self {
+        Self { session, network, browser, elevation: Elevation::default() }
+    }
+
     /// Returns whether the session is one of an account.
     pub fn is_signed_in(&self) -> bool {
         self.session.kind == SessionKind::Account
+    }
+}
+
+/// A flag that makes the session middleware rotate the session id. Clones share it, and it cannot be cleared.
+#[derive(Clone, Debug, Default)]
+pub struct Elevation(Arc<AtomicBool>);
+
+impl Elevation {
+    /// Records whether a stored change gave the session more privileges.
+    pub fn record(&self, elevated: bool) {
+        self.0.fetch_or(elevated, Ordering::Relaxed);
+    }
+
+    /// Returns whether any recorded change did.
+    pub fn occurred(&self) -> bool {
+        self.0.load(Ordering::Relaxed)
     }
 }
 

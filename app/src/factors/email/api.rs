@@ -1,14 +1,12 @@
 //! `/api/v1/otp`: email codes.
 
 use postern_core::model::{Refusal, Visit};
-use tower_sessions::Session as StoredSession;
 
 use crate::api::prelude::*;
 use crate::factors::email::Sent;
 use crate::factors::oath::api::{Otp, Status, status_of};
 use crate::letter::CodeForm;
 use crate::web::context::AppState;
-use crate::web::session::CookieChange;
 use postern_core::engine::UseCaseError;
 
 pub fn routes() -> OpenApiRouter<AppState> {
@@ -86,8 +84,6 @@ async fn send(
 async fn verify(
     State(app): State<AppState>,
     Extension(visit): Extension<Visit>,
-    Extension(change): Extension<CookieChange>,
-    stored: StoredSession,
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
     let verified = app.portal.email_codes.verify(&visit, &otp.code()?).await;
@@ -96,5 +92,5 @@ async fn verify(
     {
         return Err(Refusal::NoCodeAsked.into());
     }
-    Ok(Json(Status { status: status_of(verified, &stored, &change).await? }))
+    Ok(Json(Status { status: status_of(verified)? }))
 }

@@ -2,13 +2,11 @@
 
 use postern_core::factor::hotp::Setting;
 use postern_core::model::Visit;
-use tower_sessions::Session as StoredSession;
 
 use crate::api::prelude::*;
 use crate::factors::oath::api::{Algorithm, Begun, Otp, code, status_of};
 use crate::holders::Passed;
 use crate::web::context::AppState;
-use crate::web::session::CookieChange;
 use postern_core::engine::Answer;
 
 pub fn routes() -> OpenApiRouter<AppState> {
@@ -98,14 +96,8 @@ async fn begin(
         ErrorResponses<(SessionRoute, StateChange, JsonBody, CodeInput, FactorCreation, FactorAttempt, EnrolledFactor)>,
     ),
 )]
-async fn verify(
-    State(app): State<AppState>,
-    Extension(visit): Extension<Visit>,
-    Extension(change): Extension<CookieChange>,
-    stored: StoredSession,
-    Json(otp): Json<Otp>,
-) -> HotpResult {
-    hotp_result(app.portal.hotp.verify(&visit, &otp.code()?).await, &app, &visit, &stored, &change).await
+async fn verify(State(app): State<AppState>, Extension(visit): Extension<Visit>, Json(otp): Json<Otp>) -> HotpResult {
+    hotp_result(app.portal.hotp.verify(&visit, &otp.code()?).await, &app, &visit).await
 }
 
 /// Two consecutive codes.
@@ -139,12 +131,9 @@ struct TwoOtps {
 async fn resync(
     State(app): State<AppState>,
     Extension(visit): Extension<Visit>,
-    Extension(change): Extension<CookieChange>,
-    stored: StoredSession,
     Json(TwoOtps { otp, next_otp }): Json<TwoOtps>,
 ) -> HotpResult {
-    hotp_result(app.portal.hotp.resync(&visit, &code(&otp)?, &code(&next_otp)?).await, &app, &visit, &stored, &change)
-        .await
+    hotp_result(app.portal.hotp.resync(&visit, &code(&otp)?, &code(&next_otp)?).await, &app, &visit).await
 }
 
 /// The result of a verification, and the counter.
@@ -162,14 +151,8 @@ struct Status {
 type HotpResult = ApiResult<Json<Status>>;
 
 /// Responds with 200 for correct and wrong codes alike, with the next expected counter.
-async fn hotp_result(
-    verified: Answer<Passed>,
-    app: &AppState,
-    visit: &Visit,
-    stored: &StoredSession,
-    change: &CookieChange,
-) -> HotpResult {
-    let status = status_of(verified, stored, change).await?;
+async fn hotp_result(verified: Answer<Passed>, app: &AppState, visit: &Visit) -> HotpResult {
+    let status = status_of(verified)?;
     Ok(Json(Status { status, counter: app.portal.hotp.counter(visit).await? }))
 }
 

@@ -2,11 +2,9 @@
 
 use postern_core::factor::otpauth::Provisioning;
 use postern_core::model::{Code, Refusal};
-use tower_sessions::Session as StoredSession;
 
 use crate::api::prelude::*;
 use crate::holders::Passed;
-use crate::web::session::{self, CookieChange};
 use postern_core::engine::{Answer, UseCaseError};
 
 /// A one-time code.
@@ -78,13 +76,10 @@ impl Begun {
     }
 }
 
-/// Returns whether the code was correct. Gives the session a new id if its level rose.
-pub async fn status_of(verified: Answer<Passed>, stored: &StoredSession, change: &CookieChange) -> Answer<bool> {
+/// Returns whether the code was correct.
+pub fn status_of(verified: Answer<Passed>) -> Answer<bool> {
     match verified {
-        Ok(Passed { rose, .. }) => {
-            session::rotate_after_rise(rose, stored, change).await?;
-            Ok(true)
-        }
+        Ok(_) => Ok(true),
         Err(UseCaseError::Refused(Refusal::Wrong { .. } | Refusal::Replayed { .. })) => Ok(false),
         Err(error) => Err(error),
     }

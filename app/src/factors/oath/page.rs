@@ -118,7 +118,6 @@ async fn remove(context: RequestContext, here: Page, kind: FactorKind) -> Answer
 /// Returns the response to a correct code: the same page, or that of [`after_setup`] if the code added the factor to an
 /// account.
 pub async fn after_code(context: &RequestContext, here: Page, passed: Passed, again: Outcome) -> Answer<FormResponse> {
-    context.after(passed).await?;
     match (passed.confirmed_now, context.visit.is_signed_in()) {
         (true, true) => after_setup(context, passed.factor).await,
         (true, false) => Ok((Outcome::FactorConfirmed, here).into()),

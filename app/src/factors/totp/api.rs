@@ -2,12 +2,10 @@
 
 use postern_core::factor::totp::Setting;
 use postern_core::model::Visit;
-use tower_sessions::Session as StoredSession;
 
 use crate::api::prelude::*;
 use crate::factors::oath::api::{Algorithm, Begun, Otp, Status, status_of};
 use crate::web::context::AppState;
-use crate::web::session::CookieChange;
 
 pub fn routes() -> OpenApiRouter<AppState> {
     OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify))
@@ -90,12 +88,10 @@ async fn begin(
 async fn verify(
     State(app): State<AppState>,
     Extension(visit): Extension<Visit>,
-    Extension(change): Extension<CookieChange>,
-    stored: StoredSession,
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
     let verified = app.portal.totp.verify(&visit, &otp.code()?).await;
-    Ok(Json(Status { status: status_of(verified, &stored, &change).await? }))
+    Ok(Json(Status { status: status_of(verified)? }))
 }
 
 /// Remove the authenticator app

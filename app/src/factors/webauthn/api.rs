@@ -3,13 +3,11 @@
 use postern_core::factor::security_key::{self, Bytes};
 use postern_core::factor::security_key::{AssertionAnswer, RegistrationAnswer};
 use postern_core::model::{FactorId, Refusal, Visit};
-use tower_sessions::Session as StoredSession;
 
 use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationResponseJSON, RequestOptions};
 use crate::api::prelude::*;
 use crate::factors::webauthn::KeyAdded;
 use crate::web::context::AppState;
-use crate::web::session::{self, CookieChange};
 use postern_core::engine::Answer;
 
 pub fn routes() -> OpenApiRouter<AppState> {
@@ -86,12 +84,9 @@ struct Named {
 async fn finish_registration(
     State(app): State<AppState>,
     Extension(visit): Extension<Visit>,
-    Extension(change): Extension<CookieChange>,
-    stored: StoredSession,
     Json(answer): Json<RegistrationAnswer>,
 ) -> ApiResult<impl IntoResponse> {
     let added = app.portal.security_keys.finish_registration(&visit, &answer, None).await?;
-    session::rotate_after_rise(added.rose, &stored, &change).await?;
     let KeyAdded { id, name, .. } = added;
     Ok((StatusCode::CREATED, Json(Named { id: id.to_string(), name })))
 }
@@ -149,12 +144,9 @@ pub struct Verified {
 async fn finish_authentication(
     State(app): State<AppState>,
     Extension(visit): Extension<Visit>,
-    Extension(change): Extension<CookieChange>,
-    stored: StoredSession,
     Json(answer): Json<AssertionAnswer>,
 ) -> ApiResult<impl IntoResponse> {
     let passed = app.portal.security_keys.finish_authentication(&visit, &answer).await?;
-    session::rotate_after_rise(passed.rose, &stored, &change).await?;
     Ok(Json(Verified { status: true, id: passed.factor.to_string() }))
 }
 

@@ -118,7 +118,6 @@ async fn register(context: RequestContext, fields: FormFields) -> Answer<FormRes
     context.portal().holders.check_may_add(&context.visit, &*context.state().await?)?;
     let answer = RegistrationAnswer::read(fields.required("answer")?.trim()).map_err(Refusal::BadRegistration)?;
     let key = context.portal().security_keys.finish_registration(&context.visit, &answer, Some(&name)).await?;
-    context.rotate_if_level_rose(key.rose).await?;
     if context.visit.is_signed_in() {
         return after_setup(&context, key.id).await;
     }
@@ -127,8 +126,7 @@ async fn register(context: RequestContext, fields: FormFields) -> Answer<FormRes
 
 async fn authenticate(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let answer = AssertionAnswer::read(fields.required("answer")?.trim()).map_err(Refusal::BadAssertion)?;
-    let passed = context.portal().security_keys.finish_authentication(&context.visit, &answer).await?;
-    context.after(passed).await?;
+    context.portal().security_keys.finish_authentication(&context.visit, &answer).await?;
     Ok((Outcome::KeyPassed, HERE))
 }
 

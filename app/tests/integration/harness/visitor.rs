@@ -32,7 +32,7 @@ pub fn code(digits: &str) -> Code {
 
 impl Visitor {
     pub fn new(app: TestApp, session: Session, network: Network) -> Self {
-        Self { app, visit: Visit { session, network, browser: Browser::default() } }
+        Self { app, visit: Visit::new(session, network, Browser::default()) }
     }
 
     /// The same session, answered by another process.

@@ -119,7 +119,7 @@ impl TestApp {
         let network = Network::from(HOME.parse::<IpAddr>().expect("an address"));
         let session = self.portal.holders.begin_visit(network).await.expect("a session");
         let browser = Browser { name: "Firefox on Linux".to_owned(), ..Browser::default() };
-        Person { app: self, visit: Visit { session, network, browser } }
+        Person { app: self, visit: Visit::new(session, network, browser) }
     }
 
     /// Somebody with an account, signed in. What was mailed meanwhile is read.

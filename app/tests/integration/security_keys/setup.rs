@@ -51,7 +51,7 @@ impl TestApp {
 
     pub async fn visitor(&self) -> Visitor {
         let session = self.portal.holders.begin_visit(Network::LOCAL).await.expect("a session");
-        Visitor { app: self.clone(), visit: Visit { session, network: Network::LOCAL, browser: Browser::default() } }
+        Visitor { app: self.clone(), visit: Visit::new(session, Network::LOCAL, Browser::default()) }
     }
 }
 

@@ -84,7 +84,7 @@ impl FactorModule for PrintedList {
         };
         let check = async |context: RequestContext, fields: FormFields| {
             let answer = FactorAnswer::new(KIND, fields.required("code")?);
-            context.after(context.portal().sign_in.step_up(&context.visit, &answer).await?).await?;
+            context.portal().sign_in.step_up(&context.visit, &answer).await?;
             Ok((Outcome::FactorConfirmed, Page::Account))
         };
         vec![FormRoute::new(BEGIN, Page::Account, begin), FormRoute::new(CHECK, Page::Account, check)]

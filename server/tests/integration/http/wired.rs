@@ -15,12 +15,12 @@ use postern::platform::SystemEntropy;
 use postern::quorum::Streams;
 use postern::router::{self, RouterConfig};
 use postern::signals::Draining;
-use postern::store::Sessions;
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
 use postern_app::gate::{Gate, GateSettings};
 use postern_app::quorum::Quorum;
+use postern_app::session::{EncryptedSessionStore, Sessions};
 use postern_app::vault::Vaults;
 use postern_app::web::context::AppServices;
 use postern_core::model::{ApiKey, Network, Secret};
@@ -75,8 +75,8 @@ impl Wired {
             demo,
             begins_with_walkthrough: true,
         };
-        let by_clock: Arc<dyn Clock> = clock.clone();
-        let sessions = Sessions::in_store(Arc::clone(&store), &portal, &by_clock);
+        let sessions =
+            Arc::new(Sessions::new(EncryptedSessionStore::new(portal.backend.clone()), portal.holders.clone(), false));
         let (kept, inside) = (Arc::clone(&store), Arc::clone(&portal));
         let router = router::router(RouterConfig {
             factors,

@@ -262,6 +262,7 @@ async fn the_demos_outbox_shows_a_session_its_own_letters_newest_first_for_an_ho
         },
         network: Network::LOCAL,
         browser: Browser::default(),
+        elevation: postern_core::model::Elevation::default(),
     };
     let subjects = async |visit: Visit| {
         let Ok(letters) = portal.demo.outbox(&visit).await else { panic!("the store is up") };

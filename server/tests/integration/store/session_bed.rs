@@ -2,34 +2,23 @@
 
 use std::sync::Arc;
 
-use postern::store::sessions::{PortSessions, RedisSessions, SealedSessions, SessionSeal};
+use postern::platform::SystemEntropy;
+use postern::store::sessions::RedisSessions;
 use postern::store::{EmbeddedStore, RedisStore};
-use postern_core::testing::StoppedClock;
+use postern_app::Services;
+use postern_app::backend::{Adapters, Settings};
+use postern_app::session::{EncryptedSessionStore, Sessions};
+use postern_core::model::Secret;
+use postern_core::port::Store;
+use postern_core::testing::{InlinePool, MemoryStore, StoppedClock};
 use tempfile::TempDir;
 use testkit::redis::RedisServer;
-use tower_sessions::SessionStore;
-use tower_sessions::session::{Id, Record};
-use tower_sessions::session_store::Result;
-
-/// Hides nothing from an attacker, but everything from a search.
-#[derive(Debug)]
-struct Flipped;
-
-impl SessionSeal for Flipped {
-    fn seal(&self, plain: &[u8], place: &[u8; 16]) -> Vec<u8> {
-        place.iter().chain(plain).map(|byte| byte ^ 0x5a).collect()
-    }
-
-    fn open(&self, sealed: &[u8], place: &[u8; 16]) -> Option<Vec<u8>> {
-        let opened: Vec<u8> = sealed.iter().map(|byte| byte ^ 0x5a).collect();
-        opened.strip_prefix(place).map(<[u8]>::to_vec)
-    }
-}
 
 /// A session store over one of the stores, on a stopped clock.
 #[derive(Clone)]
 pub struct Bed {
-    pub sessions: Arc<dyn SessionStore>,
+    pub sessions: Arc<EncryptedSessionStore>,
+    pub service: Arc<Sessions>,
     pub clock: Arc<StoppedClock>,
     pub under: Arc<Under>,
 }
@@ -48,47 +37,37 @@ impl Under {
     }
 }
 
-pub fn sealed(inner: impl SessionStore, clock: &Arc<StoppedClock>) -> Arc<dyn SessionStore> {
-    Arc::new(SealedSessions::new(inner, Arc::new(Flipped), clock.clone()))
+async fn bed(store: Arc<dyn Store>, redis: Option<RedisStore>, under: Under) -> Bed {
+    let clock = Arc::new(StoppedClock::default());
+    let outside = Adapters {
+        store,
+        clock: clock.clone(),
+        entropy: Arc::new(SystemEntropy),
+        heavy: Arc::new(InlinePool),
+        on_email_queued: Arc::new(|| ()),
+    };
+    let portal = Services::open(outside, &[Secret::new([7; 32])], Settings::default(), Vec::new()).await;
+    let portal = Arc::new(portal.expect("it opens"));
+    let sessions = || match &redis {
+        Some(redis) => {
+            EncryptedSessionStore::with_records(RedisSessions::new(redis, clock.clone()), portal.backend.clone())
+        }
+        None => EncryptedSessionStore::new(portal.backend.clone()),
+    };
+    let service = Arc::new(Sessions::new(sessions(), portal.holders.clone(), false));
+    Bed { sessions: Arc::new(sessions()), service, clock, under: Arc::new(under) }
 }
 
+/// Redis holds nothing but the sessions.
 pub async fn on_redis() -> Bed {
     let server = RedisServer::start();
-    let clock = Arc::new(StoppedClock::default());
-    let store = RedisStore::connect(&server.url()).await.expect("a connection");
-    let sessions = sealed(RedisSessions::new(&store, clock.clone()), &clock);
-    Bed { sessions, clock, under: Arc::new(Under::Redis(server)) }
-}
-
-fn embedded() -> Bed {
-    let folder = tempfile::tempdir().expect("a folder");
-    let clock = Arc::new(StoppedClock::default());
-    let store = Arc::new(EmbeddedStore::open(folder.path()).expect("a store"));
-    let sessions = sealed(PortSessions::new(store, clock.clone()), &clock);
-    Bed { sessions, clock, under: Arc::new(Under::Embedded(folder)) }
+    let redis = RedisStore::connect(&server.url()).await.expect("a connection");
+    bed(Arc::new(MemoryStore::default()), Some(redis), Under::Redis(server)).await
 }
 
 pub async fn on_both(test: impl AsyncFn(Bed)) {
-    test(embedded()).await;
+    let folder = tempfile::tempdir().expect("a folder");
+    let store = Arc::new(EmbeddedStore::open(folder.path()).expect("a store"));
+    test(bed(store, None, Under::Embedded(folder)).await).await;
     test(on_redis().await).await;
-}
-
-/// `Session` wants to know the type of its store.
-#[derive(Debug)]
-pub struct Shared(pub Arc<dyn SessionStore>);
-
-#[async_trait::async_trait]
-impl SessionStore for Shared {
-    async fn create(&self, record: &mut Record) -> Result<()> {
-        self.0.create(record).await
-    }
-    async fn save(&self, record: &Record) -> Result<()> {
-        self.0.save(record).await
-    }
-    async fn load(&self, id: &Id) -> Result<Option<Record>> {
-        self.0.load(id).await
-    }
-    async fn delete(&self, id: &Id) -> Result<()> {
-        self.0.delete(id).await
-    }
 }

@@ -1,31 +1,25 @@
 //! Session records at rest, over both of the stores that keep them.
 
-use std::sync::Arc;
 use std::time::Duration;
 
-use postern::store::sessions::handover::with_handover;
-use postern::store::sessions::{ENDS_AT, GONE, PortSessions, SessionStoreError, watched};
-use postern_app::web::session::{CookieChange, rotate_after_rise};
-use postern_core::model::Timestamp;
+use http::{HeaderMap, Method, header};
+use postern_app::session::CurrentSession;
+use postern_core::model::{Network, Session, Timestamp};
 use postern_core::port::Clock;
-use postern_core::testing::{MemoryStore, StoppedClock};
+use postern_core::testing::StoppedClock;
 use serde_json::{Value, json};
 use time::OffsetDateTime;
-use tower_sessions::Session;
+use tower_sessions::SessionStore;
 use tower_sessions::session::{Id, Record};
-use tower_sessions::session_store::Error;
 
-use crate::store::session_bed::{Bed, Shared, Under, on_both, on_redis, sealed};
+use crate::store::session_bed::{Bed, Under, on_both, on_redis};
 
 const HOUR: Duration = Duration::from_hours(1);
 const TICK: Duration = Duration::from_millis(1);
 const SECRET: &str = "what nobody else may read";
 
-fn record(clock: &StoppedClock, ends_at: Option<Timestamp>) -> Record {
-    let mut data = std::collections::HashMap::from([("words".to_owned(), json!(SECRET))]);
-    if let Some(ends_at) = ends_at {
-        data.insert(ENDS_AT.to_owned(), json!(ends_at.as_millis()));
-    }
+fn record(clock: &StoppedClock) -> Record {
+    let data = std::collections::HashMap::from([("words".to_owned(), json!(SECRET))]);
     Record { id: Id::default(), data, expiry_date: date(clock.now() + HOUR) }
 }
 
@@ -37,14 +31,10 @@ async fn words(bed: &Bed, id: &Id) -> Option<Value> {
     bed.sessions.load(id).await.expect("an answer").map(|record| record.data["words"].clone())
 }
 
-fn is_gone(error: &Error) -> bool {
-    matches!(error, Error::Backend(message) if message == GONE)
-}
-
 #[tokio::test]
 async fn a_session_reads_back_until_its_expiry_date_by_our_clock() {
     on_both(async |bed| {
-        let mut record = record(&bed.clock, None);
+        let mut record = record(&bed.clock);
         bed.sessions.create(&mut record).await.expect("an answer");
         assert_eq!(bed.sessions.load(&record.id).await.expect("an answer"), Some(record.clone()));
         let end = bed.clock.now() + HOUR;
@@ -57,28 +47,9 @@ async fn a_session_reads_back_until_its_expiry_date_by_our_clock() {
 }
 
 #[tokio::test]
-async fn the_end_in_the_data_outlives_every_later_save() {
-    on_both(async |bed| {
-        let end = bed.clock.now() + HOUR * 12;
-        let mut record = record(&bed.clock, Some(end));
-        bed.sessions.create(&mut record).await.expect("an answer");
-        for _ in 0..12 {
-            assert_eq!(words(&bed, &record.id).await, Some(json!(SECRET)));
-            // As the layer does it: an expiry date that is always as far away as on the first day.
-            record.expiry_date = date(bed.clock.now() + HOUR * 24);
-            bed.sessions.save(&record).await.expect("an answer");
-            bed.clock.advance(HOUR);
-        }
-        assert_eq!(bed.clock.now(), end);
-        assert_eq!(words(&bed, &record.id).await, None);
-    })
-    .await;
-}
-
-#[tokio::test]
 async fn neither_the_id_nor_what_is_in_a_session_stands_in_a_dump() {
     on_both(async |bed| {
-        let mut record = record(&bed.clock, None);
+        let mut record = record(&bed.clock);
         bed.sessions.create(&mut record).await.expect("an answer");
         bed.sessions.save(&record).await.expect("an answer");
         let dump = bed.under.dump();
@@ -95,12 +66,12 @@ async fn neither_the_id_nor_what_is_in_a_session_stands_in_a_dump() {
 #[tokio::test]
 async fn a_session_that_was_deleted_stays_dead() {
     on_both(async |bed| {
-        let mut record = record(&bed.clock, None);
+        let mut record = record(&bed.clock);
         bed.sessions.create(&mut record).await.expect("an answer");
         bed.sessions.delete(&record.id).await.expect("an answer");
         bed.sessions.save(&record).await.expect("a late save is no fault");
         assert_eq!(words(&bed, &record.id).await, None);
-        assert!(is_gone(&bed.sessions.delete(&record.id).await.expect_err("there is nothing to delete")));
+        assert!(!bed.sessions.remove(&record.id).await.expect("an answer"));
     })
     .await;
 }
@@ -108,21 +79,18 @@ async fn a_session_that_was_deleted_stays_dead() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn of_fifty_deletes_at_once_one_is_done() {
     on_both(async |bed| {
-        let mut record = record(&bed.clock, None);
+        let mut record = record(&bed.clock);
         bed.sessions.create(&mut record).await.expect("an answer");
         let id = record.id;
         let racers: Vec<_> = (0..50)
             .map(|_| {
                 let sessions = bed.sessions.clone();
-                tokio::spawn(async move { sessions.delete(&id).await })
+                tokio::spawn(async move { sessions.remove(&id).await })
             })
             .collect();
         let mut done = 0;
         for racer in racers {
-            match racer.await.expect("no racer panics") {
-                Ok(()) => done += 1,
-                Err(error) => assert!(is_gone(&error), "{error}"),
-            }
+            done += usize::from(racer.await.expect("no racer panics").expect("an answer"));
         }
         assert_eq!(done, 1);
     })
@@ -132,7 +100,7 @@ async fn of_fifty_deletes_at_once_one_is_done() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn saves_that_race_a_delete_bring_nothing_back() {
     on_both(async |bed| {
-        let mut record = record(&bed.clock, None);
+        let mut record = record(&bed.clock);
         bed.sessions.create(&mut record).await.expect("an answer");
         let racers: Vec<_> = (0..50)
             .map(|racer| {
@@ -153,7 +121,7 @@ async fn saves_that_race_a_delete_bring_nothing_back() {
 #[tokio::test]
 async fn an_id_that_is_taken_gives_way_to_another() {
     on_both(async |bed| {
-        let mut first = record(&bed.clock, None);
+        let mut first = record(&bed.clock);
         bed.sessions.create(&mut first).await.expect("an answer");
         let mut second = Record { data: [("words".to_owned(), json!("other"))].into(), ..first.clone() };
         bed.sessions.create(&mut second).await.expect("an answer");
@@ -171,7 +139,7 @@ async fn an_id_that_is_taken_gives_way_to_another() {
 async fn a_record_does_not_open_in_the_place_of_another() {
     let bed = on_redis().await;
     let Under::Redis(server) = &*bed.under else { panic!("not on Redis") };
-    let (mut first, mut second) = (record(&bed.clock, None), record(&bed.clock, None));
+    let (mut first, mut second) = (record(&bed.clock), record(&bed.clock));
     bed.sessions.create(&mut first).await.expect("an answer");
     let first_key = server.cli(&["keys", "*"]);
     assert_eq!(server.cli(&["rename", &first_key, "aside"]), "OK");
@@ -186,59 +154,71 @@ async fn a_record_does_not_open_in_the_place_of_another() {
 async fn redis_forgets_a_session_soon_after_it_ended_whatever_our_clock_says() {
     let bed = on_redis().await;
     let Under::Redis(server) = &*bed.under else { panic!("not on Redis") };
-    let mut record = record(&bed.clock, Some(bed.clock.now() + HOUR));
+    let mut record = record(&bed.clock);
     bed.sessions.create(&mut record).await.expect("an answer");
     let ttl: u64 = server.cli(&["ttl", &server.cli(&["keys", "*"])]).parse().expect("seconds");
     assert!((3_600..=3_660).contains(&ttl), "{ttl}");
 }
 
-#[tokio::test]
-async fn of_two_that_rotate_one_session_one_wins_and_the_other_is_told() {
-    on_both(async |bed| {
-        let store = Arc::new(Shared(bed.sessions.clone()));
-        let fresh = Session::new(None, store.clone(), None);
-        fresh.insert("words", SECRET).await.expect("an answer");
-        fresh.save().await.expect("an answer");
-        let (one, other) = (Session::new(fresh.id(), store.clone(), None), Session::new(fresh.id(), store, None));
-        for session in [&one, &other] {
-            assert!(session.get::<String>("words").await.expect("an answer").is_some());
-        }
-        let (done, trouble) = watched(one.cycle_id()).await;
-        assert!(done.is_ok() && trouble.is_none());
-        one.save().await.expect("an answer");
-        let (done, trouble) = watched(other.cycle_id()).await;
-        assert!(done.is_err());
-        assert_eq!(trouble, Some(SessionStoreError::Gone));
-        assert_eq!(words(&bed, &fresh.id().expect("an id")).await, None);
-        assert_eq!(words(&bed, &one.id().expect("an id")).await, Some(json!(SECRET)));
-    })
-    .await;
+fn cookie_header(ids: &[Id]) -> HeaderMap {
+    ids.iter().map(|id| (header::COOKIE, format!("postern={id}").parse().expect("a header"))).collect()
 }
 
-/// A session with words in it, and as many requests that come with it as asked for.
-async fn in_flight<const N: usize>(store: &Arc<Shared>) -> (Id, [Session; N]) {
-    let fresh = Session::new(None, store.clone(), None);
-    fresh.insert("words", SECRET).await.expect("an answer");
-    fresh.save().await.expect("an answer");
-    let id = fresh.id().expect("an id");
-    let requests = std::array::from_fn(|_| Session::new(Some(id), store.clone(), None));
-    for session in &requests {
-        assert!(session.get::<String>("words").await.expect("an answer").is_some());
+async fn request(bed: &Bed, ids: &[Id]) -> CurrentSession {
+    bed.service.clone().load(&cookie_header(ids), Network::LOCAL).await.expect("a store")
+}
+
+/// Returns the id in the cookie that the response sets, if it sets one.
+async fn commit(session: CurrentSession) -> Option<Id> {
+    let mut headers = HeaderMap::new();
+    session.commit(&Method::POST, &mut headers).await.expect("a store");
+    let cookie = headers.get(header::SET_COOKIE)?.to_str().expect("ASCII");
+    Some(cookie.split(['=', ';']).nth(1).expect("a value").parse().expect("an id"))
+}
+
+async fn begin(bed: &Bed) -> Id {
+    let session = request(bed, &[]).await;
+    session.begin().await.expect("a session");
+    commit(session).await.expect("a cookie")
+}
+
+async fn elevated_request(bed: &Bed, id: Id) -> CurrentSession {
+    let session = request(bed, &[id]).await;
+    session.visit().expect("a session").elevation.record(true);
+    session
+}
+
+async fn stored(bed: &Bed, id: Id) -> Option<Session> {
+    request(bed, &[id]).await.visit().map(|visit| visit.session)
+}
+
+fn assert_record_count(bed: &Bed, expected: &str) {
+    if let Under::Redis(server) = &*bed.under {
+        assert_eq!(server.cli(&["dbsize"]), expected);
     }
-    (id, requests)
+}
+
+#[tokio::test]
+async fn the_end_in_the_data_outlives_every_later_save() {
+    on_both(async |bed| {
+        let mut id = begin(&bed).await;
+        for _ in 0..12 {
+            id = commit(elevated_request(&bed, id).await).await.expect("a new id");
+            bed.clock.advance(HOUR / 12);
+        }
+        assert_eq!(stored(&bed, id).await, None);
+    })
+    .await;
 }
 
 #[tokio::test]
 async fn the_old_id_of_a_session_lives_until_the_new_one_does_and_no_longer() {
     on_both(async |bed| {
-        let (old, [session]) = in_flight(&Arc::new(Shared(bed.sessions.clone()))).await;
-        let change = CookieChange::default();
-        with_handover(change.clone(), rotate_after_rise(true, &session, &change)).await.expect("an answer");
-        assert_eq!(words(&bed, &old).await, Some(json!(SECRET)), "a kill here costs nothing");
-        with_handover(change.clone(), session.save()).await.expect("an answer");
-        let new = session.id().expect("an id");
-        assert_eq!((words(&bed, &old).await, words(&bed, &new).await), (None, Some(json!(SECRET))));
-        assert!(new != old && change.is_allowed());
+        let old = begin(&bed).await;
+        let request = elevated_request(&bed, old).await;
+        let session = stored(&bed, old).await.expect("a crash here loses nothing");
+        let new = commit(request).await.expect("a new id");
+        assert_eq!((stored(&bed, old).await, stored(&bed, new).await), (None, Some(session)));
     })
     .await;
 }
@@ -246,21 +226,12 @@ async fn the_old_id_of_a_session_lives_until_the_new_one_does_and_no_longer() {
 #[tokio::test]
 async fn of_two_new_ids_for_one_session_one_lives_and_its_cookie_alone_leaves() {
     on_both(async |bed| {
-        let (old, sessions) = in_flight::<2>(&Arc::new(Shared(bed.sessions.clone()))).await;
-        let changes = [CookieChange::default(), CookieChange::default()];
-        for (session, change) in sessions.iter().zip(&changes) {
-            with_handover(change.clone(), rotate_after_rise(true, session, change)).await.expect("an answer");
-        }
-        let [one, other] = [0, 1].map(|n| with_handover(changes[n].clone(), sessions[n].save()));
-        let (one, other) = tokio::join!(one, other);
-        assert!(one.is_ok() && other.is_ok(), "both end well");
-        assert_eq!(words(&bed, &old).await, None);
-        let mut alive = Vec::new();
-        for session in &sessions {
-            alive.push(words(&bed, &session.id().expect("an id")).await.is_some());
-        }
-        assert!(alive[0] != alive[1], "{alive:?}");
-        assert_eq!(alive, changes.map(|change| change.is_allowed()));
+        let old = begin(&bed).await;
+        let (one, other) = (elevated_request(&bed, old).await, elevated_request(&bed, old).await);
+        let (one, other) = tokio::join!(commit(one), commit(other));
+        assert!(stored(&bed, one.xor(other).expect("exactly one cookie")).await.is_some());
+        assert_eq!(stored(&bed, old).await, None);
+        assert_record_count(&bed, "1");
     })
     .await;
 }
@@ -268,37 +239,30 @@ async fn of_two_new_ids_for_one_session_one_lives_and_its_cookie_alone_leaves() 
 #[tokio::test]
 async fn a_new_id_brings_back_no_session_that_was_ended_meanwhile() {
     on_both(async |bed| {
-        let (_, [rising, ending]) = in_flight(&Arc::new(Shared(bed.sessions.clone()))).await;
-        let change = CookieChange::default();
-        with_handover(change.clone(), rotate_after_rise(true, &rising, &change)).await.expect("an answer");
-        ending.flush().await.expect("an answer");
-        with_handover(change.clone(), rising.save()).await.expect("an answer");
-        assert_eq!(words(&bed, &rising.id().expect("an id")).await, None);
-        assert!(!change.is_allowed());
+        let id = begin(&bed).await;
+        let (rotating, ending) = (elevated_request(&bed, id).await, request(&bed, &[id]).await);
+        ending.end(&ending.visit().expect("a session")).await.expect("a store");
+        assert_eq!(commit(rotating).await, None);
+        assert_record_count(&bed, "0");
     })
     .await;
 }
 
 #[tokio::test]
-async fn a_store_that_is_down_is_told_to_whoever_watches() {
-    let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
-    let sessions = sealed(PortSessions::new(store.clone(), clock.clone()), &clock);
-    let mut record = record(&clock, None);
-    let (done, trouble) = watched(sessions.create(&mut record)).await;
-    assert!(done.is_ok() && trouble.is_none());
-    store.set_down(true);
-    let (done, trouble) = watched(sessions.load(&record.id)).await;
-    assert!(done.is_err());
-    assert_eq!(trouble, Some(SessionStoreError::StoreFailed));
-    assert!(sessions.save(&record).await.is_err(), "nobody needs to watch");
-    store.set_down(false);
-    let both = async {
-        sessions.delete(&record.id).await.expect("an answer");
-        assert!(sessions.delete(&record.id).await.is_err());
-        store.set_down(true);
-        assert!(sessions.load(&record.id).await.is_err());
-        store.set_down(false);
-        assert!(sessions.delete(&record.id).await.is_err());
-    };
-    assert_eq!(watched(both).await.1, Some(SessionStoreError::StoreFailed), "the worse of the two");
+async fn changing_the_holder_rotates_the_id() {
+    on_both(async |bed| {
+        let id = begin(&bed).await;
+        let session = stored(&bed, id).await.expect("a session");
+        for (holder, rotates) in [(session.holder, false), ([1; 16].into(), true)] {
+            let request = request(&bed, &[id]).await;
+            request.update(&Session { holder, ..session.clone() }).await.expect("an update");
+            assert_eq!(commit(request).await.is_some(), rotates);
+        }
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn session_id_that_is_repeated_takes_the_place_of_one() {
+    assert_eq!(on_redis().await.service.ids(&cookie_header(&[7, 7, 7, 7, 9].map(Id))), [Id(7), Id(9)]);
 }

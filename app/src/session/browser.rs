@@ -2,22 +2,22 @@
 //! with these ids grants nothing. It keeps others from using up the limits of an owner's browser, and tells new
 //! browsers from known ones.
 
-use http::{HeaderMap, HeaderValue, header};
+use std::time::Duration;
+
+use cookie::Cookie;
+use http::{HeaderMap, header};
 
 use super::cookies;
 use postern_core::model::{Browser, DeviceId, Language};
 
 /// The name of the cookie that holds the tag of the chosen language.
-pub const fn language_cookie_name(https: bool) -> &'static str {
+const fn language_cookie_name(https: bool) -> &'static str {
     if https { "__Host-postern-language" } else { "postern-language" }
 }
 
-/// Returns a cookie that stores the chosen language for a year.
-pub fn language_cookie(language: Language, https: bool) -> HeaderValue {
-    let (name, tag) = (language_cookie_name(https), language.tag());
-    let secure = if https { "; Secure" } else { "" };
-    let text = format!("{name}={tag}; Path=/; Max-Age={REMEMBERED}; HttpOnly; SameSite=Lax{secure}");
-    HeaderValue::from_str(&text).unwrap_or_else(|_| HeaderValue::from_static(""))
+/// Returns the cookie that stores the chosen language.
+pub fn language_cookie(language: Language, https: bool) -> Cookie<'static> {
+    cookies::build(language_cookie_name(https), language.tag().to_owned(), COOKIE_MAX_AGE, https)
 }
 
 /// Returns the language that the browser's cookie names, else the one that it accepts, else English.
@@ -27,13 +27,13 @@ pub fn language(headers: &HeaderMap, https: bool) -> Language {
     chosen.or_else(accepted).unwrap_or_default()
 }
 
-/// The lifetime of both cookies, in seconds: a year.
-const REMEMBERED: u64 = 365 * 24 * 60 * 60;
+/// The lifetime of both cookies.
+const COOKIE_MAX_AGE: Duration = Duration::from_hours(365 * 24);
 
 /// How many bytes of `User-Agent` are examined.
-const LONGEST: usize = 512;
+const MAX_USER_AGENT_BYTES: usize = 512;
 
-pub const fn cookie_name(https: bool) -> &'static str {
+const fn device_cookie_name(https: bool) -> &'static str {
     if https { "__Host-postern-device" } else { "postern-device" }
 }
 
@@ -43,30 +43,26 @@ pub fn of_request(headers: &HeaderMap, https: bool) -> Browser {
 }
 
 /// The maximum number of accounts that recognise one browser by its cookie.
-const MOST_DEVICES: usize = 8;
+const MAX_DEVICES: usize = 8;
 
 /// Separates the ids of several accounts in the cookie.
-const SEPARATOR: char = '.';
+const SEPARATOR: &str = ".";
 
 /// Returns the device cookie, which has one id for each account, that of the last sign-in first.
-pub fn cookie(devices: &[DeviceId], https: bool) -> Option<HeaderValue> {
-    let secure = if https { "; Secure" } else { "" };
-    let name = cookie_name(https);
-    let devices: Vec<String> = devices.iter().take(MOST_DEVICES).map(ToString::to_string).collect();
-    let devices = devices.join(&SEPARATOR.to_string());
-    let text = format!("{name}={devices}; Path=/; Max-Age={REMEMBERED}; HttpOnly; SameSite=Lax{secure}");
-    HeaderValue::from_str(&text).ok()
+pub(super) fn device_cookie(devices: &[DeviceId], https: bool) -> Cookie<'static> {
+    let ids: Vec<String> = devices.iter().take(MAX_DEVICES).map(ToString::to_string).collect();
+    cookies::build(device_cookie_name(https), ids.join(SEPARATOR), COOKIE_MAX_AGE, https)
 }
 
 fn devices(headers: &HeaderMap, https: bool) -> Vec<DeviceId> {
-    let values = cookies::values(headers, cookie_name(https)).flat_map(|values| values.split(SEPARATOR));
-    values.filter_map(|value| value.parse().ok()).take(MOST_DEVICES).collect()
+    let values = cookies::values(headers, device_cookie_name(https)).flat_map(|values| values.split(SEPARATOR));
+    values.filter_map(|value| value.parse().ok()).take(MAX_DEVICES).collect()
 }
 
 /// Returns a name such as `Firefox on Linux`. The order of the lists matters, because browsers also name other browsers
 /// in their `User-Agent`.
 fn name(agent: &str) -> String {
-    let agent = agent.get(..LONGEST).unwrap_or(agent);
+    let agent = agent.get(..MAX_USER_AGENT_BYTES).unwrap_or(agent);
     let first =
         |known: &[(&str, &'static str)]| known.iter().find(|(mark, _)| agent.contains(mark)).map(|(_, name)| *name);
     let program = first(&[
@@ -99,6 +95,8 @@ fn name(agent: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use http::HeaderValue;
+
     use super::*;
 
     #[test]
@@ -131,8 +129,7 @@ mod tests {
     #[test]
     fn device_cookie_is_parsed_back_and_malformed_ids_are_ignored() {
         let (device, other) = (DeviceId::from([7; 16]), DeviceId::from([8; 16]));
-        let set = cookie(&[device, other], true).expect("a cookie");
-        let set = set.to_str().expect("text");
+        let set = device_cookie(&[device, other], true).to_string();
         assert!(set.starts_with("__Host-postern-device=") && set.contains("; Secure") && set.contains("HttpOnly"));
         let brought = |line: String| {
             let headers = HeaderMap::from_iter([(header::COOKIE, HeaderValue::from_str(&line).expect("a header"))]);
@@ -145,10 +142,10 @@ mod tests {
         assert_eq!(brought(format!("postern-device={device}")), []);
         assert_eq!(brought("__Host-postern-device=me".to_owned()), []);
         let many: Vec<DeviceId> = (0..50).map(|number| DeviceId::from([number; 16])).collect();
-        let set = cookie(&many, true).expect("a cookie");
-        let line = set.to_str().expect("text").split(';').next().expect("a pair").to_owned();
-        assert_eq!(brought(line), many[..MOST_DEVICES]);
+        let set = device_cookie(&many, true).to_string();
+        let line = set.split(';').next().expect("a pair").to_owned();
+        assert_eq!(brought(line), many[..MAX_DEVICES]);
         let line = many.iter().map(ToString::to_string).collect::<Vec<_>>().join(".");
-        assert_eq!(brought(format!("__Host-postern-device={line}")).len(), MOST_DEVICES);
+        assert_eq!(brought(format!("__Host-postern-device={line}")).len(), MAX_DEVICES);
     }
 }

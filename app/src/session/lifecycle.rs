@@ -1,0 +1,346 @@
+//! The life cycle of a session: loaded before the handler runs, saved or rotated afterwards.
+
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use axum::Extension;
+use axum::extract::FromRequestParts;
+use axum::extract::rejection::ExtensionRejection;
+use cookie::Cookie;
+use http::request::Parts;
+use http::{HeaderMap, Method};
+use postern_core::engine::{Answer, InternalError, UseCaseError};
+use postern_core::figures;
+use postern_core::model::{Browser, Elevation, Network, Session, SessionHandle, SessionKind, Visit};
+use postern_core::port::{Expect, Key, StoreFault, Write};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use tower_sessions::session::{Error, Id};
+use tower_sessions::{Expiry, Session as StoredSession};
+
+use super::store::{EncryptedSessionStore, to_date};
+use super::{browser, cookies};
+use crate::backend::Backend;
+use crate::holders::{Holders, SignedIn, VisitState};
+
+// The keys of the session data.
+const SESSION: &str = "session";
+const RETURN_PAGE: &str = "return_page";
+
+/// The cookie outlives every session, so that a page can report that the session has ended.
+const COOKIE_MAX_AGE: Duration = Duration::from_hours(13);
+
+/// How long an expired account session stays stored, so that a page can say "signed out". It grants nothing.
+const EXPIRED_RETENTION: Duration = Duration::from_hours(1);
+
+/// How long after an id rotation requests with the old id may still be in flight.
+const ROTATION_GRACE: Duration = Duration::from_secs(2);
+
+/// The maximum number of session ids that are looked up for one request.
+const MAX_IDS: usize = 4;
+
+/// Finds the session of a request.
+pub struct Sessions {
+    store: Arc<EncryptedSessionStore>,
+    holders: Holders,
+    backend: Arc<Backend>,
+    https: bool,
+}
+
+impl Sessions {
+    pub fn new(store: EncryptedSessionStore, holders: Holders, https: bool) -> Self {
+        Self { store: Arc::new(store), backend: holders.backend.clone(), holders, https }
+    }
+
+    /// Returns the distinct, well-formed session ids of a request. There are several if another application has set a
+    /// cookie of the same name for another path or domain.
+    pub fn ids(&self, headers: &HeaderMap) -> Vec<Id> {
+        let mut ids = Vec::new();
+        for id in cookies::values(headers, cookies::session_name(self.https)).filter_map(|value| value.parse().ok()) {
+            if !ids.contains(&id) && ids.len() < MAX_IDS {
+                ids.push(id);
+            }
+        }
+        ids
+    }
+
+    /// Loads the first session of a request that exists. An unknown id is never adopted.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn load(self: Arc<Self>, headers: &HeaderMap, network: Network) -> Result<CurrentSession, InternalError> {
+        let ids = self.ids(headers);
+        let (stored, session) = self.find(&ids).await?.unzip();
+        Ok(CurrentSession(Arc::new(Inner {
+            stored: stored.unwrap_or_else(|| self.open(None)),
+            presented_id: ids.first().copied(),
+            network,
+            browser: browser::of_request(headers, self.https),
+            elevation: Elevation::default(),
+            state: Mutex::new(State { session, cookies: Vec::new() }),
+            sessions: self,
+        })))
+    }
+
+    /// Returns the first of `ids` whose session exists, with the session's handle.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn find_handle(&self, ids: &[Id]) -> Result<Option<(Id, SessionHandle)>, InternalError> {
+        Ok(self.find(ids).await?.and_then(|(stored, session)| Some((stored.id()?, session.handle))))
+    }
+
+    async fn find(&self, ids: &[Id]) -> Result<Option<(StoredSession, Session)>, InternalError> {
+        for id in ids {
+            let stored = self.open(Some(*id));
+            if let Some(session) = stored.get(SESSION).await.map_err(internal)? {
+                return Ok(Some((stored, session)));
+            }
+        }
+        Ok(None)
+    }
+
+    fn open(&self, id: Option<Id>) -> StoredSession {
+        StoredSession::new(id, Arc::clone(&self.store), None)
+    }
+
+    /// Moves a session to a new id. Returns `None` if a concurrent request has rotated or ended it first.
+    ///
+    /// Unlike [`StoredSession::cycle_id`], this deletes the old record last, so that an outage signs nobody out.
+    async fn rotate(&self, old: &StoredSession, old_id: Id) -> Result<Option<Id>, Error> {
+        figures::follow_up("id rotation marker", self.mark_rotated(old_id).await);
+        let new = self.open(None);
+        for key in [SESSION, RETURN_PAGE] {
+            if let Some(value) = old.get_value(key).await? {
+                new.insert_value(key, value).await?;
+            }
+        }
+        new.set_expiry(old.expiry());
+        new.save().await?;
+        if !self.store.remove(&old_id).await? {
+            new.flush().await?;
+        }
+        Ok(new.id())
+    }
+
+    async fn mark_rotated(&self, id: Id) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let marker = Write::new(self.rotation_key(id), Expect::Anything, vec![1], Some(now + ROTATION_GRACE));
+        Ok(self.backend.store.write(marker, now).await.map(drop)?)
+    }
+
+    async fn was_just_rotated(&self, id: Option<Id>) -> Result<bool, InternalError> {
+        let Some(id) = id else { return Ok(false) };
+        Ok(self.backend.store.load(&self.rotation_key(id), self.backend.now()).await?.is_some())
+    }
+
+    fn rotation_key(&self, id: Id) -> Key {
+        Key::new(self.backend.lookup.name("rotated session", &id.to_string()), "rotated")
+    }
+
+    fn cookie(&self, value: String, max_age: Duration) -> Cookie<'static> {
+        cookies::build(cookies::session_name(self.https), value, max_age, self.https)
+    }
+}
+
+/// The session of the current request, which may be missing or expired. An axum extractor.
+#[derive(Clone)]
+pub struct CurrentSession(Arc<Inner>);
+
+struct Inner {
+    sessions: Arc<Sessions>,
+    stored: StoredSession,
+    presented_id: Option<Id>,
+    network: Network,
+    browser: Browser,
+    /// Shared with every [`Visit`] of this request.
+    elevation: Elevation,
+    state: Mutex<State>,
+}
+
+#[derive(Default)]
+struct State {
+    session: Option<Session>,
+    /// Cookies to set in the response.
+    cookies: Vec<Cookie<'static>>,
+}
+
+/// The result of [`CurrentSession::resume`].
+#[expect(clippy::large_enum_variant, reason = "returned once per request and never stored")]
+pub enum SessionStatus {
+    /// The session is valid. That of an account comes with the account's state.
+    Active(Visit, Option<Arc<VisitState>>),
+    /// The session belonged to an account, and has expired or was revoked.
+    SignedOut,
+    /// There is no session, or a visitor's session has expired.
+    Missing,
+}
+
+impl CurrentSession {
+    /// Returns the visit without checking that its session is still valid.
+    pub fn visit(&self) -> Option<Visit> {
+        let session = self.state().session.clone()?;
+        Some(self.visit_of(session))
+    }
+
+    /// Checks that the session is valid, and extends the idle timeout of an account's session.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the account cannot be read.
+    pub async fn resume(&self) -> Answer<SessionStatus> {
+        let sessions = &self.0.sessions;
+        let Some(visit) = self.visit() else { return Ok(SessionStatus::Missing) };
+        if visit.session.check_live(sessions.backend.now()).is_ok() {
+            match sessions.holders.admit(&visit).await {
+                Err(UseCaseError::Refused(_)) => {}
+                state => return Ok(SessionStatus::Active(visit, state?.map(Arc::new))),
+            }
+        }
+        Ok(if visit.is_signed_in() { SessionStatus::SignedOut } else { SessionStatus::Missing })
+    }
+
+    /// Begins a visitor's session in place of the current one.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the network has begun too many sessions, or the store is unavailable.
+    pub async fn begin(&self) -> Answer<Visit> {
+        let session = self.0.sessions.holders.begin_visit(self.0.network).await?;
+        self.update(&session).await?;
+        figures::count_session_begin(session.kind);
+        Ok(self.visit_of(session))
+    }
+
+    /// Resumes the session if it is valid, and begins a new one otherwise.
+    ///
+    /// # Errors
+    ///
+    /// See [`resume`](Self::resume) and [`begin`](Self::begin).
+    pub async fn resume_or_begin(&self) -> Answer<Visit> {
+        match self.resume().await? {
+            SessionStatus::Active(visit, _) => Ok(visit),
+            SessionStatus::SignedOut | SessionStatus::Missing => self.begin().await,
+        }
+    }
+
+    /// Replaces the session by that of an account, and sets the device cookie.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session cannot be serialised.
+    pub async fn sign_in(&self, SignedIn { session, devices, .. }: SignedIn) -> Result<(), InternalError> {
+        self.update(&session).await?;
+        self.state().cookies.push(browser::device_cookie(&devices, self.0.sessions.https));
+        figures::count_session_begin(session.kind);
+        Ok(())
+    }
+
+    /// Changes the session. Every change rotates the id, except for giving up a pending sign-in.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session cannot be serialised.
+    pub async fn update(&self, session: &Session) -> Result<(), InternalError> {
+        let previous = self.state().session.replace(session.clone());
+        let gains_nothing = previous.is_some_and(|previous| *session == Session { pending: None, ..previous });
+        self.0.elevation.record(!gains_nothing);
+        self.0.stored.insert(SESSION, session).await.map_err(internal)
+    }
+
+    /// Ends the session and removes its cookie. A visitor's factors are deleted with it.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session was already revoked, or the store is unavailable.
+    pub async fn end(&self, visit: &Visit) -> Answer<()> {
+        let Inner { sessions, stored, .. } = &*self.0;
+        sessions.holders.end_visit(visit).await?;
+        self.state().session = None;
+        // If a concurrent request has deleted the record, the browser may already have a newer cookie.
+        if let Some(id) = stored.id()
+            && sessions.store.remove(&id).await.map_err(internal)?
+        {
+            self.state().cookies.push(sessions.cookie(String::new(), Duration::ZERO));
+        }
+        Ok(())
+    }
+
+    /// Remembers the page to return to after signing in.
+    pub(crate) async fn set_return_page(&self, page: impl Serialize) -> Result<(), InternalError> {
+        self.0.stored.insert(RETURN_PAGE, page).await.map_err(internal)
+    }
+
+    pub(crate) async fn return_page<P: DeserializeOwned>(&self) -> Result<Option<P>, InternalError> {
+        self.0.stored.get(RETURN_PAGE).await.map_err(internal)
+    }
+
+    pub(crate) async fn take_return_page<P: DeserializeOwned>(&self) -> Result<Option<P>, InternalError> {
+        self.0.stored.remove(RETURN_PAGE).await.map_err(internal)
+    }
+
+    /// Saves the session and adds its cookies to the `response` headers. A session that gained privileges during the
+    /// request gets a new id, which prevents session fixation. The session cookie is set only when the id changes, so
+    /// that a late response cannot overwrite a newer cookie.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable. No cookie is set then.
+    pub async fn commit(self, method: &Method, response: &mut HeaderMap) -> Result<(), InternalError> {
+        let State { session, cookies } = std::mem::take(&mut *self.state());
+        let new_id = match session {
+            Some(session) => self.save(&session, method).await?,
+            None => None,
+        };
+        let session_cookie = new_id.map(|id| self.0.sessions.cookie(id.to_string(), COOKIE_MAX_AGE));
+        for cookie in cookies.iter().chain(&session_cookie) {
+            cookies::set(response, cookie);
+        }
+        Ok(())
+    }
+
+    /// Writes the session if it has changed. Returns its id if that is new.
+    async fn save(&self, session: &Session, method: &Method) -> Result<Option<Id>, InternalError> {
+        let Inner { sessions, stored, presented_id, elevation, .. } = &*self.0;
+        if !stored.is_modified() && !elevation.occurred() {
+            return Ok(None);
+        }
+        let retention = if session.kind == SessionKind::Account { EXPIRED_RETENTION } else { Duration::ZERO };
+        stored.set_expiry(Some(Expiry::AtDateTime(to_date(session.ends_at + retention))));
+        let new_id = match stored.id() {
+            Some(id) if elevation.occurred() => sessions.rotate(stored, id).await,
+            Some(_) => stored.save().await.map(|()| None),
+            // This page was requested during a rotation, and must not overwrite the cookie that the rotation sets.
+            None if method.is_safe() && sessions.was_just_rotated(*presented_id).await? => Ok(None),
+            None => stored.save().await.map(|()| stored.id()),
+        };
+        new_id.map_err(internal)
+    }
+
+    fn visit_of(&self, session: Session) -> Visit {
+        let Inner { network, browser, elevation, .. } = &*self.0;
+        Visit { session, network: *network, browser: browser.clone(), elevation: elevation.clone() }
+    }
+
+    fn state(&self) -> MutexGuard<'_, State> {
+        self.0.state.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl<S: Send + Sync> FromRequestParts<S> for CurrentSession {
+    type Rejection = ExtensionRejection;
+
+    async fn from_request_parts(parts: &mut Parts, state: &S) -> Result<Self, Self::Rejection> {
+        Ok(Extension::<Self>::from_request_parts(parts, state).await?.0)
+    }
+}
+
+fn internal(error: impl Into<Error>) -> InternalError {
+    match error.into() {
+        Error::Store(error) => StoreFault(error.to_string()).into(),
+        // The message of the error could quote session data.
+        Error::SerdeJson(_) => InternalError::Unreadable { place: SESSION.to_owned(), why: "invalid data".to_owned() },
+    }
+}

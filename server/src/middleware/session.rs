@@ -1,0 +1,110 @@
+//! Loads the session of a request, or begins one if the browser has none.
+
+use std::sync::Arc;
+
+use axum::Extension;
+use axum::extract::{Request, State};
+use axum::middleware::Next;
+use axum::response::{IntoResponse, Response};
+use http::{Method, StatusCode, header};
+use postern_app::api::Problem;
+use postern_app::api::ToProblem as _;
+use postern_app::pages::views::message::Message;
+use postern_app::session::{CurrentSession, SessionStatus, Sessions, cookies};
+use postern_app::web::context::{AppState, LoadedState};
+use postern_app::web::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS};
+use postern_app::words::language::{self, Locale};
+use postern_core::engine::{Answer, UseCaseError};
+use postern_core::model::Network;
+
+use super::audience::Audience;
+use super::outcome;
+
+/// The forms that a link authorises, whatever has become of the session since their page was loaded.
+const LINK_FORMS: [&str; 3] = [REPORT_CHANGE, RESTORE_ADDRESS, RECOVER];
+
+/// The state of [`require`].
+#[derive(Clone)]
+pub struct Visits {
+    pub app: AppState,
+    /// Whether a request by this method begins a session if the browser has none.
+    pub begins: fn(&Method) -> bool,
+}
+
+/// Provides [`CurrentSession`] to handlers, and commits it unless the response is a server error.
+pub async fn layer(
+    State((app, sessions)): State<(AppState, Arc<Sessions>)>,
+    Extension(network): Extension<Network>,
+    Extension(audience): Extension<Audience>,
+    mut request: Request,
+    next: Next,
+) -> Response {
+    let (method, uri) = (request.method().clone(), request.uri().clone());
+    let response = async move {
+        let session = sessions.load(request.headers(), network).await?;
+        request.extensions_mut().insert(session.clone());
+        let mut response = next.run(request).await;
+        if response.status().is_server_error() {
+            response.headers_mut().remove(header::SET_COOKIE);
+        } else {
+            session.commit(&method, response.headers_mut()).await?;
+        }
+        Answer::Ok(response)
+    };
+    response.await.unwrap_or_else(|error| error_response(audience, &error, &app, uri.path()))
+}
+
+/// Provides the `Visit` of a valid session to handlers. Without one, it begins a session or responds with 401.
+pub async fn require(
+    State(Visits { app, begins }): State<Visits>,
+    Extension(audience): Extension<Audience>,
+    session: CurrentSession,
+    mut request: Request,
+    next: Next,
+) -> Response {
+    let (begins, path) = (begins(request.method()), request.uri().path());
+    let replaces = audience == Audience::Person && (begins && !needs_account(path) || LINK_FORMS.contains(&path));
+    let begins = replaces || begins && !cookies::contains(request.headers(), cookies::session_name(app.is_https()));
+    let resumed = match session.resume().await {
+        Ok(SessionStatus::Active(visit, state)) => Ok((visit, state)),
+        Ok(_) if begins => session.begin().await.map(|visit| (visit, None)),
+        Ok(SessionStatus::SignedOut) => return ended(audience, Message::SignedOut),
+        Ok(SessionStatus::Missing) => return ended(audience, Message::TimeOver),
+        Err(error) => Err(error),
+    };
+    let (visit, state) = match resumed {
+        Ok(resumed) => resumed,
+        Err(error) => return error_response(audience, &error, &app, path),
+    };
+    request.extensions_mut().insert(visit);
+    let language = state.as_ref().and_then(|state| state.account()?.language);
+    if let Some(state) = state {
+        request.extensions_mut().insert(LoadedState(state));
+    }
+    match language {
+        Some(language) => language::scope(Locale { language, page: language::page() }, next.run(request)).await,
+        None => next.run(request).await,
+    }
+}
+
+/// Returns whether a page is about the signed-in account. Such a page explains that the session has ended; every other
+/// page replaces it, so that a dead cookie blocks nothing.
+fn needs_account(path: &str) -> bool {
+    path.starts_with(Page::Account.path()) || path == Page::StepUp.path()
+}
+
+fn error_response(audience: Audience, error: &UseCaseError, app: &AppState, path: &str) -> Response {
+    match audience {
+        Audience::Program => error.to_problem().into_response(),
+        Audience::Person => outcome::error_page(error, app, path),
+    }
+}
+
+fn ended(audience: Audience, message: Message) -> Response {
+    if audience == Audience::Program {
+        return Problem::no_session().into_response();
+    }
+    let mut response = StatusCode::UNAUTHORIZED.into_response();
+    response.extensions_mut().insert(message);
+    response
+}
