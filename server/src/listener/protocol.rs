@@ -20,13 +20,13 @@ use hyper::service::{Service as _, service_fn};
 use hyper_util::rt::{TokioExecutor, TokioIo};
 use hyper_util::server::graceful::GracefulConnection;
 use hyper_util::service::TowerToHyperService;
+use postern_core::rules::quota::Permit;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 
 use super::accept::Exchange;
 use super::activity::Activity;
-use super::requests::RequestPlace;
 use super::stream::{GuardedStream, PROGRESS};
 
 /// The maximum size of a request header including the request line, in bytes.
@@ -161,11 +161,11 @@ struct InProgress {
     /// Counts the requests of the connection, from 1.
     number: usize,
     /// `None`: its network has too many in progress, and this one is refused.
-    place: Option<RequestPlace>,
+    place: Option<Permit>,
 }
 
 impl InProgress {
-    fn begin(activity: &Arc<Activity>, number: usize, place: Option<RequestPlace>) -> Self {
+    fn begin(activity: &Arc<Activity>, number: usize, place: Option<Permit>) -> Self {
         activity.begin_answer();
         Self { activity: Arc::clone(activity), number, place }
     }

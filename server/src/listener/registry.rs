@@ -2,10 +2,10 @@
 //! longest, or whose header takes long, is closed for a new one; if there is none, the new one is refused.
 
 use std::collections::HashMap;
-use std::hash::Hash;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use postern_core::model::Network;
+use postern_core::rules::quota::{Permit, Quota, QuotaExceeded};
 use tokio::time::Instant;
 
 use super::Activity;
@@ -57,6 +57,7 @@ impl Bounds {
 #[derive(Clone, Debug)]
 pub(super) struct Registry {
     bounds: Bounds,
+    quota: Quota,
     table: Arc<Mutex<Table>>,
 }
 
@@ -64,22 +65,13 @@ pub(super) struct Registry {
 struct Table {
     next: u64,
     open: HashMap<u64, Entry>,
-    by_network: HashMap<Network, usize>,
-    by_site: HashMap<String, usize>,
-}
-
-/// What a part of all connections belongs to.
-#[derive(Debug)]
-enum Share {
-    Network(Network),
-    /// An IPv6 /48.
-    Site(String),
 }
 
 #[derive(Debug)]
 struct Entry {
     network: Option<Network>,
     activity: Arc<Activity>,
+    _permit: Permit,
 }
 
 /// The place of a connection in the registry. Dropping it releases the place.
@@ -100,7 +92,8 @@ pub(super) enum Admission {
 
 impl Registry {
     pub fn new(bounds: Bounds) -> Self {
-        Self { bounds, table: Arc::default() }
+        let quota = Quota::new(bounds.total, bounds.per_network).with_site_factor(SITE_FACTOR);
+        Self { bounds, quota, table: Arc::default() }
     }
 
     pub fn bounds(&self) -> Bounds {
@@ -118,12 +111,16 @@ impl Registry {
     /// Admits or refuses a connection. It counts for `network`, which is `None` for trusted proxies.
     pub fn admit(&self, network: Option<Network>, activity: &Arc<Activity>) -> Admission {
         let mut table = self.lock();
-        let used_up = network.and_then(|network| table.used_up_by(network, self.bounds.per_network));
-        let is_full = used_up.is_some() || table.open.len() >= self.bounds.total;
-        if is_full && !table.close_idle(used_up.as_ref()) {
-            return Admission::Refused;
-        }
-        let id = table.insert(Entry { network, activity: Arc::clone(activity) });
+        let permit = self.quota.acquire(network);
+        let is_full = permit.is_err();
+        let permit = permit.or_else(|exceeded| {
+            table.close_idle(network, exceeded);
+            self.quota.acquire(network)
+        });
+        let Ok(permit) = permit else { return Admission::Refused };
+        table.next += 1;
+        let id = table.next;
+        table.open.insert(id, Entry { network, activity: Arc::clone(activity), _permit: permit });
         let place = Place { id, table: Arc::clone(&self.table) };
         if is_full { Admission::Replaced(place) } else { Admission::Admitted(place) }
     }
@@ -138,63 +135,20 @@ fn lock(table: &Mutex<Table>) -> MutexGuard<'_, Table> {
 }
 
 impl Table {
-    fn insert(&mut self, entry: Entry) -> u64 {
-        if let Some(network) = entry.network {
-            *self.by_network.entry(network).or_default() += 1;
-            if let Some(site) = network.site() {
-                *self.by_site.entry(site).or_default() += 1;
-            }
-        }
-        self.next += 1;
-        self.open.insert(self.next, entry);
-        self.next
-    }
-
-    fn remove(&mut self, id: u64) -> Option<Entry> {
-        let entry = self.open.remove(&id)?;
-        if let Some(network) = entry.network {
-            count_down(&mut self.by_network, &network);
-            if let Some(site) = network.site() {
-                count_down(&mut self.by_site, &site);
-            }
-        }
-        Some(entry)
-    }
-
-    /// Returns the share that a network has used up, if it has.
-    fn used_up_by(&self, network: Network, per_network: usize) -> Option<Share> {
-        if self.by_network.get(&network).is_some_and(|count| *count >= per_network) {
-            return Some(Share::Network(network));
-        }
-        let site = network.site()?;
-        let count = self.by_site.get(&site).copied().unwrap_or_default();
-        (count >= per_network.saturating_mul(SITE_FACTOR)).then_some(Share::Site(site))
-    }
-
-    /// Closes the connection that has been idle longest, of one share or of all. Returns false if none is idle.
-    fn close_idle(&mut self, share: Option<&Share>) -> bool {
-        let belongs = |entry: &Entry| match share {
-            None => true,
-            Some(Share::Network(network)) => entry.network == Some(*network),
-            Some(Share::Site(site)) => entry.network.and_then(|network| network.site()).as_ref() == Some(site),
+    /// Closes the longest-idle connection among those that count against the limit which `network` has reached.
+    fn close_idle(&mut self, network: Option<Network>, exceeded: QuotaExceeded) {
+        let site = network.and_then(|network| network.site());
+        let belongs = |entry: &Entry| match exceeded {
+            QuotaExceeded::Network => entry.network == network,
+            QuotaExceeded::Site => entry.network.and_then(|network| network.site()) == site,
+            QuotaExceeded::Total => true,
         };
         let candidates = self.open.iter().filter(|(_, entry)| belongs(entry));
         let now = Instant::now();
         let idle = candidates.filter_map(|(id, entry)| Some((entry.activity.idle_since(now)?, *id)));
-        let Some((_, id)) = idle.min() else { return false };
-        if let Some(entry) = self.remove(id) {
+        let Some((_, id)) = idle.min() else { return };
+        if let Some(entry) = self.open.remove(&id) {
             entry.activity.make_room();
-        }
-        true
-    }
-}
-
-/// Counts one less, and forgets what has none.
-pub(super) fn count_down<K: Eq + Hash>(counts: &mut HashMap<K, usize>, key: &K) {
-    if let Some(count) = counts.get_mut(key) {
-        *count -= 1;
-        if *count == 0 {
-            counts.remove(key);
         }
     }
 }
@@ -202,7 +156,7 @@ pub(super) fn count_down<K: Eq + Hash>(counts: &mut HashMap<K, usize>, key: &K) 
 impl Drop for Place {
     fn drop(&mut self) {
         // The entry was removed already if the connection was closed to make room for another.
-        lock(&self.table).remove(self.id);
+        lock(&self.table).open.remove(&self.id);
     }
 }
 
@@ -250,7 +204,6 @@ mod tests {
         assert!(matches!(admit(&registry, Some(network(2, 1))).0, Admission::Admitted(_)));
         drop(held);
         assert!(matches!(admit(&registry, Some(network(1, 8))).0, Admission::Admitted(_)));
-        assert!(registry.lock().by_site.is_empty());
     }
 
     #[test]

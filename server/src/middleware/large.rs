@@ -12,10 +12,10 @@ use axum::response::{IntoResponse, Response};
 use http::{Method, StatusCode};
 use postern_app::api::{Problem, problem_kind};
 use postern_core::model::Network;
+use postern_core::rules::quota::{Permit, Quota};
 use tokio::sync::Semaphore;
 
 use super::body::{BodyLimit, collect};
-use super::byte_budget::{ByteBudget, Share};
 use crate::config::ConnectionLimits;
 
 /// The maximum size, in bytes, of all request bodies together, and of those of one network: two of the largest.
@@ -35,14 +35,14 @@ pub struct LargeBodyLimiter {
     most: BodyLimit,
     /// The maximum size of other bodies. Bodies and responses up to this size do not count against the budgets.
     usual: BodyLimit,
-    arriving: ByteBudget,
-    leaving: ByteBudget,
+    arriving: Quota,
+    leaving: Quota,
     in_flight: Arc<Semaphore>,
 }
 
 impl LargeBodyLimiter {
     pub fn new(most: BodyLimit, usual: BodyLimit) -> Self {
-        let [arriving, leaving] = [ARRIVING, LEAVING].map(|(total, share)| ByteBudget::new(total, share));
+        let [arriving, leaving] = [ARRIVING, LEAVING].map(|(total, share)| Quota::new(total, share));
         Self { most, usual, arriving, leaving, in_flight: Arc::new(Semaphore::new(IN_FLIGHT)) }
     }
 
@@ -66,8 +66,8 @@ pub async fn layer(
     if body.size_hint().lower() > most {
         return StatusCode::PAYLOAD_TOO_LARGE.into_response();
     }
-    let mut arriving = large.arriving.share(network);
-    let may_hold = |length| arriving.hold(large.counted(length));
+    let mut arriving = large.arriving.permit(network);
+    let may_hold = |length| arriving.resize(large.counted(length)).is_ok();
     let ConnectionLimits { body: patience, .. } = parts.extensions.get().copied().unwrap_or_default();
     let body = match tokio::time::timeout(patience, collect(body.into_data_stream(), most, may_hold)).await {
         Ok(Ok(body)) => body,
@@ -79,10 +79,10 @@ pub async fn layer(
         // The semaphore is never closed.
         return StatusCode::SERVICE_UNAVAILABLE.into_response();
     };
-    let mut leaving = large.leaving.share(network);
+    let mut leaving = large.leaving.permit(network);
     // The space for the response is reserved before the change is made, since a completed change must not be refused.
     // The response to a read is counted afterwards.
-    if answers_with_all && !leaving.hold(usize::try_from(large.most.0).unwrap_or(usize::MAX)) {
+    if answers_with_all && leaving.resize(usize::try_from(large.most.0).unwrap_or(usize::MAX)).is_err() {
         return busy();
     }
     let response = next.run(Request::from_parts(parts, body)).await;
@@ -96,14 +96,14 @@ fn busy() -> Response {
 
 /// Returns the same response, which holds its share of the budget until its last byte was passed to the operating
 /// system.
-async fn held_until_sent(response: Response, mut share: Share, large: &LargeBodyLimiter) -> Response {
+async fn held_until_sent(response: Response, mut share: Permit, large: &LargeBodyLimiter) -> Response {
     let (parts, body) = response.into_parts();
     // The body is in memory already, so reading it is not limited.
     let Ok(bytes) = to_bytes(body, usize::MAX).await else {
         return StatusCode::INTERNAL_SERVER_ERROR.into_response();
     };
     // For a change this is less than what it has reserved, so it cannot fail.
-    if !share.hold(large.counted(bytes.len())) {
+    if share.resize(large.counted(bytes.len())).is_err() {
         return busy();
     }
     if large.counted(bytes.len()) == 0 {
@@ -114,7 +114,7 @@ async fn held_until_sent(response: Response, mut share: Share, large: &LargeBody
 
 struct Held {
     bytes: Bytes,
-    _share: Share,
+    _share: Permit,
 }
 
 impl AsRef<[u8]> for Held {
@@ -142,8 +142,8 @@ mod tests {
         LargeBodyLimiter {
             most: BodyLimit(10),
             usual: BodyLimit(5),
-            arriving: ByteBudget::new(40, 20),
-            leaving: ByteBudget::new(40, 20),
+            arriving: Quota::new(40, 20),
+            leaving: Quota::new(40, 20),
             in_flight: Arc::new(Semaphore::new(1)),
         }
     }
@@ -181,7 +181,7 @@ mod tests {
         for (length, expected) in [(5, 200), (10, 200), (11, 413)] {
             assert_eq!(status(&router, 1, of(length)).await, expected, "{length}");
         }
-        assert!(large.arriving.share(network(1)).hold(20), "all of it is free");
+        assert!(large.arriving.permit(network(1)).resize(20).is_ok(), "all of it is free");
     }
 
     #[tokio::test]
@@ -189,8 +189,8 @@ mod tests {
         let read = post(async |body: Bytes| body.len().to_string());
         let large = small();
         let router = Router::new().route("/", read).layer(from_fn_with_state(large.clone(), layer));
-        let mut held = large.arriving.share(network(1));
-        assert!(held.hold(11));
+        let mut held = large.arriving.permit(network(1));
+        assert!(held.resize(11).is_ok());
         assert_eq!(status(&router, 1, of(10)).await, StatusCode::TOO_MANY_REQUESTS);
         assert_eq!(status(&router, 1, of(5)).await, StatusCode::OK, "a small one counts nothing");
         assert_eq!(status(&router, 1, slow(b"a")).await, StatusCode::REQUEST_TIMEOUT, "nor does a beginning");

@@ -12,7 +12,7 @@
 //! | `outcome` | one line a request in the log; errors become pages or problems; panics too | `network`, `language` |
 //! | `guard` | refuses long targets, other hosts and unsafe requests from other sites | `outcome` |
 //! | `body` | refuses bodies that are too large | |
-//! | `large` | lets whole vaults in and out, within a `byte_budget` | `network` |
+//! | `large` | lets whole vaults in and out, within a memory quota | `network` |
 //! | `submission` | runs a form with a submission token once | `network` |
 //! | `session` | loads the session, and saves or rotates it afterwards | `network`, `outcome` |
 //!
@@ -22,7 +22,6 @@
 pub mod arrival;
 pub mod audience;
 pub mod body;
-pub mod byte_budget;
 pub mod compression;
 pub mod figures;
 pub mod guard;

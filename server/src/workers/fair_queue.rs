@@ -3,11 +3,11 @@
 //! Verification comes before creation. Within each priority, networks take turns, and so do the subjects of one network
 //! (round-robin). The size of the queue is limited in total, for creation, for each network and for each subject.
 
-use std::collections::{HashMap, VecDeque};
-use std::hash::Hash;
+use std::collections::VecDeque;
 
 use postern_core::model::Network;
 use postern_core::port::{WorkError, WorkOrder, WorkPriority};
+use postern_core::rules::quota::Counter;
 
 /// The maximum amount of work that is reserved, waiting or running at the same time.
 #[derive(Clone, Copy, Debug)]
@@ -28,8 +28,8 @@ pub struct FairQueue<T> {
     bounds: Bounds,
     total: usize,
     creation: usize,
-    networks: HashMap<Network, usize>,
-    subjects: HashMap<String, usize>,
+    networks: Counter<Network>,
+    subjects: Counter<String>,
     verifications: Turns<T>,
     creations: Turns<T>,
     /// The number of verifications processed since the last creation.
@@ -47,8 +47,8 @@ impl<T> FairQueue<T> {
             bounds,
             total: 0,
             creation: 0,
-            networks: HashMap::new(),
-            subjects: HashMap::new(),
+            networks: Counter::default(),
+            subjects: Counter::default(),
             verifications: Turns::default(),
             creations: Turns::default(),
             in_a_row: 0,
@@ -60,9 +60,9 @@ impl<T> FairQueue<T> {
     /// [`WorkError::ShareExceeded`] if the network or the subject has too many places, and with
     /// [`WorkError::QueueFull`] if the queue is full.
     pub fn reserve(&mut self, order: &WorkOrder) -> Result<(), WorkError> {
-        let of_network = self.networks.get(&order.network).copied().unwrap_or_default();
-        let of_subject = order.subject.as_ref().and_then(|subject| self.subjects.get(subject)).copied();
-        if of_network >= self.bounds.per_network || of_subject.unwrap_or_default() >= self.bounds.per_subject {
+        let of_network = self.networks.get(&order.network);
+        let of_subject = order.subject.as_ref().map_or(0, |subject| self.subjects.get(subject));
+        if of_network >= self.bounds.per_network || of_subject >= self.bounds.per_subject {
             return Err(WorkError::ShareExceeded);
         }
         let is_creation = order.priority == WorkPriority::Creation;
@@ -71,9 +71,9 @@ impl<T> FairQueue<T> {
         }
         self.total += 1;
         self.creation += usize::from(is_creation);
-        *self.networks.entry(order.network).or_default() += 1;
+        self.networks.update(order.network, |count| count + 1);
         if let Some(subject) = &order.subject {
-            *self.subjects.entry(subject.clone()).or_default() += 1;
+            self.subjects.update(subject.clone(), |count| count + 1);
         }
         Ok(())
     }
@@ -82,9 +82,9 @@ impl<T> FairQueue<T> {
     pub fn release(&mut self, order: &WorkOrder) {
         self.total = self.total.saturating_sub(1);
         self.creation = self.creation.saturating_sub(usize::from(order.priority == WorkPriority::Creation));
-        decrement(&mut self.networks, &order.network);
+        self.networks.update(order.network, |count| count.saturating_sub(1));
         if let Some(subject) = &order.subject {
-            decrement(&mut self.subjects, subject);
+            self.subjects.update(subject.clone(), |count| count.saturating_sub(1));
         }
     }
 
@@ -123,15 +123,6 @@ impl<T> FairQueue<T> {
         match priority {
             WorkPriority::Verification => &mut self.verifications,
             WorkPriority::Creation => &mut self.creations,
-        }
-    }
-}
-
-fn decrement<K: Eq + Hash>(counts: &mut HashMap<K, usize>, key: &K) {
-    if let Some(count) = counts.get_mut(key) {
-        *count -= 1;
-        if *count == 0 {
-            counts.remove(key);
         }
     }
 }

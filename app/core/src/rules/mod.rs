@@ -3,6 +3,7 @@
 pub mod gate;
 pub mod level;
 pub mod limits;
+pub mod quota;
 pub mod record_sizes;
 pub mod sign_up;
 pub mod step_up;
