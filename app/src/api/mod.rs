@@ -14,7 +14,6 @@ pub mod tag;
 
 pub use description::Description;
 pub use input::Json;
-pub(crate) use problem::refused_answer;
 pub use problem::{Problem, ToProblem, set_retry_after};
 
 /// What every file with handlers needs.

@@ -176,7 +176,6 @@ impl Problem {
         Self { kind, status: kind.status, ..self }
     }
 
-    #[cfg(test)]
     pub const fn code(&self) -> &'static str {
         self.kind.code
     }

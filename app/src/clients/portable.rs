@@ -1,10 +1,32 @@
-//! A client and its users in a form that other systems can read and write: one JSON object a line. `docs/clients.md`
-//! describes it.
+//! Export and import of a client and its users, with their secrets in plain text. `docs/clients.md` describes the format.
 
+use std::ops::AddAssign;
+
+use data_encoding::BASE32_NOPAD;
+use futures::future::join_all;
+use futures::stream::{self, StreamExt as _, TryStreamExt as _};
+use postern_core::engine::InternalError;
+use postern_core::factor::otpauth::checked_label_name;
+use postern_core::factor::security_key::{Bytes, PortableKey, State, keys_of};
+use postern_core::factor::setup_key;
+use postern_core::factor::totp::{self, Setting};
+use postern_core::model::{
+    Activation, ApiKey, Client, ClientOptions, FactorRecord, Holder, MailAddress, Network, Refusal, Secret, SubjectId,
+};
+use postern_core::port::{Expect, Key};
+use postern_core::rules::limits::MAX_KEYS;
 use serde::{Deserialize, Serialize};
 
-use postern_core::factor::security_key::{Bytes, PortableKey};
-use postern_core::model::{ApiKey, ClientOptions, MailAddress, Secret, SubjectId};
+use super::error::{Answer, ClientRefusal, UseCaseError};
+use super::factors::CredentialId;
+use super::records::{Caller, DerivedKeys, UserKind, verifier};
+use super::service::{Clients, Pair};
+use super::user::User;
+
+const PAGE_SIZE: usize = 100;
+
+/// How many users are loaded or written at the same time.
+const CONCURRENCY: usize = 32;
 
 /// The first line of an export.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -55,4 +77,225 @@ pub struct PortableTotp {
 pub struct PortableKeys {
     pub uuid: SubjectId,
     pub keys: Vec<PortableKey>,
+}
+
+/// An export in progress.
+pub struct Export {
+    pub client: PortableClient,
+    caller: Caller,
+    /// The users who are not exported yet.
+    left: Vec<Key>,
+}
+
+/// The result of an import.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Imported {
+    /// New users with a TOTP secret.
+    pub totp: u64,
+    /// New users with security keys.
+    pub webauthn: u64,
+    /// Users who existed already.
+    pub existing: u64,
+    pub left_out: Vec<LeftOut>,
+}
+
+/// A user or a security key that was not imported.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LeftOut {
+    pub uuid: SubjectId,
+    pub why: String,
+}
+
+impl AddAssign for Imported {
+    fn add_assign(&mut self, other: Self) {
+        self.totp += other.totp;
+        self.webauthn += other.webauthn;
+        self.existing += other.existing;
+        self.left_out.extend(other.left_out);
+    }
+}
+
+impl Clients {
+    /// Lists the users to export.
+    ///
+    /// # Errors
+    ///
+    /// `NoClient` if the pair is wrong; `RotatedElsewhere` or `RotationUnfinished` if it is part of a rotation.
+    pub async fn begin_export(&self, pair: Pair<'_>) -> Answer<Export> {
+        let caller = self.verify_not_rotating(pair).await?.ok_or(ClientRefusal::NoClient)?;
+        let mut left = Vec::new();
+        for kind in UserKind::ALL {
+            left.extend(caller.user_slots(kind).await?.iter().map(|slot| User::in_slot(&caller, kind, slot).key));
+        }
+        let Client { key, address: email, activated, options, .. } = caller.client.clone();
+        let verifier = activated.map(|activation| Bytes(activation.verifier.to_vec()));
+        Ok(Export { client: PortableClient { key, email, verifier, options }, caller, left })
+    }
+
+    /// Returns the next users, or `None` after the last. Skips unconfirmed users, and unreadable ones, which are logged.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn next_page(&self, export: &mut Export) -> Result<Option<Vec<PortableUser>>, InternalError> {
+        if export.left.is_empty() {
+            return Ok(None);
+        }
+        let (now, records) = (self.backend.now(), &export.caller.records);
+        let page = export.left.split_off(export.left.len().saturating_sub(PAGE_SIZE));
+        let users = page.into_iter().map(|key| async move {
+            let found = InternalError::skip_unreadable(records.load::<Holder>(&key, now).await)?;
+            InternalError::skip_unreadable(found.map_or(Ok(None), |(holder, _)| export_user(&holder)))
+        });
+        let users: Vec<_> = stream::iter(users).buffered(CONCURRENCY).try_collect().await?;
+        Ok(Some(users.into_iter().flatten().collect()))
+    }
+
+    /// Adds users to the client of `pair`, and first creates it from `client` if there is none. Existing users stay as
+    /// they are, so an interrupted import can be repeated.
+    ///
+    /// # Errors
+    ///
+    /// As [`begin_export`](Self::begin_export), and `NoApiKey` if `client` is needed but missing.
+    pub async fn import(
+        &self,
+        pair: Pair<'_>,
+        client: Option<&PortableClient>,
+        users: Vec<PortableUser>,
+        dry_run: bool,
+    ) -> Answer<Imported> {
+        let caller = match self.verify_not_rotating(pair).await? {
+            Some(caller) => caller,
+            None => self.import_client(pair, client.ok_or(ClientRefusal::NoApiKey)?, dry_run).await?,
+        };
+        let (mut total, mut users) = (Imported::default(), users.into_iter());
+        while users.len() > 0 {
+            let imports = users.by_ref().take(CONCURRENCY).map(|user| import_user(&caller, user, dry_run));
+            let (mut batch, mut outcome) = (Imported::default(), Ok(()));
+            for result in join_all(imports).await {
+                match result {
+                    Ok(imported) => batch += imported,
+                    Err(error) => outcome = Err(error),
+                }
+            }
+            for (kind, count) in [(UserKind::Totp, batch.totp), (UserKind::SecurityKeys, batch.webauthn)] {
+                if count > 0 && !dry_run {
+                    caller.slot.record_usage(kind.counter(), count.cast_signed()).await;
+                }
+            }
+            outcome?;
+            total += batch;
+        }
+        Ok(total)
+    }
+
+    async fn verify_not_rotating(&self, pair: Pair<'_>) -> Answer<Option<Caller>> {
+        let Some((mut caller, _)) = self.verify_enabled(Network::LOCAL, pair).await? else { return Ok(None) };
+        if caller.client.rotated.is_some() {
+            return Err(ClientRefusal::RotatedElsewhere.into());
+        }
+        caller.load_source().await?;
+        if caller.source.is_some() { Err(ClientRefusal::RotationUnfinished.into()) } else { Ok(Some(caller)) }
+    }
+
+    async fn import_client(&self, pair: Pair<'_>, portable: &PortableClient, dry_run: bool) -> Answer<Caller> {
+        let key: ApiKey = pair.key.parse().map_err(|_| ClientRefusal::NoClient)?;
+        let secret = pair.secret.parse().map_err(|_| ClientRefusal::NoClient)?;
+        let (slot, verifier, now) = (self.slot(key.as_str()), verifier(&secret), self.backend.now());
+        let matches_file = key == portable.key && portable.verifier.as_ref().is_none_or(|known| known.0 == verifier);
+        // An existing client has another secret, or is disabled.
+        if slot.load().await?.is_some() || !matches_file {
+            return Err(ClientRefusal::NoClient.into());
+        }
+        let mut client = Client::new(self.backend.entropy.id(), key, portable.email.clone(), now);
+        client.activated = Some(Activation { at: now, verifier, unsaved: Vec::new() });
+        client.options = portable.options;
+        if !dry_run {
+            self.add_to_owner(&client).await?;
+            if !slot.write(&client, Expect::Absent).await? {
+                return Err(ClientRefusal::NoClient.into());
+            }
+            tracing::info!(target: "postern::auth", client = %client.id, result = "imported", "client");
+        }
+        Ok(Caller::new(&self.holders.factors, slot, client, DerivedKeys::new(&secret), Network::LOCAL))
+    }
+}
+
+async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> Answer<Imported> {
+    let (uuid, now, is_totp) = (portable.uuid(), caller.now(), matches!(portable, PortableUser::Totp(_)));
+    let user = User::new(caller, if is_totp { UserKind::Totp } else { UserKind::SecurityKeys }, &uuid);
+    let existing = Imported { existing: 1, ..Imported::default() };
+    if caller.records.store.load(&user.key, now).await?.is_some() {
+        return Ok(existing);
+    }
+    let (mut states, mut left_out) = (Vec::new(), Vec::new());
+    match portable {
+        PortableUser::Totp(totp) => match totp_state(totp) {
+            Ok(state) => states.push(state.write()),
+            Err(why) => left_out.push(LeftOut { uuid, why }),
+        },
+        PortableUser::Webauthn(PortableKeys { keys, .. }) => {
+            for key in keys {
+                let name = CredentialId(key.id.0.clone()).hash();
+                let mut skip = |why: &str| left_out.push(LeftOut { uuid, why: format!("security key {name}: {why}") });
+                match State::try_from(key) {
+                    _ if states.len() == MAX_KEYS => skip(&format!("a user can have {MAX_KEYS} keys")),
+                    Err(error) => skip(&error.to_string()),
+                    Ok(state) if dry_run => states.push(state.write()),
+                    Ok(state) => match user.reserve_credential(&state).await {
+                        Ok(()) => states.push(state.write()),
+                        Err(UseCaseError::Refused(_)) => skip("another user has it"),
+                        Err(error) => return Err(error),
+                    },
+                }
+            }
+        }
+    }
+    if states.is_empty() {
+        return Ok(Imported { left_out, ..Imported::default() });
+    }
+    if !dry_run {
+        let entropy = &caller.records.entropy;
+        let factor = |state| FactorRecord::confirmed(entropy.id(), user.kind.factor(), String::new(), state, now);
+        let factors = states.into_iter().map(factor).collect();
+        match user.create(&Holder { factors, ..Holder::of_client(uuid) }).await {
+            // Another import has just added the user.
+            Err(UseCaseError::InternalError(InternalError::Contended)) => return Ok(existing),
+            created => created?,
+        }
+    }
+    Ok(Imported { totp: is_totp.into(), webauthn: (!is_totp).into(), existing: 0, left_out })
+}
+
+/// Returns the state of a TOTP factor, or the reason why it cannot be imported.
+fn totp_state(totp: PortableTotp) -> Result<totp::State, String> {
+    let PortableTotp { secret, algorithm, digits, period, label, last_step, .. } = totp;
+    let refused = |refusal: Refusal| match refusal {
+        Refusal::BadSetting(member) => format!("TOTP: its {member} is not supported"),
+        other => format!("TOTP: {}", other.code()),
+    };
+    let setting = Setting::choose_with(algorithm.as_deref(), digits, ("period", period)).map_err(refused)?;
+    let label = checked_label_name("label", label.as_deref().unwrap_or("user")).map_err(refused)?;
+    let secret = setup_key::read_key(secret.expose()).map_err(|error| format!("TOTP: {error}"))?;
+    Ok(totp::State { last_step, ..totp::State::new(setting, secret, label) })
+}
+
+/// Returns a user, or `None` if no factor is confirmed.
+fn export_user(holder: &Holder) -> Result<Option<PortableUser>, InternalError> {
+    let Some(subject) = holder.subject.as_ref().filter(|subject| subject.transfer.is_none()) else { return Ok(None) };
+    let uuid = subject.id;
+    if let Some(factor) = holder.only(&totp::KIND).filter(|factor| factor.confirmed_at.is_some()) {
+        let totp::State { key, period, account, last_step } = totp::State::read(&factor.state)?;
+        return Ok(Some(PortableUser::Totp(PortableTotp {
+            uuid,
+            secret: Secret::new(BASE32_NOPAD.encode(key.secret.expose())),
+            algorithm: Some(key.algorithm.name().to_owned()),
+            digits: Some(key.digits),
+            period: Some(period),
+            label: Some(account),
+            last_step,
+        })));
+    }
+    let keys: Vec<_> = keys_of(holder)?.iter().map(PortableKey::from).collect();
+    Ok((!keys.is_empty()).then_some(PortableUser::Webauthn(PortableKeys { uuid, keys })))
 }

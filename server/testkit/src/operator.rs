@@ -113,11 +113,11 @@ impl Postern {
     pub async fn with_client(self) -> (Self, String, String) {
         let (portal, store) = self.portal().await;
         let clients = portal.clients.clone();
-        clients.ask_key(Network::LOCAL, ADA, None).await.expect("a letter");
+        clients.request_key(Network::LOCAL, ADA, None).await.expect("a letter");
         let key = clients.list().await.expect("a list").remove(0).key;
         let secret = clients.activate(Network::LOCAL, ADA, &key).await.expect("a secret").to_text().expose().clone();
-        let caller = clients.caller(Network::LOCAL, &key, &secret).await.expect("it is known");
-        clients.begin_totp(&caller, Setting::default(), None, None).await.expect("a user");
+        let caller = clients.authenticate(Network::LOCAL, &key, &secret).await.expect("it is known");
+        caller.begin_totp(Setting::default(), None, None).await.expect("a user");
         drop((clients, store));
         (self, key, secret)
     }
@@ -125,7 +125,7 @@ impl Postern {
     /// Whether a key and a secret open anything, over a store that no portal has open.
     pub async fn knows(&self, key: &str, secret: &str) -> bool {
         let (portal, _store) = self.portal().await;
-        portal.clients.clone().caller(Network::LOCAL, key, secret).await.is_ok()
+        portal.clients.clone().authenticate(Network::LOCAL, key, secret).await.is_ok()
     }
 
     /// A command with other settings: its status, and all that it says.

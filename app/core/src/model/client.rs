@@ -21,6 +21,13 @@ const MAX_PASTED_BYTES: usize = 512;
 #[serde(into = "String", try_from = "String")]
 pub struct ApiKey(String);
 
+impl ApiKey {
+    /// Returns the normalized form.
+    pub fn as_str(&self) -> &str {
+        &self.0
+    }
+}
+
 impl From<[u8; 20]> for ApiKey {
     fn from(bytes: [u8; 20]) -> Self {
         Self(HEXLOWER.encode(&bytes))
@@ -180,10 +187,8 @@ pub struct Client {
     pub rotated: Option<OutgoingRotation>,
     /// Set while another client's records move to this one. Valid only if that client's own record names this client as
     /// the target of an unfinished rotation.
-    #[serde(default)]
     pub incoming: Option<IncomingRotation>,
     /// What the client has chosen.
-    #[serde(default)]
     pub options: ClientOptions,
 }
 
@@ -216,6 +221,33 @@ impl ClientState {
 }
 
 impl Client {
+    /// Returns a client that is not activated.
+    pub fn new(id: ClientId, key: ApiKey, address: MailAddress, asked_at: Timestamp) -> Self {
+        Self {
+            id,
+            key,
+            address,
+            asked_at,
+            activated: None,
+            last_used_at: None,
+            disabled_at: None,
+            rotated: None,
+            incoming: None,
+            options: ClientOptions::default(),
+        }
+    }
+
+    /// Returns whether this address, in any spelling, requested the key.
+    pub fn is_owned_by(&self, address: &MailAddress) -> bool {
+        self.address.lookup_form() == address.lookup_form()
+    }
+
+    /// Returns how many secrets of an active client were shown, or 0 once one was saved or used.
+    pub fn unsaved_secrets(&self) -> usize {
+        let activation = self.activated.as_ref().filter(|_| self.state() == ClientState::Active);
+        activation.map_or(0, |activation| activation.unsaved.len())
+    }
+
     /// Returns the state. A disabled client is reported as disabled whatever the state of its rotation.
     pub fn state(&self) -> ClientState {
         match self {
@@ -249,7 +281,6 @@ pub struct Activation {
     #[serde(with = "serde_bytes")]
     pub verifier: [u8; 32],
     /// Verifiers of all secrets that were shown. All of them are valid until one is saved or used.
-    #[serde(default)]
     pub unsaved: Vec<[u8; 32]>,
 }
 
@@ -280,8 +311,7 @@ pub struct OutgoingRotation {
     pub begun_at: Timestamp,
     /// When the last record was moved.
     pub done_at: Option<Timestamp>,
-    /// How to reach the target while the rotation is unfinished. Absent in records of earlier versions.
-    #[serde(default)]
+    /// How to reach the target while the rotation is unfinished.
     pub target: Option<RotationTarget>,
 }
 

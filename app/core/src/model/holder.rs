@@ -206,14 +206,6 @@ pub enum TransferState {
     /// The record is about to be copied to the target and no longer changes here.
     #[serde(rename = "Away")]
     Leaving,
-    /// The record was copied from another client. Earlier versions wrote this state; it is ignored.
-    #[serde(rename = "From")]
-    Arrived {
-        /// The slot from which it was copied.
-        slot: String,
-        /// Its name in that slot.
-        name: String,
-    },
     /// The user was removed during the rotation. The marker stays for a while, so that a slow copy does not restore the
     /// user.
     Removed,
@@ -328,8 +320,6 @@ mod tests {
         };
         assert_eq!(stored(TransferState::Leaving), "Away");
         assert_eq!(stored(TransferState::Removed), "Removed");
-        let copied = TransferState::Arrived { slot: "a".to_owned(), name: "b".to_owned() };
-        assert_eq!(stored(copied), serde_json::json!({ "From": { "slot": "a", "name": "b" } }));
     }
 
     /// Tests the rules of "How records evolve" in `docs/architecture.md`.

@@ -36,7 +36,6 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("invitation", KIB, "until when an address is invited"),
     ("client", 4 * KIB, "a client: its key, an address, a verifier, the keys of two others in its rotations"),
     ("clients", 16 * KIB, "the API keys of an address, 50 at most"),
-    ("usage", KIB, "a client's counts, of earlier versions"),
     ("waits", KIB, "where a subject's wrong codes are counted; a log keeps 100"),
     ("rotation", KIB, "two keys of a client, sealed into the record of the other one in its rotation"),
     ("totp", 4 * KIB, "a subject of a client: one secret, a label"),

@@ -1,18 +1,27 @@
-//! API keys: request by email, activation, rotation. Version 3 of serverless-mfa-api-go sends the key and secret of a client
-//! with each of these requests, and expects other members in the responses.
+//! API keys: request, activation, rotation and options. Version 3 of serverless-mfa-api-go sends the key and secret of a
+//! client with each of these requests, and expects other members in the responses.
 
 use axum::extract::FromRequestParts;
 use http::HeaderMap;
 use http::request::Parts;
-use postern_core::model::{Network, Timestamp};
+use postern_core::model::{ClientOptions, Network, Refusal};
+use serde_json::json;
+use utoipa::openapi::schema::{Object, ObjectBuilder, SchemaType, Type};
 
-use super::{API_KEY, API_SECRET, KnownClient, text};
+use super::shared::{API_KEY, API_SECRET};
+use crate::api::header::text;
 use crate::api::prelude::*;
-use crate::clients::Clients;
-use crate::clients::{Pair, Rotation};
+use crate::clients::records::Caller;
+use crate::clients::rotation::Rotation;
+use crate::clients::service::{Clients, Pair};
 
 pub fn routes() -> OpenApiRouter<Clients> {
-    OpenApiRouter::new().routes(routes!(ask)).routes(routes!(activate)).routes(routes!(rotate))
+    OpenApiRouter::new()
+        .routes(routes!(request_key))
+        .routes(routes!(activate))
+        .routes(routes!(rotate))
+        .routes(routes!(status))
+        .routes(routes!(options, change_options))
 }
 
 /// Admits requests from the gateway, or all requests if no gateway is configured. Runs before the body is read.
@@ -22,8 +31,7 @@ impl FromRequestParts<Clients> for GatewayRequest {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, clients: &Clients) -> Result<Self, Problem> {
-        let asked = clients.check_gateway_secret(text(&parts.headers, "x-api-key"));
-        asked.map(|()| Self).map_err(|refusal| refusal.to_problem())
+        Ok(clients.check_gateway_key(text(&parts.headers, "x-api-key")).map(|()| Self)?)
     }
 }
 
@@ -68,20 +76,22 @@ struct MadeApiKey {
         ErrorResponses<(ApiRoute, StateChange, JsonBody, ApiKeyRequest)>,
     ),
 )]
-async fn ask(
+async fn request_key(
     State(clients): State<Clients>,
     Extension(network): Extension<Network>,
     _: GatewayRequest,
-    KnownClient(caller): KnownClient,
+    caller: Option<Caller>,
     Json(AskApiKey { email }): Json<AskApiKey>,
 ) -> ApiResult<Response> {
     // The client has proved this address already. A key for another one goes there by email.
-    if let Some(caller) = caller.filter(|caller| caller.has_address(&email)) {
-        let client = clients.make_another_key(&caller).await?;
+    if let Some(caller) = caller
+        && email.parse().is_ok_and(|address| caller.client.is_owned_by(&address))
+    {
+        let client = clients.create_key(network, &caller.client.address).await?;
         let (api_key_value, created_at) = (client.key.to_string(), client.asked_at.rfc3339());
         return Ok(Json(MadeApiKey { email, api_key_value, created_at }).into_response());
     }
-    clients.ask_key(network, &email, None).await?;
+    clients.request_key(network, &email, None).await?;
     Ok(StatusCode::NO_CONTENT.into_response())
 }
 
@@ -146,14 +156,15 @@ async fn activate(
     State(clients): State<Clients>,
     Extension(network): Extension<Network>,
     _: GatewayRequest,
-    KnownClient(caller): KnownClient,
+    caller: Option<Caller>,
     Json(ActivateApiKey { email, api_key }): Json<ActivateApiKey>,
 ) -> ApiResult<Json<Activated>> {
     let secret = clients.activate(network, &email, &api_key).await?;
     let about = match caller {
         Some(_) => {
-            // The secret is shown only once, so a fault must not keep it back.
-            let created_at = clients.asked_at(&api_key).await.ok().flatten().map(Timestamp::rfc3339);
+            // The secret is shown only once, so a store error must not withhold it.
+            let client = clients.slot(&api_key).load().await.ok().flatten();
+            let created_at = client.map(|(client, _)| client.asked_at.rfc3339());
             let activated_at = clients.backend.now().rfc3339();
             Some(AboutApiKey { email, api_key_value: api_key, activated_at, created_at })
         }
@@ -242,17 +253,17 @@ async fn rotate(
     State(clients): State<Clients>,
     Extension(network): Extension<Network>,
     headers: HeaderMap,
-    Json(asked): Json<RotateApiKey>,
+    Json(body): Json<RotateApiKey>,
 ) -> ApiResult<Json<RotationCounts>> {
-    let in_headers = asked.old_key_id.is_none() && headers.contains_key(API_KEY);
+    let in_headers = body.old_key_id.is_none() && headers.contains_key(API_KEY);
     let missing = |name: &str| Problem::new(problem_kind::MALFORMED, format!("The member {name} is missing."));
     let old = if in_headers {
         Pair { key: text(&headers, API_KEY), secret: text(&headers, API_SECRET) }
     } else {
-        let key = asked.old_key_id.as_deref().ok_or_else(|| missing("oldKeyId"))?;
-        Pair { key, secret: asked.old_key_secret.as_deref().ok_or_else(|| missing("oldKeySecret"))? }
+        let key = body.old_key_id.as_deref().ok_or_else(|| missing("oldKeyId"))?;
+        Pair { key, secret: body.old_key_secret.as_deref().ok_or_else(|| missing("oldKeySecret"))? }
     };
-    let new = Pair { key: &asked.new_key_id, secret: &asked.new_key_secret };
+    let new = Pair { key: &body.new_key_id, secret: &body.new_key_secret };
     let rotated = clients.rotate(network, old, new).await?;
     let Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete } = rotated;
     Ok(Json(if in_headers {
@@ -268,4 +279,106 @@ async fn rotate(
             webauthn_incomplete: keys_incomplete,
         })
     }))
+}
+
+/// Check whether the service is there
+#[utoipa::path(
+    get,
+    path = "/status",
+    operation_id = "clientStatus",
+    tag = tag::API_KEYS,
+    security(()),
+    responses((status = NO_CONTENT, description = "It is."), ErrorResponses<MonitoringRoute>),
+)]
+async fn status() -> StatusCode {
+    StatusCode::NO_CONTENT
+}
+
+/// What a client has chosen for itself.
+#[derive(Serialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+#[schema(as = ClientOptions)]
+struct Options {
+    /// The status with which a code is refused that is malformed or comes too early: 429 stands for the usual ones, 400 and
+    /// 429, and 401 for clients that know no other.
+    #[schema(minimum = 401, maximum = 429, example = 429)]
+    throttled_status: u16,
+    /// The hours for which a user is kept without a confirmed factor.
+    #[schema(minimum = 24, maximum = 168, example = 24)]
+    enrolment_hours: u16,
+}
+
+impl From<ClientOptions> for Options {
+    fn from(options: ClientOptions) -> Self {
+        let throttled = if options.refuses_with_401 { StatusCode::UNAUTHORIZED } else { StatusCode::TOO_MANY_REQUESTS };
+        Self { throttled_status: throttled.as_u16(), enrolment_hours: options.enrolment_hours }
+    }
+}
+
+/// The options to change. Others stay.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "camelCase")]
+struct ChangeOptions {
+    #[serde(default, deserialize_with = "whole")]
+    #[schema(schema_with = status_of_refusals)]
+    throttled_status: Option<u16>,
+    #[serde(default, deserialize_with = "whole")]
+    #[schema(minimum = 24, maximum = 168, example = 72)]
+    enrolment_hours: Option<u16>,
+}
+
+fn status_of_refusals() -> Object {
+    ObjectBuilder::new()
+        .schema_type(SchemaType::from_iter([Type::Integer, Type::Null]))
+        .enum_values(Some([json!(401), json!(429), json!(null)]))
+        .description(Some("401 or 429."))
+        .build()
+}
+
+/// Get the options of a client
+#[utoipa::path(
+    get,
+    path = "/options",
+    operation_id = "clientOptions",
+    tag = tag::API_KEYS,
+    security(("apiKey" = [], "apiSecret" = [])),
+    responses((status = OK, description = "The options.", body = Options), ErrorResponses<ClientRoute>),
+)]
+async fn options(caller: Caller) -> Json<Options> {
+    Json(caller.client.options.into())
+}
+
+/// Change the options of a client
+///
+/// They move to the new key in a rotation.
+#[utoipa::path(
+    put,
+    path = "/options",
+    operation_id = "changeClientOptions",
+    tag = tag::API_KEYS,
+    security(("apiKey" = [], "apiSecret" = [])),
+    request_body(content = ChangeOptions, description = "The options to change."),
+    responses(
+        (status = OK, description = "All options.", body = Options),
+        ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput)>,
+    ),
+)]
+async fn change_options(
+    State(clients): State<Clients>,
+    caller: Caller,
+    Json(ChangeOptions { throttled_status, enrolment_hours }): Json<ChangeOptions>,
+) -> ApiResult<Json<Options>> {
+    let refused = |name: &str| Refusal::BadSetting(name.to_owned());
+    if throttled_status.is_some_and(|status| !matches!(status, 401 | 429)) {
+        return Err(refused("throttledStatus").into());
+    }
+    if enrolment_hours.is_some_and(|hours| !(24..=168).contains(&hours)) {
+        return Err(refused("enrolmentHours").into());
+    }
+    let change = |options: &mut ClientOptions| {
+        options.refuses_with_401 = throttled_status.map_or(options.refuses_with_401, |status| status == 401);
+        options.enrolment_hours = enrolment_hours.unwrap_or(options.enrolment_hours);
+    };
+    let options = clients.change_options(&caller.client.key, change).await?;
+    Ok(Json(options.into()))
 }

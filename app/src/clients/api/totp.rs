@@ -3,15 +3,16 @@
 use data_encoding::BASE64;
 use postern_core::factor::totp::Setting;
 
-use super::{AuthenticatedClient, VALID, Valid, subject};
+use super::shared::{VALID, Valid, user_id};
 use crate::api::prelude::*;
-use crate::clients::Clients;
-use crate::clients::{ClientTotp, WaitingUser};
+use crate::clients::factors::TotpEnrolment;
+use crate::clients::records::Caller;
+use crate::clients::service::Clients;
 use crate::factors::oath::api::{Algorithm, code};
 
 pub fn routes() -> OpenApiRouter<Clients> {
-    let begun = OpenApiRouter::new().routes(routes!(begin)).routes(routes!(remove));
-    begun.routes(routes!(validate)).routes(routes!(waiting)).routes(routes!(unblock))
+    let router = OpenApiRouter::new().routes(routes!(begin)).routes(routes!(remove));
+    router.routes(routes!(validate)).routes(routes!(waiting)).routes(routes!(unblock))
 }
 
 /// The settings of the codes (RFC 6238), and the names that the user's app shows. Some apps ignore the settings and use
@@ -48,8 +49,7 @@ struct BeginClientTotp {
 /// A new secret that is not confirmed yet, as a key, a link and an image.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(as = ClientTotp)]
-struct Begun {
+struct ClientTotp {
     /// Identifies the user in all further requests.
     #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
     uuid: String,
@@ -79,20 +79,18 @@ struct Begun {
     security(("apiKey" = [], "apiSecret" = [])),
     request_body(content = BeginClientTotp, description = "The settings. All members are optional."),
     responses(
-        (status = OK, description = "The secret, for the user to scan or type.", body = Begun),
+        (status = OK, description = "The secret, for the user to scan or type.", body = ClientTotp),
         ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput)>,
     ),
 )]
 async fn begin(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
+    caller: Caller,
     Json(BeginClientTotp { issuer, label, algorithm, digits, period }): Json<BeginClientTotp>,
-) -> ApiResult<Json<Begun>> {
+) -> ApiResult<Json<ClientTotp>> {
     let setting = Setting::choose_with(algorithm.as_deref(), digits, ("period", period))?;
-    let ClientTotp { id, provisioning } =
-        clients.begin_totp(&caller, setting, issuer.as_deref(), label.as_deref()).await?;
+    let TotpEnrolment { id, provisioning } = caller.begin_totp(setting, issuer.as_deref(), label.as_deref()).await?;
     let picture = BASE64.encode(provisioning.qr_png().expose());
-    Ok(Json(Begun {
+    Ok(Json(ClientTotp {
         uuid: id.to_string(),
         totp_key: provisioning.key.expose().clone(),
         image_url: format!("data:image/png;base64,{picture}"),
@@ -129,17 +127,12 @@ struct Code {
         ErrorResponses<(ClientRoute, StateChange, JsonBody, CodeInput, CodeVerdict, EnrolledFactor, ClientAttempt)>,
     ),
 )]
-async fn validate(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-    Path(uuid): Path<String>,
-    Json(Code { code: typed }): Json<Code>,
-) -> ApiResult<Json<Valid>> {
-    let verified = async { clients.answer_totp(&caller, &subject(&uuid)?, &code(&typed)?).await };
+async fn validate(caller: Caller, Path(uuid): Path<String>, Json(body): Json<Code>) -> ApiResult<Json<Valid>> {
+    let verified = async { caller.verify_totp(&user_id(&uuid)?, &code(&body.code)?).await };
     verified
         .await
         .map_err(Problem::from)
-        .map_err(|problem| if caller.options().refuses_with_401 { problem.as_unauthorized() } else { problem })?;
+        .map_err(|problem| if caller.client.options.refuses_with_401 { problem.as_unauthorized() } else { problem })?;
     Ok(Json(VALID))
 }
 
@@ -147,14 +140,13 @@ async fn validate(
 #[derive(Serialize, ToSchema)]
 struct Waiting {
     #[schema(max_items = 100)]
-    users: Vec<Wait>,
+    users: Vec<ClientWait>,
 }
 
 /// A user who has to wait.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(as = ClientWait)]
-struct Wait {
+struct ClientWait {
     #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
     uuid: String,
     /// The wrong codes since the last correct one.
@@ -163,12 +155,6 @@ struct Wait {
     /// Codes before this time are refused.
     #[schema(format = "date-time", example = "2026-12-24T18:30:00.000Z")]
     waits_until: String,
-}
-
-impl From<WaitingUser> for Wait {
-    fn from(WaitingUser { id, wrong_codes, until }: WaitingUser) -> Self {
-        Self { uuid: id.to_string(), wrong_codes, waits_until: until.rfc3339() }
-    }
 }
 
 /// List the users who have to wait
@@ -183,12 +169,13 @@ impl From<WaitingUser> for Wait {
     security(("apiKey" = [], "apiSecret" = [])),
     responses((status = OK, description = "The users.", body = Waiting), ErrorResponses<ClientRoute>),
 )]
-async fn waiting(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-) -> ApiResult<Json<Waiting>> {
-    let users = clients.waiting_users(&caller).await?;
-    Ok(Json(Waiting { users: users.into_iter().map(Wait::from).collect() }))
+async fn waiting(caller: Caller) -> ApiResult<Json<Waiting>> {
+    let users = caller.throttled_users().await?.into_iter().map(|(id, state)| ClientWait {
+        uuid: id.to_string(),
+        wrong_codes: state.failures,
+        waits_until: state.not_before.rfc3339(),
+    });
+    Ok(Json(Waiting { users: users.collect() }))
 }
 
 /// Reset a user's wrong codes
@@ -205,12 +192,8 @@ async fn waiting(
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
     responses((status = NO_CONTENT, description = "The count is reset."), ErrorResponses<(ClientRoute, StateChange, EnrolledFactor)>),
 )]
-async fn unblock(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-    Path(uuid): Path<String>,
-) -> ApiResult<StatusCode> {
-    clients.unblock_totp(&caller, &subject(&uuid)?).await?;
+async fn unblock(caller: Caller, Path(uuid): Path<String>) -> ApiResult<StatusCode> {
+    caller.unblock_totp(&user_id(&uuid)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }
 
@@ -227,11 +210,7 @@ async fn unblock(
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
     responses((status = NO_CONTENT, description = "The secret was removed."), ErrorResponses<(ClientRoute, StateChange, EnrolledFactor)>),
 )]
-async fn remove(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-    Path(uuid): Path<String>,
-) -> ApiResult<StatusCode> {
-    clients.remove_totp(&caller, &subject(&uuid)?).await?;
+async fn remove(caller: Caller, Path(uuid): Path<String>) -> ApiResult<StatusCode> {
+    caller.remove_totp(&user_id(&uuid)?).await?;
     Ok(StatusCode::NO_CONTENT)
 }

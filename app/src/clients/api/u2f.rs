@@ -2,14 +2,13 @@
 
 use data_encoding::BASE64URL_NOPAD;
 use postern_core::factor::security_key::u2f::{AppId, RegisterAnswer, SignAnswer, VERSION};
-use postern_core::model::Refusal;
+use postern_core::model::{KeyFlaw, Refusal};
 
-use super::errors;
-use super::messages::{U2fRegistration, U2fSignature};
-use super::{AuthenticatedClient, VALID, Valid, subject};
+use super::shared::{VALID, Valid, user_id};
 use crate::api::prelude::*;
-use crate::clients::Clients;
-use crate::clients::{U2fChallenge, U2fSignChallenge};
+use crate::clients::error::{ClientRefusal, UseCaseError};
+use crate::clients::records::Caller;
+use crate::clients::service::Clients;
 
 pub fn routes() -> OpenApiRouter<Clients> {
     OpenApiRouter::new().routes(routes!(begin)).routes(routes!(finish, remove)).routes(routes!(begin_auth, finish_auth))
@@ -31,19 +30,17 @@ struct BeginU2f {
 
 /// The request for the browser, and the new user.
 #[derive(Serialize, ToSchema)]
-#[schema(as = U2fChallenge)]
-struct Begun {
+struct U2fChallenge {
     /// The uuid of the new user.
     #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
     uuid: String,
-    challenge: ToRegister,
+    challenge: RegisterRequest,
 }
 
 /// RegisterRequest of the FIDO U2F JavaScript API, with its application.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(as = RegisterRequest)]
-struct ToRegister {
+struct RegisterRequest {
     #[schema(pattern = "^U2F_V2$", example = "U2F_V2")]
     version: &'static str,
     #[schema(example = "https://shop.example")]
@@ -64,24 +61,24 @@ struct ToRegister {
     security(("apiKey" = [], "apiSecret" = [])),
     request_body(content = BeginU2f, description = "The application of the key."),
     responses(
-        (status = OK, description = "The request for the browser.", body = Begun),
+        (status = OK, description = "The request for the browser.", body = U2fChallenge),
         ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput)>,
     ),
 )]
-async fn begin(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-    Json(BeginU2f { app_id }): Json<BeginU2f>,
-) -> ApiResult<Json<Begun>> {
+async fn begin(caller: Caller, Json(BeginU2f { app_id }): Json<BeginU2f>) -> ApiResult<Json<U2fChallenge>> {
     let app_id: AppId = app_id.parse().map_err(|_| Refusal::BadSetting("appId".to_owned()))?;
-    let U2fChallenge { id, app_id, challenge } = clients.begin_u2f(&caller, app_id).await?;
-    let challenge = ToRegister { version: VERSION, app_id: app_id.as_str().to_owned(), challenge };
-    Ok(Json(Begun { uuid: id.to_string(), challenge }))
+    let (id, ceremony) = caller.begin_u2f(app_id).await?;
+    let challenge = RegisterRequest {
+        version: VERSION,
+        app_id: ceremony.app_id.as_str().to_owned(),
+        challenge: ceremony.challenge_text(),
+    };
+    Ok(Json(U2fChallenge { uuid: id.to_string(), challenge }))
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Signed<T> {
+struct SignResult<T> {
     sign_result: T,
 }
 
@@ -104,20 +101,18 @@ struct Signed<T> {
     ),
 )]
 async fn finish(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
+    caller: Caller,
     Path(uuid): Path<String>,
-    Json(Signed { sign_result }): Json<Signed<RegisterAnswer>>,
+    Json(SignResult { sign_result }): Json<SignResult<RegisterAnswer>>,
 ) -> ApiResult<StatusCode> {
-    clients.finish_u2f(&caller, &subject(&uuid)?, &sign_result).await.map_err(|error| errors::of_u2f(&error))?;
+    caller.finish_u2f(&user_id(&uuid)?, &sign_result).await.map_err(u2f_problem)?;
     Ok(StatusCode::NO_CONTENT)
 }
 
 /// SignRequest of the FIDO U2F JavaScript API, with its user.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
-#[schema(as = SignRequest)]
-struct ToSign {
+struct SignRequest {
     #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
     uuid: String,
     #[schema(pattern = "^U2F_V2$", example = "U2F_V2")]
@@ -142,24 +137,19 @@ struct ToSign {
     params(("uuid" = String, Path, description = "The user's uuid.", format = "uuid",
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
     responses(
-        (status = OK, description = "The request for the browser.", body = ToSign),
+        (status = OK, description = "The request for the browser.", body = SignRequest),
         ErrorResponses<(ClientRoute, StateChange, EnrolledFactor, ChallengeRequest)>,
     ),
 )]
-async fn begin_auth(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-    Path(uuid): Path<String>,
-) -> ApiResult<Json<ToSign>> {
-    let id = subject(&uuid)?;
-    let (id, U2fSignChallenge { app_id, challenge, key_handle }) =
-        clients.begin_u2f_sign(&caller, &id).await.map(|challenge| (id, challenge))?;
-    Ok(Json(ToSign {
+async fn begin_auth(caller: Caller, Path(uuid): Path<String>) -> ApiResult<Json<SignRequest>> {
+    let id = user_id(&uuid)?;
+    let (key_handle, ceremony) = caller.begin_u2f_sign(&id).await?;
+    Ok(Json(SignRequest {
         uuid: id.to_string(),
         version: VERSION,
-        app_id: app_id.as_str().to_owned(),
-        challenge,
-        key_handle: BASE64URL_NOPAD.encode(&key_handle),
+        app_id: ceremony.app_id.as_str().to_owned(),
+        challenge: ceremony.challenge_text(),
+        key_handle: BASE64URL_NOPAD.encode(&key_handle.0),
     }))
 }
 
@@ -183,12 +173,11 @@ async fn begin_auth(
     ),
 )]
 async fn finish_auth(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
+    caller: Caller,
     Path(uuid): Path<String>,
-    Json(Signed { sign_result }): Json<Signed<SignAnswer>>,
+    Json(SignResult { sign_result }): Json<SignResult<SignAnswer>>,
 ) -> ApiResult<Json<Valid>> {
-    clients.finish_u2f_sign(&caller, &subject(&uuid)?, &sign_result).await.map_err(|error| errors::of_u2f(&error))?;
+    caller.finish_u2f_sign(&user_id(&uuid)?, &sign_result).await.map_err(u2f_problem)?;
     Ok(Json(VALID))
 }
 
@@ -205,11 +194,65 @@ async fn finish_auth(
         example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")),
     responses((status = NO_CONTENT, description = "The user was removed."), ErrorResponses<(ClientRoute, StateChange, EnrolledFactor)>),
 )]
-async fn remove(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-    Path(uuid): Path<String>,
-) -> ApiResult<StatusCode> {
-    clients.remove_u2f(&caller, &subject(&uuid)?).await?;
+async fn remove(caller: Caller, Path(uuid): Path<String>) -> ApiResult<StatusCode> {
+    caller.remove_u2f(&user_id(&uuid)?).await?;
     Ok(StatusCode::NO_CONTENT)
+}
+
+/// Older clients expect status 400 for every invalid response of a U2F key.
+fn u2f_problem(error: UseCaseError) -> Problem {
+    let UseCaseError::Refused(ClientRefusal::Shared(refusal)) = &error else { return error.into() };
+    let kind = match refusal {
+        Refusal::BadRegistration(flaw) | Refusal::BadAssertion(flaw) if *flaw != KeyFlaw::Malformed => {
+            problem_kind::U2F_REFUSED
+        }
+        Refusal::Cloned { .. } => problem_kind::U2F_CLONED,
+        _ => return error.into(),
+    };
+    Problem::new(kind, error.to_problem().detail)
+}
+
+/// The answer of a registration.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+#[expect(dead_code, reason = "schema only")]
+struct U2fRegistration {
+    sign_result: RegisterResponse,
+}
+
+/// RegisterResponse of the FIDO U2F JavaScript API: websafe base64, with padding or without. Other members are ignored.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+#[expect(dead_code, reason = "schema only")]
+struct RegisterResponse {
+    /// The key's registration response (FIDO U2F Raw Message Formats, 4.3).
+    #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "BQQ")]
+    registration_data: String,
+    /// The client data in JSON (7): `typ`, `challenge`, `origin`.
+    #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "e30")]
+    client_data: String,
+}
+
+/// The answer of an authentication.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+#[expect(dead_code, reason = "schema only")]
+struct U2fSignature {
+    sign_result: SignResponse,
+}
+
+/// SignResponse of the FIDO U2F JavaScript API: websafe base64, with padding or without. Other members are ignored.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+#[expect(dead_code, reason = "schema only")]
+struct SignResponse {
+    /// The key's authentication response: presence, count and signature (FIDO U2F Raw Message Formats, 5.4).
+    #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "AQAAAAE")]
+    signature_data: String,
+    /// The client data in JSON (7): `typ`, `challenge`, `origin`.
+    #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "e30")]
+    client_data: String,
+    /// The key handle of the request. It may be left out.
+    #[schema(pattern = "^[A-Za-z0-9_-]*={0,2}$", example = "a2V5")]
+    key_handle: Option<String>,
 }

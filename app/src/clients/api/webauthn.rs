@@ -1,18 +1,26 @@
 //! WebAuthn for the users of clients, for any relying party.
 
+use axum::extract::FromRequestParts;
 use data_encoding::BASE64URL_NOPAD;
-use postern_core::factor::security_key::{AssertionAnswer, RegistrationAnswer, RequestChallengeResponse};
-use postern_core::model::Refusal;
+use http::HeaderMap;
+use http::request::Parts;
+use postern_core::factor::security_key::{AssertionAnswer, RegistrationAnswer, RelyingParty, RelyingPartyError};
+use postern_core::model::typed_text::{NameError, display_name};
+use postern_core::model::{Refusal, SubjectId};
 
-use super::AuthenticatedClient;
-use super::headers::{
-    AnyUser, ExistingUserHeaders, NamedUser, Relying, RelyingPartyHeaders, User, UserIfKnown, WantedKey,
-    WantedVerification,
-};
-use super::messages::ClientCreationOptions;
+use super::shared::user_id;
 use crate::api::prelude::*;
-use crate::clients::Clients;
-use crate::factors::webauthn::schemas::{AuthenticationResponseJSON, RegistrationResponseJSON, RequestOptions};
+use crate::clients::factors::{CeremonyParams, Preference};
+use crate::clients::records::Caller;
+use crate::clients::service::Clients;
+use crate::factors::webauthn::schemas::{
+    AuthenticationResponseJSON, PublicKeyCredentialCreationOptionsJSON, RegistrationResponseJSON, RequestOptions,
+};
+
+/// Maximum length of a header value, in characters.
+const MAX_HEADER_CHARS: usize = 255;
+
+const USER: &str = "x-mfa-UserUUID";
 
 pub fn routes() -> OpenApiRouter<Clients> {
     OpenApiRouter::new()
@@ -23,8 +31,8 @@ pub fn routes() -> OpenApiRouter<Clients> {
 }
 
 #[derive(Serialize)]
-struct Registering<O> {
-    uuid: String,
+struct WithUuid<O> {
+    uuid: SubjectId,
     #[serde(flatten)]
     options: O,
 }
@@ -40,25 +48,21 @@ struct Registering<O> {
     operation_id = "beginClientRegistration",
     tag = tag::CLIENT_KEYS,
     security(("apiKey" = [], "apiSecret" = [])),
-    params(Relying, UserIfKnown, WantedKey, WantedVerification),
+    params(CeremonyHeaders, OptionalUserHeader, ResidentKeyHeader, UserVerificationHeader),
     responses(
         (status = OK, description = "The options for the browser.", body = ClientCreationOptions),
         ErrorResponses<(ClientRoute, StateChange, BoundedInput, KeyCapacity, ChallengeRequest)>,
     ),
 )]
-async fn begin_registration(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-    RelyingPartyHeaders { user, id }: RelyingPartyHeaders,
-) -> ApiResult<Json<impl Serialize>> {
-    let (uuid, options) = clients.begin_registration(&caller, &user, id).await?;
-    Ok(Json(Registering { uuid: uuid.to_string(), options }))
+async fn begin_registration(caller: Caller, headers: HeaderMap) -> ApiResult<Json<impl Serialize>> {
+    let id = header(&headers, USER)?.map(|id| id.parse().map_err(|_| invalid(USER))).transpose()?;
+    let (uuid, options) = caller.begin_registration(&ceremony_params(&headers)?, id).await?;
+    Ok(Json(WithUuid { uuid, options }))
 }
 
 /// The registered key.
 #[derive(Serialize, ToSchema)]
-#[schema(as = ClientKey)]
-struct Registered {
+struct ClientKey {
     /// Identifies the key: SHA-256 of its credential id, as unpadded base64url.
     #[schema(pattern = "^[A-Za-z0-9_-]{43}$", example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg")]
     key_handle_hash: String,
@@ -73,21 +77,20 @@ struct Registered {
     operation_id = "finishClientRegistration",
     tag = tag::CLIENT_KEYS,
     security(("apiKey" = [], "apiSecret" = [])),
-    params(Relying, NamedUser),
+    params(CeremonyHeaders, UserHeader),
     request_body(content((RegistrationResponseJSON = "application/json"), (RegistrationResponseJSON = "text/plain")), description = "The answer of the browser."),
     responses(
-        (status = OK, description = "The key is registered.", body = Registered),
+        (status = OK, description = "The key is registered.", body = ClientKey),
         ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, KeyRegistration)>,
     ),
 )]
 async fn finish_registration(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-    ExistingUserHeaders { user, id }: ExistingUserHeaders,
+    caller: Caller,
+    Ceremony(params, id): Ceremony,
     JsonOrText(answer): JsonOrText<RegistrationAnswer>,
-) -> ApiResult<Json<Registered>> {
-    let key = clients.finish_registration(&caller, &user.rp, &id, &answer).await?;
-    Ok(Json(Registered { key_handle_hash: key.hash() }))
+) -> ApiResult<Json<ClientKey>> {
+    let key = caller.finish_registration(&params.rp, &id, &answer).await?;
+    Ok(Json(ClientKey { key_handle_hash: key.hash() }))
 }
 
 /// Begin the authentication of a user
@@ -100,24 +103,19 @@ async fn finish_registration(
     operation_id = "beginClientLogin",
     tag = tag::CLIENT_KEYS,
     security(("apiKey" = [], "apiSecret" = [])),
-    params(Relying, NamedUser, WantedVerification),
+    params(CeremonyHeaders, UserHeader, UserVerificationHeader),
     responses(
         (status = OK, description = "The options for the browser.", body = RequestOptions),
         ErrorResponses<(ClientRoute, StateChange, BoundedInput, EnrolledFactor, ChallengeRequest)>,
     ),
 )]
-async fn begin_login(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-    ExistingUserHeaders { user, id }: ExistingUserHeaders,
-) -> ApiResult<Json<RequestChallengeResponse>> {
-    Ok(Json(clients.begin_login(&caller, &user.rp, user.user_verification, &id).await?))
+async fn begin_login(caller: Caller, Ceremony(params, id): Ceremony) -> ApiResult<impl IntoResponse> {
+    Ok(Json(caller.begin_login(&params, &id).await?))
 }
 
 /// The key that was used.
 #[derive(Serialize, ToSchema)]
-#[schema(as = ClientKeyPassed)]
-struct Passed {
+struct ClientKeyPassed {
     /// The credential id as unpadded base64url, at most 1023 bytes.
     #[serde(rename = "credentialId")]
     #[schema(pattern = "^[A-Za-z0-9_-]+$", max_length = 1364, example = "Y3JlZGVudGlhbA")]
@@ -138,22 +136,21 @@ struct Passed {
     operation_id = "finishClientLogin",
     tag = tag::CLIENT_KEYS,
     security(("apiKey" = [], "apiSecret" = [])),
-    params(Relying, NamedUser),
+    params(CeremonyHeaders, UserHeader),
     request_body(content((AuthenticationResponseJSON = "application/json"), (AuthenticationResponseJSON = "text/plain")), description = "The answer of the browser."),
     responses(
-        (status = OK, description = "The answer was right.", body = Passed),
+        (status = OK, description = "The answer was right.", body = ClientKeyPassed),
         ErrorResponses<(ClientRoute, StateChange, JsonBody, BoundedInput, EnrolledFactor, ClientAttempt, KeyAssertion)>,
     ),
 )]
 async fn finish_login(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-    ExistingUserHeaders { user, id }: ExistingUserHeaders,
+    caller: Caller,
+    Ceremony(params, id): Ceremony,
     JsonOrText(answer): JsonOrText<AssertionAnswer>,
-) -> ApiResult<Json<Passed>> {
-    let key = clients.finish_login(&caller, &user.rp, &id, &answer).await?;
-    let (credential_id, key_handle_hash) = (BASE64URL_NOPAD.encode(&key.credential_id), key.hash());
-    Ok(Json(Passed { credential_id, key_handle_hash }))
+) -> ApiResult<Json<ClientKeyPassed>> {
+    let key = caller.finish_login(&params.rp, &id, &answer).await?;
+    let (credential_id, key_handle_hash) = (BASE64URL_NOPAD.encode(&key.0), key.hash());
+    Ok(Json(ClientKeyPassed { credential_id, key_handle_hash }))
 }
 
 /// Remove a user
@@ -165,16 +162,12 @@ async fn finish_login(
     operation_id = "removeClientUser",
     tag = tag::CLIENT_KEYS,
     security(("apiKey" = [], "apiSecret" = [])),
-    params(AnyUser),
+    params(AnyUserHeader),
     responses((status = NO_CONTENT, description = "The user does not exist any more."), ErrorResponses<(ClientRoute, StateChange, BoundedInput)>),
 )]
-async fn remove_user(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-    User(id): User,
-) -> ApiResult<StatusCode> {
-    if let Some(id) = id {
-        clients.remove_user(&caller, &id).await?;
+async fn remove_user(caller: Caller, headers: HeaderMap) -> ApiResult<StatusCode> {
+    if let Ok(id) = user_header(&headers)?.parse() {
+        caller.remove_user(&id).await?;
     }
     Ok(StatusCode::NO_CONTENT)
 }
@@ -189,18 +182,201 @@ async fn remove_user(
     tag = tag::CLIENT_KEYS,
     security(("apiKey" = [], "apiSecret" = [])),
     params(
-        NamedUser,
+        UserHeader,
         ("key_handle_hash" = String, Path, description = "Identifies the key.",
             example = "n4bQgYhMfWWaL-qgxVrQFaO_TxsrC4Is0V1sFbDwCgg"),
     ),
     responses((status = NO_CONTENT, description = "The key was removed."), ErrorResponses<(ClientRoute, StateChange, BoundedInput, EnrolledFactor)>),
 )]
-async fn remove_credential(
-    State(clients): State<Clients>,
-    AuthenticatedClient(caller): AuthenticatedClient,
-    User(id): User,
-    Path(hash): Path<String>,
-) -> ApiResult<StatusCode> {
-    clients.remove_credential(&caller, &id.ok_or(Refusal::NotEnrolled)?, &hash).await?;
+async fn remove_credential(caller: Caller, headers: HeaderMap, Path(hash): Path<String>) -> ApiResult<StatusCode> {
+    caller.remove_credential(&user_id(&user_header(&headers)?)?, &hash).await?;
     Ok(StatusCode::NO_CONTENT)
+}
+
+/// The headers of a ceremony with an existing user. They are checked before the body is read.
+struct Ceremony(CeremonyParams, SubjectId);
+
+impl<S: Sync> FromRequestParts<S> for Ceremony {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, _: &S) -> ApiResult<Self> {
+        Ok(Self(ceremony_params(&parts.headers)?, user_id(&required(&parts.headers, USER)?)?))
+    }
+}
+
+fn ceremony_params(headers: &HeaderMap) -> Result<CeremonyParams, Refusal> {
+    let preference = |name| match header(headers, name)?.as_deref() {
+        None | Some("preferred") => Ok(Preference::Preferred),
+        Some("discouraged") => Ok(Preference::Discouraged),
+        Some(_) => Err(invalid(name)),
+    };
+    let name = required(headers, "x-mfa-RPDisplayName")?;
+    let rp = RelyingParty::new(&name, &required(headers, "x-mfa-RPID")?, &required(headers, "x-mfa-RPOrigin")?);
+    Ok(CeremonyParams {
+        rp: rp.map_err(|error| match error {
+            RelyingPartyError::Id => invalid("x-mfa-RPID"),
+            RelyingPartyError::Origin => invalid("x-mfa-RPOrigin"),
+        })?,
+        name: required(headers, "x-mfa-Username")?,
+        display_name: required(headers, "x-mfa-UserDisplayName")?,
+        resident_key: preference("x-mfa-ResidentKey")?,
+        user_verification: preference("x-mfa-UserVerification")?,
+    })
+}
+
+/// Returns the user header if it is printable ASCII as sent; [`header`] would also trim Unicode white space.
+fn user_header(headers: &HeaderMap) -> Result<String, Refusal> {
+    let raw = headers.get(USER).map(|value| value.as_bytes().trim_ascii()).unwrap_or_default();
+    if raw.iter().all(u8::is_ascii_graphic) { required(headers, USER) } else { Err(invalid(USER)) }
+}
+
+fn required(headers: &HeaderMap, name: &str) -> Result<String, Refusal> {
+    header(headers, name)?.ok_or_else(|| invalid(name))
+}
+
+/// Returns the text of a header, or `None` if it is missing or empty. Fails with the name of the header if it is
+/// repeated, too long, not UTF-8 or has control characters.
+fn header(headers: &HeaderMap, name: &str) -> Result<Option<String>, Refusal> {
+    let mut values = headers.get_all(name).iter();
+    let Some(value) = values.next() else { return Ok(None) };
+    if values.next().is_some() {
+        return Err(invalid(name));
+    }
+    let text = std::str::from_utf8(value.as_bytes()).map_err(|_| invalid(name))?;
+    match display_name(text, MAX_HEADER_CHARS) {
+        Ok(text) => Ok(Some(text)),
+        Err(NameError::Empty) => Ok(None),
+        Err(NameError::TooLong | NameError::Control) => Err(invalid(name)),
+    }
+}
+
+fn invalid(name: impl Into<String>) -> Refusal {
+    Refusal::BadSetting(name.into())
+}
+
+/// OpenAPI parameters for the relying party and its user. Headers are UTF-8 and are not repeated.
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+struct CeremonyHeaders {
+    /// The name of the relying party: 1 to 255 characters, none of them a control character or a change of direction.
+    #[param(
+        rename = "x-mfa-RPDisplayName",
+        pattern = r"^[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?$",
+        example = "Shop"
+    )]
+    rp_display_name: String,
+    /// A domain in lower case, without scheme and port (WebAuthn Level 3, 5.4.2).
+    #[param(
+        rename = "x-mfa-RPID",
+        pattern = r"^([a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?\.){0,3}[a-z]([a-z0-9-]{0,61}[a-z0-9])?$",
+        example = "shop.example"
+    )]
+    rp_id: String,
+    /// The origin of the page that calls the browser's API: `https://host[:port]`, or
+    /// `http://localhost[:port]`. Its host is the relying party's id, or below it. Android apps have
+    /// `android:apk-key-hash:` and the hash of their certificate.
+    #[param(
+        rename = "x-mfa-RPOrigin",
+        pattern = r"^((https://[a-z0-9.-]{1,200}|http://localhost)(:[0-9]{1,5})?|android:apk-key-hash:[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048])$",
+        example = "https://login.shop.example"
+    )]
+    rp_origin: String,
+    /// The user name: 1 to 255 characters, none of them a control character or a change of direction.
+    #[param(
+        rename = "x-mfa-Username",
+        pattern = r"^[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?$",
+        example = "ada@shop.example"
+    )]
+    username: String,
+    /// The display name of the user: 1 to 255 characters, none of them a control character or a change of direction.
+    #[param(
+        rename = "x-mfa-UserDisplayName",
+        pattern = r"^[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?$",
+        example = "Ada"
+    )]
+    user_display_name: String,
+    /// For older clients. It is ignored.
+    #[param(rename = "x-mfa-RPIcon", required = false)]
+    rp_icon: String,
+    /// For older clients. It is ignored.
+    #[param(rename = "x-mfa-UserIcon", required = false)]
+    user_icon: String,
+}
+
+/// The user, who may be new.
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+struct OptionalUserHeader {
+    /// The user, who is added if there is none with this uuid. Without it a new user gets a uuid.
+    #[param(
+        rename = "x-mfa-UserUUID",
+        required = false,
+        pattern = "^([0-9A-Fa-f]{8}(-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12})?$",
+        example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70"
+    )]
+    user_uuid: String,
+}
+
+/// The kind of key that is requested.
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+struct ResidentKeyHeader {
+    /// Whether the key is to be discoverable: `residentKey` of WebAuthn Level 3, 5.4.6. The default is `preferred`.
+    #[param(
+        rename = "x-mfa-ResidentKey",
+        required = false,
+        pattern = "^(preferred|discouraged)?$",
+        example = "preferred"
+    )]
+    resident_key: String,
+}
+
+/// How the user is verified by the key.
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+struct UserVerificationHeader {
+    /// Whether the key asks for its PIN or for biometrics: `userVerification` of WebAuthn Level 3, 5.8.6. The default is
+    /// `preferred`.
+    #[param(
+        rename = "x-mfa-UserVerification",
+        required = false,
+        pattern = "^(preferred|discouraged)?$",
+        example = "preferred"
+    )]
+    user_verification: String,
+}
+
+/// The user, who may not exist.
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+struct AnyUserHeader {
+    /// The uuid of the user from the registration, also of a U2F key.
+    #[param(rename = "x-mfa-UserUUID", pattern = r"^[!-~]{1,255}$", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    user_uuid: String,
+}
+
+/// The user.
+#[derive(IntoParams)]
+#[into_params(parameter_in = Header)]
+#[expect(dead_code, reason = "schema only")]
+struct UserHeader {
+    /// The uuid of the user from the registration, also of a U2F key.
+    #[param(rename = "x-mfa-UserUUID", format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    user_uuid: String,
+}
+
+/// For `navigator.credentials.create()`: hand `publicKey` to `PublicKeyCredential.parseCreationOptionsFromJSON()`.
+#[derive(ToSchema)]
+#[schema(rename_all = "camelCase")]
+#[expect(dead_code, reason = "schema only")]
+struct ClientCreationOptions {
+    /// The uuid of the user, for `x-mfa-UserUUID` in all further requests.
+    #[schema(format = "uuid", example = "0f8b6c1e-5d0a-4b7e-9f3c-2a6d8e4b1c70")]
+    uuid: String,
+    public_key: PublicKeyCredentialCreationOptionsJSON,
 }

@@ -58,7 +58,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
     let state = context.state().await?;
     let owner = owner(&context, &state).await?;
     let found = match &owner {
-        Some(owner) => clients.own(owner).await?.into_iter().find(|own| Some(own.client.id) == id),
+        Some(owner) => clients.list_owned(owner).await?.into_iter().find(|own| Some(own.client.id) == id),
         None => None,
     };
     let (Some(owner), Some(found)) = (owner, found) else {
@@ -70,7 +70,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
         return Ok(().into_any());
     };
     let id = found.client.id.to_string();
-    let stage = if visit.is_signed_in() || clients.may_disable(visit, &state).is_ok() {
+    let stage = if visit.is_signed_in() || clients.check_may_disable(visit, &state).is_ok() {
         DisableStage::Confirm { action: DISABLE }
     } else {
         let waiting = portal.email_codes.pending(visit, Purpose::Prove).await?;
@@ -116,8 +116,7 @@ async fn report_missing_key(
 
 async fn disable(context: RequestContext, fields: FormFields) -> clients::Answer<(Outcome, Page)> {
     let disabled = async {
-        let id: ClientId = fields.text("client").parse().map_err(|_| ClientRefusal::NoApiKey)?;
-        context.app.clients.disable_own(&context.visit, id).await?;
+        context.app.clients.disable_owned(&context.visit, fields.text("client")).await?;
         let _: Option<String> = context.portal().notes.take(&context.visit, WHICH).await?;
         Ok((Outcome::ClientDisabled, Page::Clients))
     };

@@ -14,7 +14,7 @@ use super::views::clients::{
     Actions, ClientsView, KeyField, KeyRow, KeyState, OwnView, SCRIPTS, Stage, Typed, clients, concerns_fields, refused,
 };
 use super::views::email_code_cards::{self, AddressForm, Sent};
-use crate::clients::{self, ClientRefusal, OwnClient, has_unsaved_secret};
+use crate::clients::{self, OwnedClient};
 use crate::holders::VisitState;
 use crate::letter::CodeForm;
 use crate::web::context::RequestContext;
@@ -135,12 +135,12 @@ async fn own(
     note: Option<&FlashMessage>,
     state: &VisitState,
 ) -> Answer<OwnView> {
-    let keys = context.app.clients.own(owner).await?.into_iter().map(row).collect();
+    let keys = context.app.clients.list_owned(owner).await?.into_iter().map(row).collect();
     Ok(OwnView {
         now: state.now,
         address: owner.to_string(),
         is_account: state.account().is_some(),
-        by_gateway: context.app.clients.requires_gateway(),
+        by_gateway: context.app.clients.check_gateway_key("").is_err(),
         keys,
         typed: note.and_then(|note| note.typed("key")).unwrap_or_default().to_owned(),
         key_field: if note.and_then(FlashMessage::done) == Some(Outcome::ApiKeySent) {
@@ -153,10 +153,10 @@ async fn own(
     })
 }
 
-fn row(OwnClient { client, usage, waiting }: OwnClient) -> KeyRow {
+fn row(OwnedClient { client, usage, waiting }: OwnedClient) -> KeyRow {
     let Usage { totp, keys, failures } = usage;
     KeyRow {
-        state: if has_unsaved_secret(&client) { KeyState::Unsaved } else { state(&client) },
+        state: if client.unsaved_secrets() > 0 { KeyState::Unsaved } else { state(&client) },
         disable: format!("{}?client={}", Page::DisableClient, client.id),
         id: client.id.to_string(),
         refuses_with_401: client.options.refuses_with_401,
@@ -197,8 +197,8 @@ fn said(note: &FlashMessage, state: &VisitState) -> Option<NoteView> {
 async fn ask(context: RequestContext, _: FormFields) -> clients::Answer<(Outcome, Page)> {
     let (clients, visit) = (&context.app.clients, &context.visit);
     let owner = clients.owner(&*context.state().await?).await?;
-    clients.check_gateway_secret("")?;
-    clients.ask_key(visit.network, &owner.to_string(), Some(visit.session.handle)).await?;
+    clients.check_gateway_key("")?;
+    clients.request_key(visit.network, &owner.to_string(), Some(visit.session.handle)).await?;
     Ok((Outcome::ApiKeySent, HERE))
 }
 
@@ -206,10 +206,10 @@ async fn ask(context: RequestContext, _: FormFields) -> clients::Answer<(Outcome
 async fn change_options(context: RequestContext, fields: FormFields) -> clients::Answer<(Outcome, Page)> {
     let clients = &context.app.clients;
     let owner = clients.owner(&*context.state().await?).await?;
-    let id = fields.text("client").parse().map_err(|_| ClientRefusal::NoApiKey)?;
+    let client = clients.find_owned(&owner, fields.text("client")).await?;
     let refuses_with_401 = fields.text("status") == "401";
     let change = move |options: &mut ClientOptions| options.refuses_with_401 = refuses_with_401;
-    clients.change_own_options(&owner, id, change).await?;
+    clients.change_options(&client.key, change).await?;
     Ok((Outcome::NoMessage, HERE))
 }
 

@@ -15,7 +15,7 @@ async fn a_key_comes_by_mail_and_gets_its_secret_once() {
     let app = TestApp::open().await;
     let key = app.mailed_key(ADA).await;
     let secret = app.clients.activate(network(1), ADA, &key).await.done();
-    assert!(app.clients.caller(network(1), &key, secret.to_text().expose()).await.is_ok());
+    assert!(app.clients.authenticate(network(1), &key, secret.to_text().expose()).await.is_ok());
     assert_eq!(app.clients.activate(network(1), ADA, &key).await.refusal(), ClientRefusal::AlreadyActivated);
 }
 
@@ -30,14 +30,14 @@ async fn of_several_shown_secrets_the_first_one_used_stays() {
     let sixth = app.clients.show_secret(network(1), &owner, &key).await;
     assert_eq!(sixth.refusal(), ClientRefusal::AlreadyActivated);
     let texts: Vec<_> = secrets.iter().map(|shown| shown.secret.to_text()).collect();
-    let all = join_all(texts.iter().map(|text| app.clients.caller(network(1), &key, text.expose()))).await;
+    let all = join_all(texts.iter().map(|text| app.clients.authenticate(network(1), &key, text.expose()))).await;
     let valid: Vec<_> = all.iter().map(Result::is_ok).collect();
     assert_eq!(valid.iter().filter(|is_valid| **is_valid).count(), 1, "{valid:?}");
     for (shown, is_valid) in secrets.iter().zip(valid) {
         let saved = app.clients.confirm_saved(&owner, &key, &shown.fingerprint).await;
         assert_eq!(saved.is_ok(), is_valid);
         let text = shown.secret.to_text();
-        assert_eq!(app.clients.caller(network(1), &key, text.expose()).await.is_ok(), is_valid);
+        assert_eq!(app.clients.authenticate(network(1), &key, text.expose()).await.is_ok(), is_valid);
     }
 }
 
@@ -73,7 +73,7 @@ async fn a_key_that_nobody_activates_is_gone_after_a_day_and_one_that_somebody_d
     let secret = app.clients.activate(network(1), ADA, &one).await.done();
     app.later(DAY);
     assert_eq!(app.clients.activate(network(1), ADA, &other).await.refusal(), ClientRefusal::NoApiKey);
-    assert!(app.clients.caller(network(1), &one, secret.to_text().expose()).await.is_ok());
+    assert!(app.clients.authenticate(network(1), &one, secret.to_text().expose()).await.is_ok());
 }
 
 #[tokio::test]
@@ -87,21 +87,27 @@ async fn of_fifty_activations_at_once_one_gets_the_secret() {
 #[tokio::test]
 async fn letters_with_keys_are_limited_like_letters_with_codes() {
     let app = TestApp::open().await;
-    app.clients.ask_key(network(1), ADA, None).await.done();
-    let soon = app.clients.ask_key(network(1), "Ada@EXAMPLE.org", None).await.shared_refusal();
+    app.clients.request_key(network(1), ADA, None).await.done();
+    let soon = app.clients.request_key(network(1), "Ada@EXAMPLE.org", None).await.shared_refusal();
     assert!(matches!(soon, Refusal::SendTooSoon { until } if until == app.now() + Duration::from_secs(30)));
     for _ in 0..4 {
         app.later(MINUTE);
-        app.clients.ask_key(network(1), ADA, None).await.done();
+        app.clients.request_key(network(1), ADA, None).await.done();
     }
     app.later(MINUTE);
-    assert!(matches!(app.clients.ask_key(network(1), ADA, None).await.shared_refusal(), Refusal::TooManySends { .. }));
-    app.clients.ask_key(network(2), ADA, None).await.done();
+    assert!(matches!(
+        app.clients.request_key(network(1), ADA, None).await.shared_refusal(),
+        Refusal::TooManySends { .. }
+    ));
+    app.clients.request_key(network(2), ADA, None).await.done();
     for at in 0..14 {
         app.later(MINUTE);
-        app.clients.ask_key(network(100 + at), ADA, None).await.done();
+        app.clients.request_key(network(100 + at), ADA, None).await.done();
     }
-    assert!(matches!(app.clients.ask_key(network(3), ADA, None).await.shared_refusal(), Refusal::TooManySends { .. }));
+    assert!(matches!(
+        app.clients.request_key(network(3), ADA, None).await.shared_refusal(),
+        Refusal::TooManySends { .. }
+    ));
 }
 
 #[tokio::test]

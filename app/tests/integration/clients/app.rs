@@ -6,7 +6,8 @@ use std::time::Duration;
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::clients::{
-    Answer, Caller, ClientRefusal, ClientTotp, Clients, KeyPassed, Pair, RelyingUser, Rotation, UseCaseError, Wish,
+    Answer, Caller, CeremonyParams, ClientRefusal, Clients, CredentialId, Pair, Preference, Rotation, TotpEnrolment,
+    UseCaseError,
 };
 use postern_app::factors::FactorModules;
 use postern_core::factor::security_key::{AssertionAnswer, RegistrationAnswer, RelyingParty};
@@ -97,7 +98,7 @@ impl TestApp {
 
     /// Asks for a key and reads it in the letter.
     pub async fn mailed_key(&self, address: &str) -> String {
-        self.clients.ask_key(network(1), address, None).await.done();
+        self.clients.request_key(network(1), address, None).await.done();
         self.later(MINUTE);
         let letter = self.letter().await;
         let key = letter.lines().find(|line| line.len() == 40 && line.bytes().all(|byte| byte.is_ascii_hexdigit()));
@@ -121,15 +122,15 @@ impl Service {
     }
 
     pub async fn calls(&self) -> Answer<Caller> {
-        self.app.clients.caller(network(1), &self.key, &self.secret).await
+        self.app.clients.authenticate(network(1), &self.key, &self.secret).await
     }
 
     pub async fn caller(&self) -> Caller {
         self.calls().await.done()
     }
 
-    pub async fn begins_totp(&self) -> ClientTotp {
-        self.app.clients.begin_totp(&self.caller().await, Setting::default(), None, Some("Byron")).await.done()
+    pub async fn begins_totp(&self) -> TotpEnrolment {
+        self.caller().await.begin_totp(Setting::default(), None, Some("Byron")).await.done()
     }
 
     /// A user with a confirmed secret.
@@ -141,17 +142,17 @@ impl Service {
     }
 
     pub async fn validates(&self, id: &SubjectId, code: &str) -> Answer<()> {
-        self.app.clients.answer_totp(&self.caller().await, id, &code.parse().expect("a code")).await
+        self.caller().await.verify_totp(id, &code.parse().expect("a code")).await
     }
 
     pub async fn begins_registration(&self, origin: &str, id: Option<SubjectId>) -> Answer<(SubjectId, Value)> {
-        let begun = self.app.clients.begin_registration(&self.caller().await, &user(origin), id).await?;
+        let begun = self.caller().await.begin_registration(&user(origin), id).await?;
         Ok((begun.0, serde_json::to_value(begun.1).expect("JSON")))
     }
 
-    pub async fn finishes_registration(&self, origin: &str, id: &SubjectId, answer: &Value) -> Answer<KeyPassed> {
+    pub async fn finishes_registration(&self, origin: &str, id: &SubjectId, answer: &Value) -> Answer<CredentialId> {
         let answer = RegistrationAnswer::read(&answer.to_string()).map_err(Refusal::BadRegistration)?;
-        self.app.clients.finish_registration(&self.caller().await, &party(origin), id, &answer).await
+        self.caller().await.finish_registration(&party(origin), id, &answer).await
     }
 
     pub async fn registers(&self, origin: &str, id: Option<SubjectId>, key: &mut Authenticator) -> Answer<SubjectId> {
@@ -161,16 +162,16 @@ impl Service {
     }
 
     pub async fn begins_login(&self, origin: &str, id: &SubjectId) -> Answer<Value> {
-        let options = self.app.clients.begin_login(&self.caller().await, &party(origin), Wish::Preferred, id).await?;
+        let options = self.caller().await.begin_login(&user(origin), id).await?;
         Ok(serde_json::to_value(options).expect("JSON"))
     }
 
-    pub async fn finishes_login(&self, origin: &str, id: &SubjectId, answer: &Value) -> Answer<KeyPassed> {
+    pub async fn finishes_login(&self, origin: &str, id: &SubjectId, answer: &Value) -> Answer<CredentialId> {
         let answer = AssertionAnswer::read(&answer.to_string()).map_err(Refusal::BadAssertion)?;
-        self.app.clients.finish_login(&self.caller().await, &party(origin), id, &answer).await
+        self.caller().await.finish_login(&party(origin), id, &answer).await
     }
 
-    pub async fn logs_in(&self, origin: &str, id: &SubjectId, key: &mut Authenticator) -> Answer<KeyPassed> {
+    pub async fn logs_in(&self, origin: &str, id: &SubjectId, key: &mut Authenticator) -> Answer<CredentialId> {
         let options = self.begins_login(origin, id).await?;
         self.finishes_login(origin, id, &key.get(&options, origin, |_| {})).await
     }
@@ -181,7 +182,7 @@ impl Service {
 
     /// How the address sees this client.
     pub async fn usage(&self) -> (u64, u64, u64) {
-        let own = self.app.clients.own(&ADA.parse().expect("an address")).await.done();
+        let own = self.app.clients.list_owned(&ADA.parse().expect("an address")).await.done();
         let own = own.into_iter().find(|own| own.client.key.to_string() == self.key).expect("this client");
         (own.usage.totp, own.usage.keys, own.usage.failures)
     }
@@ -192,13 +193,13 @@ pub fn party(origin: &str) -> RelyingParty {
     RelyingParty::new("Shop", host, origin).expect("a relying party")
 }
 
-pub fn user(origin: &str) -> RelyingUser {
-    RelyingUser {
+pub fn user(origin: &str) -> CeremonyParams {
+    CeremonyParams {
         rp: party(origin),
         name: "byron".to_owned(),
         display_name: "Lord Byron".to_owned(),
-        resident_key: Wish::Preferred,
-        user_verification: Wish::Preferred,
+        resident_key: Preference::Preferred,
+        user_verification: Preference::Preferred,
     }
 }
 
@@ -210,7 +211,7 @@ pub struct Phone {
 }
 
 impl Phone {
-    pub fn of(begun: &ClientTotp) -> Self {
+    pub fn of(begun: &TotpEnrolment) -> Self {
         let secret = data_encoding::BASE32_NOPAD.decode(begun.provisioning.key.expose().as_bytes()).expect("base32");
         Self { id: begun.id, secret }
     }

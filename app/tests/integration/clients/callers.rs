@@ -25,7 +25,7 @@ async fn whatever_is_wrong_with_key_or_secret_is_one_and_the_same_refusal() {
     .into_iter()
     .enumerate()
     {
-        let refusal = app.clients.caller(network(1), key, secret).await.map(drop).refusal();
+        let refusal = app.clients.authenticate(network(1), key, secret).await.map(drop).refusal();
         assert_eq!(refusal, ClientRefusal::NoClient, "case {at}");
     }
     right.calls().await.map(drop).done();
@@ -52,15 +52,21 @@ async fn wrong_secrets_are_throttled_by_key_and_network_and_the_right_one_never_
     let clients = &service.app.clients;
     let wrong = data_encoding::BASE64.encode(&[9; 32]);
     for _ in 0..20 {
-        assert_eq!(clients.caller(network(7), &service.key, &wrong).await.map(drop).refusal(), ClientRefusal::NoClient);
+        assert_eq!(
+            clients.authenticate(network(7), &service.key, &wrong).await.map(drop).refusal(),
+            ClientRefusal::NoClient
+        );
     }
-    let until = match clients.caller(network(7), &service.key, &wrong).await.map(drop).refusal() {
+    let until = match clients.authenticate(network(7), &service.key, &wrong).await.map(drop).refusal() {
         ClientRefusal::TooManyRefusals { until } => until,
         other => panic!("{other:?}"),
     };
     assert_eq!(until, service.app.now() + Duration::from_mins(10));
-    assert_eq!(clients.caller(network(8), &service.key, &wrong).await.map(drop).refusal(), ClientRefusal::NoClient);
-    clients.caller(network(7), &service.key, &service.secret).await.map(drop).done();
+    assert_eq!(
+        clients.authenticate(network(8), &service.key, &wrong).await.map(drop).refusal(),
+        ClientRefusal::NoClient
+    );
+    clients.authenticate(network(7), &service.key, &service.secret).await.map(drop).done();
 }
 
 #[tokio::test]
@@ -70,7 +76,7 @@ async fn a_network_that_makes_keys_up_is_throttled_as_a_whole_and_leaves_little_
     let mut throttled = 0;
     for number in 0..1_000 {
         let key = format!("{number:040x}");
-        let refusal = app.clients.caller(network(7), &key, "wrong").await.map(drop).refusal();
+        let refusal = app.clients.authenticate(network(7), &key, "wrong").await.map(drop).refusal();
         throttled += usize::from(matches!(refusal, ClientRefusal::TooManyRefusals { .. }));
     }
     assert_eq!(throttled, 800);
@@ -81,7 +87,7 @@ async fn a_network_that_makes_keys_up_is_throttled_as_a_whole_and_leaves_little_
 async fn that_a_client_was_used_is_noted_at_most_once_a_minute() {
     let service = Service::of_a_house().await;
     let seen = || async {
-        let own = service.app.clients.own(&ADA.parse().expect("an address")).await.done();
+        let own = service.app.clients.list_owned(&ADA.parse().expect("an address")).await.done();
         own[0].client.last_used_at
     };
     assert_eq!(seen().await, None);

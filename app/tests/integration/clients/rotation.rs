@@ -85,11 +85,11 @@ async fn a_copy_that_its_client_deleted_does_not_come_back() {
         old.app.store.set_down(false);
         let mut deleted = Vec::new();
         for phone in &phones {
-            if new.app.clients.remove_totp(&new.caller().await, &phone.id).await.is_ok() {
+            if new.caller().await.remove_totp(&phone.id).await.is_ok() {
                 deleted.push(phone.id);
             }
         }
-        if old.app.clients.caller(network(1), &old.key, &old.secret).await.is_err() {
+        if old.app.clients.authenticate(network(1), &old.key, &old.secret).await.is_err() {
             old.rotates_to(&new).await.done();
         }
         for id in deleted {
@@ -127,7 +127,7 @@ async fn a_request_that_was_let_in_before_cannot_change_what_is_moved() {
     old.rotates_to(&new).await.done();
     old.app.later(MINUTE);
     let code = phones[0].code(old.app.now()).parse().expect("a code");
-    assert_eq!(old.app.clients.answer_totp(&caller, &phones[0].id, &code).await.shared_refusal(), Refusal::NotEnrolled);
+    assert_eq!(caller.verify_totp(&phones[0].id, &code).await.shared_refusal(), Refusal::NotEnrolled);
     new.validates(&phones[0].id, code.digits()).await.done();
 }
 

@@ -181,12 +181,12 @@ impl Model {
 async fn tries(pair: &Service, id: &SubjectId, code: &str) -> Answer<()> {
     let clients = &pair.app.clients;
     // From a network each, so that refusals of pairs that are done with throttle nobody.
-    let caller = clients.caller(network(2), &pair.key, &pair.secret).await;
+    let caller = clients.authenticate(network(2), &pair.key, &pair.secret).await;
     let caller = match caller {
         Err(UseCaseError::Refused(ClientRefusal::TooManyRefusals { .. })) => return Err(ClientRefusal::NoClient.into()),
         caller => caller?,
     };
-    clients.answer_totp(&caller, id, &code.parse().expect("a code")).await
+    caller.verify_totp(id, &code.parse().expect("a code")).await
 }
 
 #[tokio::test]

@@ -237,9 +237,8 @@ async fn user_removed_during_a_rotation_stays_removed() {
     for calls in 6.. {
         let (old, new, phones, (id, mut key)) = bed().await;
         let finished = breaks_off(&old, &new, calls).await;
-        let clients = &new.app.clients;
-        clients.remove_totp(&new.caller().await, &phones[0].id).await.done();
-        clients.remove_user(&new.caller().await, &id).await.done();
+        new.caller().await.remove_totp(&phones[0].id).await.done();
+        new.caller().await.remove_user(&id).await.done();
         old.rotates_to(&new).await.done();
         new.app.later(MINUTE);
         let code = phones[0].code(new.app.now());
@@ -282,7 +281,7 @@ async fn enrolment_that_was_acknowledged_while_a_rotation_began_is_there() {
         let (old, new) = (app.service(ADA).await, app.service(ADA).await);
         old.totp_user().await;
         let caller = old.caller().await;
-        let enrolling = app.clients.begin_totp(&caller, postern_core::factor::totp::Setting::default(), None, None);
+        let enrolling = caller.begin_totp(postern_core::factor::totp::Setting::default(), None, None);
         let (begun, rotated) = tokio::join!(enrolling, old.rotates_to(&new));
         rotated.done();
         match begun {

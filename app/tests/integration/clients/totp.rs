@@ -90,10 +90,7 @@ async fn another_clients_user_is_nobody_and_costs_as_many_calls_of_the_store() {
         costs.push(service.app.store.calls() - before);
     }
     assert_eq!(costs[0], costs[1]);
-    assert_eq!(
-        service.app.clients.remove_totp(&other.caller().await, &phone.id).await.shared_refusal(),
-        Refusal::NotEnrolled
-    );
+    assert_eq!(other.caller().await.remove_totp(&phone.id).await.shared_refusal(), Refusal::NotEnrolled);
     service.app.later(STEP);
     service.validates(&phone.id, &phone.code(service.app.now())).await.done();
 }
@@ -104,7 +101,7 @@ async fn a_user_who_is_removed_is_gone_with_what_was_counted() {
     let before = service.app.store.keys(service.app.now());
     let phone = service.totp_user().await;
     service.validates(&phone.id, &phone.wrong_code(service.app.now())).await.refusal();
-    service.app.clients.remove_totp(&service.caller().await, &phone.id).await.done();
+    service.caller().await.remove_totp(&phone.id).await.done();
     let code = phone.code(service.app.now());
     assert_eq!(service.validates(&phone.id, &code).await.shared_refusal(), Refusal::NotEnrolled);
     assert_eq!(service.usage().await.0, 0);
@@ -116,12 +113,12 @@ async fn a_user_who_is_removed_is_gone_with_what_was_counted() {
 #[tokio::test]
 async fn issuer_and_label_stand_in_the_uri_and_are_bounded() {
     let service = Service::of_a_house().await;
-    let (clients, caller) = (&service.app.clients, service.caller().await);
-    let begun = clients.begin_totp(&caller, Setting::default(), Some("Shop 1"), Some("a b")).await.done();
+    let caller = service.caller().await;
+    let begun = caller.begin_totp(Setting::default(), Some("Shop 1"), Some("a b")).await.done();
     assert!(begun.provisioning.uri.expose().starts_with("otpauth://totp/Shop%201:a%20b?"), "{begun:?}");
     for bad in ["", " ", "a\nb", "a:b", "a\u{202e}b", &"x".repeat(129)] {
         for (issuer, label, field) in [(Some(bad), None, "issuer"), (None, Some(bad), "label")] {
-            let refused = clients.begin_totp(&caller, Setting::default(), issuer, label).await.map(drop);
+            let refused = caller.begin_totp(Setting::default(), issuer, label).await.map(drop);
             assert_eq!(refused.shared_refusal(), Refusal::BadSetting(field.to_owned()), "{bad:?}");
         }
     }
@@ -160,18 +157,18 @@ async fn user_is_never_locked_and_waits_a_day_at_most() {
 async fn client_forgets_the_wrong_codes_of_its_own_user_alone() {
     let service = Service::of_a_house().await;
     let other = service.app.service(ADA).await;
-    let (phone, clients) = (service.totp_user().await, &service.app.clients);
+    let phone = service.totp_user().await;
     service.app.later(STEP);
     guesses(&service, &phone, 50).await;
     let wrong = phone.wrong_code(service.app.now());
     service.validates(&phone.id, &wrong).await.refusal();
     let code = phone.code(service.app.now());
     assert!(matches!(service.validates(&phone.id, &code).await.shared_refusal(), Refusal::Throttled { .. }));
-    let foreign = clients.unblock_totp(&other.caller().await, &phone.id).await;
+    let foreign = other.caller().await.unblock_totp(&phone.id).await;
     assert_eq!(foreign.shared_refusal(), Refusal::NotEnrolled);
     assert!(matches!(service.validates(&phone.id, &code).await.shared_refusal(), Refusal::Throttled { .. }));
-    clients.unblock_totp(&service.caller().await, &phone.id).await.done();
-    clients.unblock_totp(&service.caller().await, &phone.id).await.done();
+    service.caller().await.unblock_totp(&phone.id).await.done();
+    service.caller().await.unblock_totp(&phone.id).await.done();
     service.validates(&phone.id, &code).await.done();
 }
 
@@ -220,8 +217,7 @@ async fn right_code_that_cannot_be_written_is_no_failed_try_and_a_wrong_one_is()
     let phone = service.totp_user().await;
     service.app.later(MINUTE);
     let caller = service.caller().await;
-    let tries =
-        async |code: String| service.app.clients.answer_totp(&caller, &phone.id, &code.parse().expect("a code")).await;
+    let tries = async |code: String| caller.verify_totp(&phone.id, &code.parse().expect("a code")).await;
     service.app.store.set_full(true);
     for _ in 0..20 {
         let fault = tries(phone.code(service.app.now())).await;

@@ -1,6 +1,6 @@
 //! Raw U2F of clients' users, and such a key in WebAuthn.
 
-use postern_app::clients::{Answer, U2fChallenge, U2fSignChallenge};
+use postern_app::clients::Answer;
 use postern_core::factor::security_key::u2f::{RegisterAnswer, SignAnswer};
 use postern_core::model::{KeyFlaw, Refusal, SubjectId};
 use postern_core::testing::{Authenticator, U2fToken};
@@ -13,14 +13,13 @@ const APP: &str = "https://shop.example/app-id.json";
 impl Service {
     async fn begins_u2f(&self) -> (SubjectId, Value) {
         let app_id = APP.parse().expect("an app id");
-        let U2fChallenge { id, app_id, challenge } =
-            self.app.clients.begin_u2f(&self.caller().await, app_id).await.done();
-        (id, json!({ "appId": app_id.as_str(), "challenge": challenge }))
+        let (id, ceremony) = self.caller().await.begin_u2f(app_id).await.done();
+        (id, json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
     }
 
     async fn finishes_u2f(&self, id: &SubjectId, answer: &Value) -> Answer<()> {
         let answer = RegisterAnswer::read(&answer.to_string()).map_err(Refusal::BadRegistration)?;
-        self.app.clients.finish_u2f(&self.caller().await, id, &answer).await.map(drop)
+        self.caller().await.finish_u2f(id, &answer).await.map(drop)
     }
 
     pub async fn u2f_user(&self, token: &mut U2fToken) -> SubjectId {
@@ -30,14 +29,13 @@ impl Service {
     }
 
     async fn begins_sign(&self, id: &SubjectId) -> Answer<Value> {
-        let U2fSignChallenge { app_id, challenge, .. } =
-            self.app.clients.begin_u2f_sign(&self.caller().await, id).await?;
-        Ok(json!({ "appId": app_id.as_str(), "challenge": challenge }))
+        let (_, ceremony) = self.caller().await.begin_u2f_sign(id).await?;
+        Ok(json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
     }
 
     async fn finishes_sign(&self, id: &SubjectId, answer: &Value) -> Answer<()> {
         let answer = SignAnswer::read(&answer.to_string()).map_err(Refusal::BadAssertion)?;
-        self.app.clients.finish_u2f_sign(&self.caller().await, id, &answer).await
+        self.caller().await.finish_u2f_sign(id, &answer).await
     }
 }
 
@@ -96,7 +94,7 @@ async fn a_user_may_have_keys_of_both_kinds_and_is_removed_with_both() {
     let id = service.u2f_user(&mut token).await;
     service.registers(SHOP, Some(id), &mut key).await.done();
     service.logs_in(SHOP, &id, &mut key).await.done();
-    service.app.clients.remove_u2f(&service.caller().await, &id).await.done();
+    service.caller().await.remove_u2f(&id).await.done();
     assert_eq!(service.begins_sign(&id).await.shared_refusal(), Refusal::NotEnrolled);
     assert_eq!(service.begins_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
 }
@@ -110,7 +108,7 @@ async fn a_user_without_a_u2f_key_is_nobody_here_and_so_is_another_clients() {
         (service.u2f_user(&mut token).await, service.registers(SHOP, None, &mut Authenticator::new(2)).await.done());
     for (service, id) in [(&service, &webauthn), (&other, &u2f), (&other, &webauthn)] {
         assert_eq!(service.begins_sign(id).await.shared_refusal(), Refusal::NotEnrolled);
-        let removed = service.app.clients.remove_u2f(&service.caller().await, id).await;
+        let removed = service.caller().await.remove_u2f(id).await;
         assert_eq!(removed.shared_refusal(), Refusal::NotEnrolled);
     }
     service.begins_sign(&u2f).await.done();

@@ -1,7 +1,7 @@
 //! Security keys of clients' users, for whichever relying parties the client names.
 
 use futures::future::join;
-use postern_app::clients::{RelyingUser, Wish};
+use postern_app::clients::{CeremonyParams, Preference};
 use postern_core::model::{KeyFlaw, Refusal, SubjectId};
 use postern_core::testing::Authenticator;
 use tokio::task::yield_now;
@@ -64,18 +64,18 @@ async fn with_the_last_key_the_user_is_gone_and_the_key_can_come_back() {
     let id = service.registers(SHOP, None, &mut one).await.done();
     service.registers(SHOP, Some(id), &mut two).await.done();
     let hash = service.logs_in(SHOP, &id, &mut one).await.done().hash();
-    let (clients, caller) = (&service.app.clients, service.caller().await);
-    assert_eq!(clients.remove_credential(&caller, &id, "nothing").await.shared_refusal(), Refusal::NotEnrolled);
-    clients.remove_credential(&caller, &id, &hash).await.done();
-    assert_eq!(clients.remove_credential(&caller, &id, &hash).await.shared_refusal(), Refusal::NotEnrolled);
+    let caller = service.caller().await;
+    assert_eq!(caller.remove_credential(&id, "nothing").await.shared_refusal(), Refusal::NotEnrolled);
+    caller.remove_credential(&id, &hash).await.done();
+    assert_eq!(caller.remove_credential(&id, &hash).await.shared_refusal(), Refusal::NotEnrolled);
     service.registers(SHOP, Some(id), &mut one).await.done();
-    clients.remove_credential(&caller, &id, &hash).await.done();
+    caller.remove_credential(&id, &hash).await.done();
     let last = service.logs_in(SHOP, &id, &mut two).await.done().hash();
-    clients.remove_credential(&caller, &id, &last).await.done();
+    caller.remove_credential(&id, &last).await.done();
     assert_eq!(service.begins_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
     assert_eq!(service.usage().await.1, 0);
     service.registers(SHOP, None, &mut two).await.done();
-    clients.remove_user(&caller, &id).await.done();
+    caller.remove_user(&id).await.done();
 }
 
 /// The removal loads a user with one key, and may find two when it writes.
@@ -95,7 +95,7 @@ async fn a_key_that_is_registered_while_the_last_other_one_is_removed_stays() {
             for _ in 0..seed {
                 yield_now().await;
             }
-            app.clients.remove_credential(&caller, &id, &hash).await
+            caller.remove_credential(&id, &hash).await
         };
         let (removed, registered) = join(removal, service.finishes_registration(SHOP, &id, &answer)).await;
         removed.done();
@@ -118,11 +118,8 @@ async fn assert_removal_is_told_as_done(is_of_one_key: bool) {
         let (app, caller) = (&service.app, service.caller().await);
         let before = app.store.calls();
         app.store.fail_after(calls);
-        let removed = if is_of_one_key {
-            app.clients.remove_credential(&caller, &id, &hash).await
-        } else {
-            app.clients.remove_user(&caller, &id).await
-        };
+        let removed =
+            if is_of_one_key { caller.remove_credential(&id, &hash).await } else { caller.remove_user(&id).await };
         let is_over = app.store.calls() - before <= calls;
         app.store.set_down(false);
         let is_left = service.logs_in(SHOP, &id, &mut key).await.is_ok();
@@ -151,7 +148,7 @@ async fn another_clients_user_is_nobody() {
         // Ids can be chosen, so this is another user.
         other.begins_registration(SHOP, Some(id)).await.done();
         assert_eq!(other.begins_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
-        service.app.clients.remove_user(&other.caller().await, &id).await.done();
+        other.caller().await.remove_user(&id).await.done();
     }
     service.logs_in(SHOP, &id, &mut key).await.done();
 }
@@ -165,7 +162,7 @@ async fn user_who_waits_for_a_first_key_is_gone_after_a_day() {
     service.app.later(MINUTE * 60 * 23);
     service.begins_registration(SHOP, Some(id)).await.done();
     service.app.later(MINUTE * 60 * 24);
-    let removed = service.app.clients.remove_keys(&service.caller().await, &id).await;
+    let removed = service.caller().await.remove_keys(&id).await;
     assert_eq!(removed.shared_refusal(), Refusal::NotEnrolled);
 }
 
@@ -182,9 +179,9 @@ async fn a_count_that_does_not_rise_is_refused() {
 #[tokio::test]
 async fn client_may_ask_for_a_key_that_is_not_discoverable() {
     let service = Service::of_a_house().await;
-    for (resident_key, expected) in [(Wish::Preferred, "preferred"), (Wish::Discouraged, "discouraged")] {
-        let user = RelyingUser { resident_key, ..user(SHOP) };
-        let begun = service.app.clients.begin_registration(&service.caller().await, &user, None).await.done();
+    for (resident_key, expected) in [(Preference::Preferred, "preferred"), (Preference::Discouraged, "discouraged")] {
+        let user = CeremonyParams { resident_key, ..user(SHOP) };
+        let begun = service.caller().await.begin_registration(&user, None).await.done();
         let options = serde_json::to_value(begun.1).expect("JSON");
         assert_eq!(options["publicKey"]["authenticatorSelection"]["residentKey"], expected);
     }

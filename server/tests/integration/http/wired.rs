@@ -119,7 +119,7 @@ impl Wired {
     /// The key and the secret of a client.
     pub async fn client(&self) -> (String, String) {
         let (clients, network, ada) = (self.portal.clients.clone(), Network::LOCAL, "ada@example.org");
-        clients.ask_key(network, ada, None).await.expect("a letter");
+        clients.request_key(network, ada, None).await.expect("a letter");
         let now = self.clock.now();
         let job = self
             .store

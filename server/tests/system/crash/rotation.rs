@@ -135,16 +135,16 @@ where
 /// Users of a service, made below its API: there each has a picture, which takes its time.
 async fn users_of(clients: Clients, service: &Service, most: usize) -> Vec<User> {
     let from = Network::from(std::net::IpAddr::from([192, 0, 2, 1]));
-    let caller = Arc::new(clients.caller(from, &service.key, &service.secret).await.expect("a client"));
+    let caller = Arc::new(clients.authenticate(from, &service.key, &service.secret).await.expect("a client"));
     each(most, |number| {
         let (clients, caller) = (clients.clone(), Arc::clone(&caller));
         async move {
-            let begun = clients.begin_totp(&caller, Setting::default(), None, None).await.expect("a user");
+            let begun = caller.begin_totp(Setting::default(), None, None).await.expect("a user");
             let phone = Phone::scan(begun.provisioning.uri.expose());
             let used = (number.is_multiple_of(PASSED)).then(|| phone.code_at(unix_time()));
             if let Some(used) = &used {
                 let code = used.parse().expect("a code");
-                clients.answer_totp(&caller, &begun.id, &code).await.expect("it passes");
+                caller.verify_totp(&begun.id, &code).await.expect("it passes");
             }
             User { id: begun.id, phone, used }
         }

@@ -1,12 +1,12 @@
-//! The refusals of clients. Their texts for pages are in `pages/views/clients/note.rs`, their problem documents in
-//! `server/src/api/mfa/errors.rs`.
+//! The refusals of clients, and their problem documents.
 #![warn(clippy::wildcard_enum_match_arm)]
 
 use serde::{Deserialize, Serialize};
 
 use postern_core::engine::{self, ProductRefusal};
-use postern_core::figures;
 use postern_core::model::{Refusal, Timestamp};
+
+use crate::api::{Problem, ToProblem, problem_kind};
 
 /// The refusal of a use case of clients.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
@@ -68,24 +68,25 @@ impl From<ClientRefusal> for UseCaseError {
     }
 }
 
-impl ClientRefusal {
-    /// Returns the stable name of the problem type, which is also in the log.
-    pub const fn code(&self) -> &'static str {
+impl ToProblem for ClientRefusal {
+    fn to_problem(&self) -> Problem {
         match self {
-            Self::NoClient => "no-client",
-            Self::NoApiKey => "no-api-key",
-            Self::AlreadyActivated | Self::SecretReplaced => "already-activated",
-            Self::NotTheGateway => "gateway",
-            Self::TooManyApiKeys => "too-many-api-keys",
-            Self::RotatedElsewhere | Self::RotationUnfinished => "rotated-elsewhere",
-            Self::AddressHasAccount | Self::AddressNotProved => "not-the-owner",
-            Self::TooManyRefusals { .. } => "too-many-refusals",
-            Self::Shared(refusal) => refusal.code(),
+            Self::Shared(refusal) => refusal.to_problem(),
+            Self::NoClient => Problem::about(problem_kind::NO_CLIENT, self),
+            Self::NoApiKey => Problem::about(problem_kind::NO_API_KEY, self),
+            Self::AlreadyActivated | Self::SecretReplaced => Problem::about(problem_kind::ALREADY_ACTIVATED, self),
+            Self::NotTheGateway => Problem::about(problem_kind::GATEWAY, self),
+            Self::TooManyApiKeys => Problem::about(problem_kind::TOO_MANY_API_KEYS, self),
+            Self::RotatedElsewhere | Self::RotationUnfinished => Problem::about(problem_kind::ROTATED_ELSEWHERE, self),
+            Self::AddressHasAccount | Self::AddressNotProved => Problem::about(problem_kind::NOT_THE_OWNER, self),
+            Self::TooManyRefusals { until } => Problem::about(problem_kind::TOO_MANY_REFUSALS, self).retry_at(*until),
         }
     }
+}
 
-    /// Returns the result of an attempt with this refusal, as metrics and the log name it.
-    pub(super) const fn result(&self) -> &'static str {
-        if let Self::Shared(refusal) = self { figures::of_refusal(refusal) } else { "refused" }
+impl ClientRefusal {
+    /// Returns the name of the problem type, for the log.
+    pub fn code(&self) -> &'static str {
+        self.to_problem().code()
     }
 }

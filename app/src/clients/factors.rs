@@ -1,0 +1,444 @@
+//! TOTP, WebAuthn and raw FIDO U2F for the users of a client. The client names the relying party. A key that was
+//! registered with U2F also passes WebAuthn logins.
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
+use postern_core::factor::otpauth::{Provisioning, checked_label_name};
+use postern_core::factor::security_key::u2f::{self, AppId, RegisterAnswer, SignAnswer};
+use postern_core::factor::security_key::{
+    self, AssertionAnswer, AuthenticationCeremony, CreationChallengeResponse, RegistrationAnswer, RegistrationCeremony,
+    RelyingParty, RequestChallengeResponse, State, UserEntity, keys_of,
+};
+use postern_core::factor::{Submission, totp};
+use postern_core::model::Refusal::{BadAssertion, BadRegistration};
+use postern_core::model::{Code, FactorRecord, Holder, KeyFlaw, NextTry, Refusal, SubjectId};
+use postern_core::rules::limits;
+use postern_core::rules::throttle::ThrottleState;
+use postern_core::{engine, figures};
+use sha2::{Digest, Sha256};
+
+use super::error::{Answer, ClientRefusal, UseCaseError};
+use super::records::UserKind::{SecurityKeys, Totp};
+use super::records::{Caller, FAILURES, UserKind};
+use super::user::User;
+
+/// A new user with an unconfirmed TOTP secret.
+#[derive(Debug)]
+pub struct TotpEnrolment {
+    pub id: SubjectId,
+    pub provisioning: Provisioning,
+}
+
+/// The relying party and the user of a ceremony, and what the client asks of the key.
+#[derive(Clone, Debug)]
+pub struct CeremonyParams {
+    pub rp: RelyingParty,
+    pub name: String,
+    pub display_name: String,
+    /// Whether a new key should be discoverable (WebAuthn Level 3, 5.4.6). Security keys have room for few discoverable
+    /// credentials, and list the users of those.
+    pub resident_key: Preference,
+    pub user_verification: Preference,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Preference {
+    Preferred,
+    Discouraged,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CredentialId(pub Vec<u8>);
+
+impl CredentialId {
+    /// Returns the name of the key in the API: SHA-256 as unpadded base64url.
+    pub fn hash(&self) -> String {
+        BASE64URL_NOPAD.encode(&Sha256::digest(&self.0))
+    }
+}
+
+impl Caller {
+    /// Adds a user with a new secret, which expires unless a code confirms it.
+    ///
+    /// # Errors
+    ///
+    /// `BadSetting` if `issuer` or `label` is not valid in an `otpauth:` link.
+    pub async fn begin_totp(
+        &self,
+        setting: totp::Setting,
+        issuer: Option<&str>,
+        label: Option<&str>,
+    ) -> Answer<TotpEnrolment> {
+        let issuer = issuer.map(|issuer| checked_label_name("issuer", issuer)).transpose()?;
+        let label = checked_label_name("label", label.unwrap_or("user"))?;
+        let entropy = &self.records.entropy;
+        let state = totp::State::new(setting, setting.algorithm.new_secret(|bytes| entropy.fill(bytes)), label);
+        let id = entropy.id();
+        let factor = FactorRecord::unconfirmed(entropy.id(), totp::KIND, String::new(), state.write(), self.now());
+        User::new(self, Totp, &id).create(&Holder { factors: vec![factor], ..Holder::of_client(id) }).await?;
+        let provisioning = Provisioning::of_totp(&state, issuer.as_deref().unwrap_or(self.backend().name()));
+        Ok(TotpEnrolment { id, provisioning })
+    }
+
+    /// Verifies a code. The first correct one confirms the secret.
+    ///
+    /// # Errors
+    ///
+    /// `Wrong`, `Replayed` or `Throttled`; `NotEnrolled` if there is no such user.
+    pub async fn verify_totp(&self, id: &SubjectId, code: &Code) -> Answer<()> {
+        self.backend().check_codes_expired(self.now())?;
+        let (now, user) = (self.now(), self.user(Totp, id).await?);
+        let result = engine::answer(&user, &totp::KIND, &Submission::Code(code), now).await;
+        if let Some(Refusal::Wrong { next, .. } | Refusal::Replayed { next, .. }) = shared_refusal(&result)
+            && matches!(next, NextTry::At(until) if *until > now + limits::SUBJECT.longest_wait)
+        {
+            figures::follow_up("log throttled user", self.slot.log_throttled(&user.key).await);
+        }
+        if self.record_attempt(Totp, result).await?.confirmed_now {
+            self.slot.record_usage(Totp.counter(), 1).await;
+        }
+        Ok(())
+    }
+
+    /// Removes a user with a TOTP secret.
+    ///
+    /// # Errors
+    ///
+    /// `NotEnrolled` if there is no such user.
+    pub async fn remove_totp(&self, id: &SubjectId) -> Answer<()> {
+        self.user(Totp, id).await?.remove().await
+    }
+
+    /// Resets a user's failed attempts.
+    ///
+    /// # Errors
+    ///
+    /// `NotEnrolled` if there is no such user.
+    pub async fn unblock_totp(&self, id: &SubjectId) -> Answer<()> {
+        let user = self.user(Totp, id).await?;
+        user.load(&mut user.update()).await?;
+        self.records.store.reset_attempts(&user.attempts()).await?;
+        let (client, network) = (self.client.id, self.network);
+        tracing::info!(target: "postern::auth", %client, factor = %totp::KIND, result = "unblocked", %network);
+        Ok(())
+    }
+
+    /// Returns up to 100 users who are throttled after 50 wrong codes or more.
+    pub(super) async fn throttled_users(&self) -> Answer<Vec<(SubjectId, ThrottleState)>> {
+        let mut users = Vec::new();
+        for (slot, state) in self.slot.throttled().await? {
+            let holder = User::in_slot(self, Totp, &slot).update().load::<Holder>().await?;
+            users.extend(holder.and_then(|holder| holder.subject).map(|subject| (subject.id, state)));
+        }
+        Ok(users)
+    }
+
+    /// Begins the registration of a key. Adds a user unless `id` names one; the client may choose the ids.
+    ///
+    /// # Errors
+    ///
+    /// `TooManyKeys` or `TooManyChallenges` for this user.
+    pub async fn begin_registration(
+        &self,
+        params: &CeremonyParams,
+        id: Option<SubjectId>,
+    ) -> Answer<(SubjectId, CreationChallengeResponse)> {
+        let existing = match &id {
+            Some(id) => self.user(SecurityKeys, id).await?.security_keys().await,
+            None => Err(Refusal::NotEnrolled.into()),
+        };
+        let id = id.unwrap_or_else(|| self.records.entropy.id());
+        let user = User::new(self, SecurityKeys, &id);
+        let existing = match existing {
+            // Writing a user without keys extends the time to register one.
+            Ok(keys) if keys.is_empty() => user.change(|holder| Ok(keys_of(holder)?)).await,
+            existing => existing,
+        };
+        let mut keys = match shared_refusal(&existing) {
+            Some(Refusal::NotEnrolled) => user.create(&Holder::of_client(id)).await.map(|()| Vec::new())?,
+            _ => existing?,
+        };
+        if keys.len() >= limits::MAX_KEYS {
+            return Err(Refusal::TooManyKeys.into());
+        }
+        let CeremonyParams { rp, name, display_name, resident_key, user_verification } = params.clone();
+        keys.retain(|key| is_usable_for(key, &rp));
+        let entity = UserEntity { handle: self.user_handle(&id), name, display_name };
+        let (state, mut options) = RegistrationCeremony::begin(rp, entity, &keys)?;
+        if resident_key == Preference::Discouraged {
+            options.discourage_resident_key();
+        }
+        if user_verification == Preference::Discouraged {
+            options.discourage_user_verification();
+        }
+        let slot = (user.key.slot(), CeremonyKind::Registration);
+        ceremony::store(&self.records, slot, &state.challenge_hash(), &state, self.now()).await?;
+        Ok((id, options))
+    }
+
+    /// Verifies an attestation and adds the key.
+    ///
+    /// # Errors
+    ///
+    /// `BadRegistration`, `TooManyKeys`, or `AlreadyEnrolled` if any user of the client has the key.
+    pub async fn finish_registration(
+        &self,
+        rp: &RelyingParty,
+        id: &SubjectId,
+        response: &RegistrationAnswer,
+    ) -> Answer<CredentialId> {
+        let attempt = async {
+            let user = self.user(SecurityKeys, id).await?;
+            let hash = response.challenge_hash().map_err(BadRegistration)?;
+            let slot = (user.key.slot(), CeremonyKind::Registration);
+            let state = ceremony::take::<RegistrationCeremony>(&self.records, slot, &hash, self.now()).await?;
+            let state = state.ok_or(BadRegistration(KeyFlaw::NoCeremony))?;
+            check_same_party(&state.rp, rp).map_err(BadRegistration)?;
+            let key = security_key::verify_registration(&state, response);
+            self.add_key(&user, key.map_err(|error| UseCaseError::of_key_answer(error, BadRegistration))?).await
+        };
+        self.record_attempt(SecurityKeys, attempt.await).await
+    }
+
+    /// Begins an authentication with any of a user's keys. The `appid` extension includes U2F keys.
+    ///
+    /// # Errors
+    ///
+    /// `TooManyChallenges`, or `NotEnrolled` if the user has no key for the relying party.
+    pub async fn begin_login(&self, params: &CeremonyParams, id: &SubjectId) -> Answer<RequestChallengeResponse> {
+        let user = self.user(SecurityKeys, id).await?;
+        let mut keys = user.security_keys().await?;
+        keys.retain(|key| is_usable_for(key, &params.rp));
+        if keys.is_empty() {
+            return Err(Refusal::NotEnrolled.into());
+        }
+        let (state, mut options) = AuthenticationCeremony::begin(params.rp.clone(), &keys)?;
+        if params.user_verification == Preference::Discouraged {
+            security_key::discourage_user_verification(&mut options);
+        }
+        let slot = (user.key.slot(), CeremonyKind::Authentication);
+        ceremony::store(&self.records, slot, &state.challenge_hash(), &state, self.now()).await?;
+        Ok(options)
+    }
+
+    /// Verifies an assertion, after counting the attempt and consuming the challenge.
+    ///
+    /// # Errors
+    ///
+    /// `BadAssertion`, `Cloned` or `Throttled`; `NotEnrolled` if the user has no key.
+    pub async fn finish_login(
+        &self,
+        rp: &RelyingParty,
+        id: &SubjectId,
+        response: &AssertionAnswer,
+    ) -> Answer<CredentialId> {
+        let attempt = async {
+            let (now, user) = (self.now(), self.user(SecurityKeys, id).await?);
+            let hash = response.challenge_hash().map_err(BadAssertion)?;
+            let slot = (user.key.slot(), CeremonyKind::Authentication);
+            let KeyAttempt::<AuthenticationCeremony> { counted, keys, ceremony } =
+                ceremony::begin_key_attempt(&user, slot, &hash, |_| true, now).await?;
+            check_same_party(&ceremony.rp, rp).map_err(BadAssertion)?;
+            let key = keys.iter().find(|key| key.credential_id == response.credential_id());
+            let key = key.ok_or(BadAssertion(KeyFlaw::UnknownKey))?;
+            let assertion = security_key::verify_assertion(&ceremony, key, response)
+                .map_err(|error| UseCaseError::of_key_answer(error, BadAssertion))?;
+            engine::judge(&user, &security_key::KIND, &Submission::Assertion(&assertion), counted, now).await?;
+            Ok(CredentialId(assertion.credential_id))
+        };
+        self.record_attempt(SecurityKeys, attempt.await).await
+    }
+
+    /// Removes a user with all keys.
+    ///
+    /// # Errors
+    ///
+    /// `NotEnrolled` if there is no such user.
+    pub async fn remove_keys(&self, id: &SubjectId) -> Answer<()> {
+        self.user(SecurityKeys, id).await?.remove().await
+    }
+
+    /// As [`remove_keys`](Self::remove_keys), but idempotent.
+    ///
+    /// # Errors
+    ///
+    /// `NoClient` if a rotation is moving the user away.
+    pub async fn remove_user(&self, id: &SubjectId) -> Answer<()> {
+        let removed = self.remove_keys(id).await;
+        if shared_refusal(&removed) == Some(&Refusal::NotEnrolled) { Ok(()) } else { removed }
+    }
+
+    /// Removes a key by its [hash](CredentialId::hash), or all U2F keys by `u2f`. The last key is removed with the user.
+    ///
+    /// # Errors
+    ///
+    /// `NotEnrolled` if the user has no such key.
+    pub async fn remove_credential(&self, id: &SubjectId, hash: &str) -> Answer<()> {
+        let matches = |key: &State| match hash {
+            "u2f" => is_u2f(key),
+            _ => CredentialId(key.credential_id.clone()).hash() == hash,
+        };
+        let user = self.user(SecurityKeys, id).await?;
+        let mut update = user.update();
+        loop {
+            let mut holder = user.load(&mut update).await?;
+            let (removed, others): (Vec<_>, Vec<_>) = keys_of(&holder)?.into_iter().partition(matches);
+            if removed.is_empty() {
+                return Err(Refusal::NotEnrolled.into());
+            }
+            if !others.is_empty() {
+                holder.factors.retain(|factor| !State::read(&factor.state).is_ok_and(|key| matches(&key)));
+                if user.save(&update, &holder).await?.is_some() {
+                    user.release_credentials(&removed).await;
+                    return Ok(());
+                }
+            } else if user.try_remove(&update, &holder).await? {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Adds a user and begins the registration of a U2F key.
+    ///
+    /// # Errors
+    ///
+    /// `NoClient` if the client was disabled or rotated meanwhile.
+    pub async fn begin_u2f(&self, app_id: AppId) -> Answer<(SubjectId, u2f::Ceremony)> {
+        let id = self.records.entropy.id();
+        let user = User::new(self, SecurityKeys, &id);
+        user.create(&Holder::of_client(id)).await?;
+        Ok((id, self.u2f_ceremony(&user, CeremonyKind::U2fRegistration, app_id).await?))
+    }
+
+    /// Verifies a U2F registration and adds the key.
+    ///
+    /// # Errors
+    ///
+    /// As [`finish_registration`](Self::finish_registration).
+    pub async fn finish_u2f(&self, id: &SubjectId, response: &RegisterAnswer) -> Answer<CredentialId> {
+        let attempt = async {
+            let user = self.user(SecurityKeys, id).await?;
+            let hash = response.challenge_hash().map_err(BadRegistration)?;
+            let slot = (user.key.slot(), CeremonyKind::U2fRegistration);
+            let state = ceremony::take(&self.records, slot, &hash, self.now()).await?;
+            let state = state.ok_or(BadRegistration(KeyFlaw::NoCeremony))?;
+            let key = u2f::verify_registration(&state, &self.user_handle(id), response).map_err(BadRegistration)?;
+            self.add_key(&user, key).await
+        };
+        self.record_attempt(SecurityKeys, attempt.await).await
+    }
+
+    /// Begins a U2F authentication. Returns the key handle and the challenge.
+    ///
+    /// # Errors
+    ///
+    /// `TooManyChallenges`, or `NotEnrolled` if the user has no U2F key.
+    pub async fn begin_u2f_sign(&self, id: &SubjectId) -> Answer<(CredentialId, u2f::Ceremony)> {
+        let user = self.user(SecurityKeys, id).await?;
+        let key = user.security_keys().await?.into_iter().find_map(|key| Some((key.app_id?, key.credential_id)));
+        let (app_id, handle) = key.ok_or(Refusal::NotEnrolled)?;
+        Ok((CredentialId(handle), self.u2f_ceremony(&user, CeremonyKind::U2fAuthentication, app_id).await?))
+    }
+
+    /// Verifies a U2F signature, after counting the attempt and consuming the challenge.
+    ///
+    /// # Errors
+    ///
+    /// As [`finish_login`](Self::finish_login).
+    pub async fn finish_u2f_sign(&self, id: &SubjectId, response: &SignAnswer) -> Answer<()> {
+        let attempt = async {
+            let (now, user) = (self.now(), self.user(SecurityKeys, id).await?);
+            let hash = response.challenge_hash().map_err(BadAssertion)?;
+            let slot = (user.key.slot(), CeremonyKind::U2fAuthentication);
+            let KeyAttempt { counted, keys, ceremony } =
+                ceremony::begin_key_attempt(&user, slot, &hash, is_u2f, now).await?;
+            let assertion = u2f::verify_sign(&ceremony, keys.first().ok_or(Refusal::NotEnrolled)?, response)
+                .map_err(|error| UseCaseError::of_key_answer(error, BadAssertion))?;
+            engine::judge(&user, &security_key::KIND, &Submission::Assertion(&assertion), counted, now).await
+        };
+        self.record_attempt(SecurityKeys, attempt.await).await.map(drop)
+    }
+
+    /// Removes the user of a U2F key.
+    ///
+    /// # Errors
+    ///
+    /// `NotEnrolled` if the user has no U2F key.
+    pub async fn remove_u2f(&self, id: &SubjectId) -> Answer<()> {
+        let user = self.user(SecurityKeys, id).await?;
+        let has_u2f = user.security_keys().await?.iter().any(is_u2f);
+        if has_u2f { user.remove().await } else { Err(Refusal::NotEnrolled.into()) }
+    }
+
+    async fn u2f_ceremony(&self, user: &User<'_>, kind: CeremonyKind, app_id: AppId) -> Answer<u2f::Ceremony> {
+        let mut state = u2f::Ceremony { challenge: vec![0; 32], app_id };
+        self.records.entropy.fill(&mut state.challenge);
+        ceremony::store(&self.records, (user.key.slot(), kind), &state.challenge_hash(), &state, self.now()).await?;
+        Ok(state)
+    }
+
+    async fn add_key(&self, user: &User<'_>, key: State) -> Answer<CredentialId> {
+        let id = self.records.entropy.id();
+        let factor = FactorRecord::confirmed(id, security_key::KIND, String::new(), key.write(), self.now());
+        user.reserve_credential(&key).await?;
+        let is_first = user.change(|holder| {
+            let keys = keys_of(holder)?;
+            if keys.iter().any(|other| other.credential_id == key.credential_id) {
+                return Err(Refusal::AlreadyEnrolled.into());
+            }
+            if keys.len() >= limits::MAX_KEYS {
+                return Err(Refusal::TooManyKeys.into());
+            }
+            holder.factors.push(factor.clone());
+            Ok(keys.is_empty())
+        });
+        if is_first.await? {
+            self.slot.record_usage(SecurityKeys.counter(), 1).await;
+        }
+        Ok(CredentialId(key.credential_id))
+    }
+
+    /// Returns the WebAuthn `user.id`, which reveals nothing about the user.
+    fn user_handle(&self, id: &SubjectId) -> Vec<u8> {
+        self.index.hash("user handle", &[id.as_bytes()]).to_vec()
+    }
+
+    /// Adds an attempt to the log, the metrics and the client's counters, and returns its outcome.
+    async fn record_attempt<T>(&self, kind: UserKind, outcome: Answer<T>) -> Answer<T> {
+        let (client, network, factor) = (self.client.id, self.network, kind.factor());
+        let shared = shared_refusal(&outcome);
+        let (result, problem) = match &outcome {
+            Ok(_) => (figures::PASSED, None),
+            Err(UseCaseError::Refused(refusal)) => {
+                (shared.map_or("refused", figures::of_refusal), Some(refusal.code()))
+            }
+            Err(UseCaseError::InternalError(_)) => (figures::FAULT, None),
+        };
+        figures::count_attempt(&factor, result);
+        if result != figures::FAULT {
+            tracing::info!(target: "postern::auth", %client, %factor, result, problem, %network);
+        }
+        // Throttled attempts and unknown users verify nothing, and should not cause another write.
+        if problem.is_some() && !matches!(shared, Some(Refusal::NotEnrolled | Refusal::Throttled { .. })) {
+            self.slot.record_usage(FAILURES, 1).await;
+        }
+        outcome
+    }
+}
+
+const fn shared_refusal<T>(result: &Answer<T>) -> Option<&Refusal> {
+    if let Err(UseCaseError::Refused(ClientRefusal::Shared(refusal))) = result { Some(refusal) } else { None }
+}
+
+fn is_u2f(key: &State) -> bool {
+    key.app_id.is_some()
+}
+
+/// For a U2F key, the browser decides whether it belongs to the relying party.
+fn is_usable_for(key: &State, rp: &RelyingParty) -> bool {
+    is_u2f(key) || key.rp_id == rp.id
+}
+
+fn check_same_party(expected: &RelyingParty, actual: &RelyingParty) -> Result<(), KeyFlaw> {
+    if expected.id == actual.id && expected.origin == actual.origin { Ok(()) } else { Err(KeyFlaw::OtherSite) }
+}

@@ -1,0 +1,244 @@
+//! The records of clients, and the keys that encrypt them.
+//!
+//! Slots are keyed hashes. The records in the last two rows can be found and decrypted only with the API secret.
+//!
+//! | Slot | Name | Record |
+//! |---|---|---|
+//! | API key | `client` | the client |
+//! | API key | `usage/…` | counters of its users and failed attempts |
+//! | API key | `waits` | log of users who are throttled for long |
+//! | address | `clients` | the API keys of an address |
+//! | user | `totp/…`, `keys/…` with the client's id | a user with a TOTP secret, or with security keys |
+//! | credential | `credential/…` with the client's id | the user who has a security key |
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use hkdf::Hkdf;
+use postern_core::engine::{self, InternalError, Records};
+use postern_core::factor::{Factors, security_key, totp};
+use postern_core::figures;
+use postern_core::model::{ApiSecret, Client, FactorKind, Network, Secret, Timestamp, Usage};
+use postern_core::port::{Expect, Key, LogEntry, Revision, SideEffects, Tally};
+use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, ROTATED_CLIENT_RETENTION, SUBJECT};
+use postern_core::rules::throttle::ThrottleState;
+use postern_core::seal::{LookupKey, Sealer};
+use serde::{Deserialize, Serialize};
+use sha2::Sha256;
+
+use super::error::{Answer, ClientRefusal};
+use crate::backend::Backend;
+
+pub(super) const CLIENT: &str = "client";
+
+/// The counter of failed attempts. [`UserKind::counter`] names the others.
+pub(super) const FAILURES: &str = "usage/failures";
+const COUNTERS: [&str; 3] = [UserKind::Totp.counter(), UserKind::SecurityKeys.counter(), FAILURES];
+
+/// Maximum number of entries in a client's log of throttled users.
+const MAX_THROTTLED: usize = 100;
+
+/// Each user of a client has factors of one kind.
+#[derive(Clone, Copy)]
+pub(super) enum UserKind {
+    Totp,
+    /// WebAuthn and U2F.
+    SecurityKeys,
+}
+
+impl UserKind {
+    pub const ALL: [Self; 2] = [Self::Totp, Self::SecurityKeys];
+
+    pub fn record_name(self, client: &Client) -> String {
+        match self {
+            Self::Totp => format!("totp/{}", client.id),
+            Self::SecurityKeys => format!("keys/{}", client.id),
+        }
+    }
+
+    /// Returns the name of the counter of users with a confirmed factor.
+    pub const fn counter(self) -> &'static str {
+        match self {
+            Self::Totp => "usage/totp",
+            Self::SecurityKeys => "usage/keys",
+        }
+    }
+
+    pub const fn factor(self) -> FactorKind {
+        match self {
+            Self::Totp => totp::KIND,
+            Self::SecurityKeys => security_key::KIND,
+        }
+    }
+}
+
+/// Returns the record name of the entries in a client's credential index.
+pub(super) fn credential_index(client: &Client) -> String {
+    format!("credential/{}", client.id)
+}
+
+/// Deletes the records with this name in all slots.
+pub(super) async fn delete_all(backend: &Backend, name: &str) -> Result<(), InternalError> {
+    for slot in backend.store.slots(name, backend.now()).await? {
+        backend.store.delete(&Key::new(slot, name), Expect::Anything, backend.now()).await?;
+    }
+    Ok(())
+}
+
+/// Access to the slot of one API key, whose client need not exist.
+pub(super) struct ClientSlot {
+    backend: Arc<Backend>,
+    pub key: Key,
+}
+
+impl ClientSlot {
+    pub fn new(backend: &Arc<Backend>, api_key: &str) -> Self {
+        let slot = backend.lookup.name("api key", &api_key.trim().to_ascii_lowercase());
+        Self { backend: Arc::clone(backend), key: Key::new(slot, CLIENT) }
+    }
+
+    pub async fn load(&self) -> Result<Option<(Client, Revision)>, InternalError> {
+        self.backend.records.load(&self.key, self.backend.now()).await
+    }
+
+    /// Writes the client. Returns `false` on a conflict.
+    pub async fn write(&self, client: &Client, expect: Expect) -> Result<bool, InternalError> {
+        let (records, now) = (&self.backend.records, self.backend.now());
+        Ok(records.write(&self.key, expect, client, expires_at(client), SideEffects::default(), now).await?.is_some())
+    }
+
+    /// Changes the client by compare-and-set. Returns `None` if it does not exist.
+    pub async fn update<T>(&self, change: impl Fn(&mut Client) -> Result<T, ClientRefusal>) -> Answer<Option<T>> {
+        let mut update = self.backend.records.update(&self.key, self.backend.now());
+        while let Some(mut client) = update.load::<Client>().await? {
+            let result = change(&mut client)?;
+            if update.write(&client, expires_at(&client), SideEffects::default()).await?.is_some() {
+                return Ok(Some(result));
+            }
+        }
+        Ok(None)
+    }
+
+    pub async fn usage(&self) -> Result<Usage, InternalError> {
+        let [totp, keys, failures] = COUNTERS.map(|counter| self.add_usage(counter, 0));
+        Ok(Usage { totp: totp.await?, keys: keys.await?, failures: failures.await? })
+    }
+
+    /// Adds to a counter atomically and returns the sum.
+    pub async fn add_usage(&self, counter: &str, by: i64) -> Result<u64, InternalError> {
+        let tally = Tally { key: Key::new(self.key.slot(), counter), by, most: u64::MAX };
+        Ok(self.backend.store.tally(&tally).await?.unwrap_or_default())
+    }
+
+    /// As [`add_usage`](Self::add_usage), after a committed change: a failure is only logged.
+    pub async fn record_usage(&self, counter: &'static str, by: i64) {
+        figures::follow_up(counter, self.add_usage(counter, by).await);
+    }
+
+    pub async fn reset_usage(&self) -> Result<(), InternalError> {
+        for counter in COUNTERS {
+            self.add_usage(counter, i64::MIN).await?;
+        }
+        Ok(())
+    }
+
+    /// Logs the slot of a throttled user. Without the API secret, this reveals only how many there are.
+    pub async fn log_throttled(&self, user: &Key) -> Result<(), InternalError> {
+        let (log, now) = (Key::new(self.key.slot(), "waits"), self.backend.now());
+        let value = self.backend.records.seal(&log, &user.slot())?;
+        let entry = LogEntry { log, value, most: MAX_THROTTLED, ends: Some(now + SUBJECT.longest_escalated) };
+        Ok(self.backend.store.append(entry, now).await?)
+    }
+
+    /// Returns the slots of the logged users who are still throttled.
+    pub async fn throttled(&self) -> Result<Vec<(String, ThrottleState)>, InternalError> {
+        let (log, now) = (Key::new(self.key.slot(), "waits"), self.backend.now());
+        let entries = self.backend.store.recent(&log, MAX_THROTTLED, now).await?;
+        let slots = entries.iter().map(|entry| self.backend.records.open(&log, entry));
+        let mut throttled = Vec::new();
+        for slot in slots.collect::<Result<BTreeSet<String>, _>>()? {
+            let attempts = engine::tries(&Key::new(&slot, ""), &totp::KIND);
+            let state = self.backend.store.throttle_state(&attempts, now).await?;
+            if state.failures >= SUBJECT.escalates_at && now < state.not_before {
+                throttled.push((slot, state));
+            }
+        }
+        Ok(throttled)
+    }
+}
+
+/// A client expires if it is not activated in time, and some time after a rotation has emptied it.
+fn expires_at(client: &Client) -> Option<Timestamp> {
+    match client.activated {
+        None => Some(client.asked_at + API_KEY_ACTIVATION_PERIOD),
+        Some(_) => Some(client.rotated.as_ref()?.done_at? + ROTATED_CLIENT_RETENTION),
+    }
+}
+
+/// The keys that find and decrypt a client's users. They are stored only during a rotation, encrypted with the other
+/// client's secret.
+#[derive(Serialize, Deserialize)]
+pub(super) struct DerivedKeys {
+    sealing: Secret<[u8; 32]>,
+    index: Secret<[u8; 32]>,
+}
+
+impl DerivedKeys {
+    pub fn new(secret: &ApiSecret) -> Self {
+        Self { sealing: derive(secret, b"sealing"), index: derive(secret, b"index") }
+    }
+}
+
+/// Returns the value that is stored with a client to recognise its secret.
+pub(super) fn verifier(secret: &ApiSecret) -> [u8; 32] {
+    *derive(secret, b"verifier").expose()
+}
+
+/// HKDF-SHA-256 (RFC 5869). The secret has 256 random bits, so it needs no slow hash.
+fn derive(secret: &ApiSecret, info: &[u8]) -> Secret<[u8; 32]> {
+    let mut key = zeroize::Zeroizing::new([0; 32]);
+    if Hkdf::<Sha256>::new(Some(b"postern client v1"), secret.expose()).expand(info, key.as_mut()).is_err() {
+        unreachable!("32 bytes are within HKDF's bounds");
+    }
+    Secret::new(*key)
+}
+
+/// An authenticated client, and the only way to reach its users.
+pub struct Caller {
+    pub(super) factors: Factors,
+    pub(super) client: Client,
+    pub(super) slot: ClientSlot,
+    pub(super) keys: DerivedKeys,
+    pub(super) records: Records,
+    pub(super) index: LookupKey,
+    pub(super) network: Network,
+    /// The source of an unfinished rotation to this client.
+    pub(super) source: Option<Box<Caller>>,
+}
+
+impl Caller {
+    pub(super) fn new(
+        factors: &Factors,
+        slot: ClientSlot,
+        client: Client,
+        keys: DerivedKeys,
+        network: Network,
+    ) -> Self {
+        let (store, entropy) = (Arc::clone(&slot.backend.store), Arc::clone(&slot.backend.entropy));
+        let records = Records { store, sealer: Arc::new(Sealer::with_key(&keys.sealing)), entropy };
+        let index = LookupKey::new(keys.index.clone());
+        Self { factors: factors.clone(), client, slot, keys, records, index, network, source: None }
+    }
+
+    pub(super) async fn user_slots(&self, kind: UserKind) -> Result<Vec<String>, InternalError> {
+        Ok(self.records.store.slots(&kind.record_name(&self.client), self.now()).await?)
+    }
+
+    pub(super) const fn backend(&self) -> &Arc<Backend> {
+        &self.slot.backend
+    }
+
+    pub(super) fn now(&self) -> Timestamp {
+        self.backend().now()
+    }
+}

@@ -1,0 +1,355 @@
+//! Rotation: moves all users of a client (the source) to another API key and secret (the target), and re-encrypts them.
+//!
+//! The two clients are in two slots, so no write covers both. Every step is one conditional write, in an order from
+//! which a rotation can be resumed after any interruption:
+//!
+//! 1. the source is read;
+//! 2. the target is marked as receiving from the source, and stores the source's keys, encrypted with its own secret;
+//! 3. the source, as it was read in 1, is marked as rotating to the target. From here on the rotation has begun;
+//! 4. each user is frozen, copied and deleted. Several requests can do this at the same time;
+//! 5. the source is marked as done, then the target's mark is removed.
+//!
+//! The mark of a target counts only while its source is marked as rotating to it and is not done. If the source has not
+//! reached step 3, the target's mark is overruled by writing the source's record once more: a delayed step 3 then finds
+//! the record changed and starts again. So if two clients are rotated to each other, one request finds the other's
+//! mark, or its own record changed. The target of an unfinished rotation cannot be rotated until its source is done or
+//! has rolled back.
+
+use std::sync::Arc;
+
+use futures::stream::{self, StreamExt as _};
+use postern_core::engine::{self, InternalError, TRIES};
+use postern_core::factor::security_key::keys_of;
+use postern_core::model::{
+    Client, ClientId, ClientOptions, Holder, IncomingRotation, OutgoingRotation, RotationTarget, SubjectId, Timestamp,
+    TransferState,
+};
+use postern_core::port::{Expect, Key, Revision, SideEffects};
+use postern_core::rules::limits;
+use postern_core::rules::throttle::Policy;
+
+use super::error::{Answer, ClientRefusal, UseCaseError};
+use super::records::{Caller, ClientSlot, UserKind, credential_index, delete_all};
+use super::user::{User, is_confirmed};
+use crate::backend::Backend;
+
+/// How many users are moved at the same time.
+const CONCURRENCY: usize = 32;
+
+/// How long one request moves users. The next request moves the rest.
+const MAX_SECS: u64 = 50;
+
+/// How many failed attempts are copied with a user. After this many, the back-off has reached its maximum.
+const MAX_COPIED_FAILURES: u32 = 60;
+
+const NO_BACK_OFF: Policy = Policy { free_attempts: u32::MAX, ..limits::SUBJECT };
+
+/// How many users one request has moved, and how many are left.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Rotation {
+    pub totp_complete: u64,
+    pub totp_incomplete: u64,
+    pub keys_complete: u64,
+    pub keys_incomplete: u64,
+}
+
+impl Rotation {
+    pub(super) const fn is_complete(&self) -> bool {
+        self.totp_incomplete == 0 && self.keys_incomplete == 0
+    }
+}
+
+enum NextStep {
+    MoveUsers,
+    Done,
+    /// The source was being rotated to a target that was disabled.
+    RollBack,
+}
+
+/// Begins or resumes a rotation.
+pub(super) async fn rotate(from: &Caller, to: &Caller) -> Answer<Rotation> {
+    let (started_at, mut rolled_back) = (from.now(), None);
+    for _ in 0..TRIES {
+        match begin(from, to, rolled_back).await? {
+            // No user was added since, because the old API key is accepted for nothing else.
+            NextStep::Done => return Ok(Rotation::default()),
+            NextStep::MoveUsers => {
+                let rotation = Transfer { from, to, is_rollback: false }.move_all(started_at).await?;
+                if rotation.is_complete() {
+                    finish(from, to).await?;
+                }
+                return Ok(rotation);
+            }
+            NextStep::RollBack => match roll_back(from, started_at).await? {
+                (target, rotation) if rotation.is_complete() => rolled_back = Some(target),
+                (_, rotation) => return Ok(rotation),
+            },
+        }
+    }
+    Err(InternalError::Contended.into())
+}
+
+/// Does steps 1 to 3, as far as necessary. `rolled_back` is a disabled target from which all users were moved back.
+async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Answer<NextStep> {
+    let backend = from.backend();
+    for _ in 0..TRIES {
+        let (mut source, revision) = from.slot.load().await?.ok_or(ClientRefusal::NoClient)?;
+        if let Some(done) = source.rotated.as_ref().filter(|rotated| rotated.done_at.is_some()) {
+            if done.to != to.client.id {
+                return Err(ClientRefusal::RotatedElsewhere.into());
+            }
+            remove_mark(to, |mark| mark.from == source.id).await?;
+            return Ok(NextStep::Done);
+        }
+        let has_begun = source.is_rotating_to(to.client.id);
+        if source.disabled_at.is_some() && !has_begun {
+            return Err(ClientRefusal::NoClient.into());
+        }
+        if !ensure_not_target(backend, &source).await? {
+            continue;
+        }
+        let target = to.slot.load().await?.filter(|(target, _)| target.disabled_at.is_none());
+        let (mut target, target_revision) = target.ok_or(ClientRefusal::NoClient)?;
+        if target.rotated.is_some() {
+            return Err(ClientRefusal::RotatedElsewhere.into());
+        }
+        let is_marked = target.incoming.as_ref().is_some_and(|mark| mark.from == source.id);
+        if !is_marked && !ensure_not_target(backend, &target).await? {
+            continue;
+        }
+        if let Some(other) = source.rotated.as_ref().filter(|other| !has_begun && rolled_back != Some(other.to)) {
+            let other = other.target.as_ref().ok_or(ClientRefusal::RotatedElsewhere)?;
+            let other = ClientSlot::new(backend, other.key.as_str()).load().await?;
+            let is_disabled = other.is_none_or(|(client, _)| client.disabled_at.is_some());
+            return if is_disabled { Ok(NextStep::RollBack) } else { Err(ClientRefusal::RotatedElsewhere.into()) };
+        }
+        if has_begun && is_marked {
+            return Ok(NextStep::MoveUsers);
+        }
+
+        // Written even if the mark exists, so that a request that is about to overrule it finds the record changed.
+        target.incoming =
+            Some(IncomingRotation { from: source.id, key: source.key.clone(), keys: to.wrap_keys(from)? });
+        if target.options == ClientOptions::default() {
+            target.options = source.options;
+        }
+        if !to.slot.write(&target, Expect::Revision(target_revision)).await? {
+            continue;
+        }
+        let target = Some(RotationTarget { key: target.key, keys: from.wrap_keys(to)?, given_up: false });
+        source.rotated = Some(OutgoingRotation { to: to.client.id, begun_at: from.now(), done_at: None, target });
+        source.incoming = None;
+        if from.slot.write(&source, Expect::Revision(revision)).await? {
+            return Ok(NextStep::MoveUsers);
+        }
+    }
+    Err(InternalError::Contended.into())
+}
+
+/// Deletes what else belongs to the old secret, and does step 5.
+async fn finish(from: &Caller, to: &Caller) -> Answer<()> {
+    delete_all(from.backend(), &credential_index(&from.client)).await?;
+    from.slot.reset_usage().await?;
+    let mark_done = |client: &mut Client| {
+        let rotated = client.rotated.as_mut().filter(|rotated| rotated.to == to.client.id);
+        let rotated = rotated.ok_or(ClientRefusal::RotatedElsewhere)?;
+        rotated.done_at.get_or_insert(from.now());
+        rotated.target = None;
+        Ok(())
+    };
+    from.slot.update(mark_done).await?.ok_or(ClientRefusal::NoClient)?;
+    Ok(remove_mark(to, |mark| mark.from == from.client.id).await?)
+}
+
+async fn remove_mark(target: &Caller, matches: impl Fn(&IncomingRotation) -> bool) -> Result<(), InternalError> {
+    for _ in 0..TRIES {
+        let Some((mut client, revision)) = target.slot.load().await? else { return Ok(()) };
+        let is_marked = client.incoming.take_if(|mark| matches(mark)).is_some();
+        if !is_marked || target.slot.write(&client, Expect::Revision(revision)).await? {
+            return Ok(());
+        }
+    }
+    Err(InternalError::Contended)
+}
+
+/// Refuses the target of an unfinished rotation, and prevents a rotation to it that has not reached step 3. Returns
+/// `false` if another request wrote first: the client must then be loaded again.
+pub(super) async fn ensure_not_target(backend: &Arc<Backend>, client: &Client) -> Answer<bool> {
+    let Some(mark) = &client.incoming else { return Ok(true) };
+    let slot = ClientSlot::new(backend, mark.key.as_str());
+    match slot.load().await? {
+        Some((source, _)) if source.is_rotating_to(client.id) => Err(ClientRefusal::RotationUnfinished.into()),
+        Some((source, revision)) if source.rotated.is_none() => {
+            Ok(slot.write(&source, Expect::Revision(revision)).await?)
+        }
+        _ => Ok(true),
+    }
+}
+
+/// Moves all users of a disabled target back, including those who were added there. First gives the target up, so that
+/// no more users are moved there. Returns the target's id, and how many users are left there.
+async fn roll_back(source: &Caller, started_at: Timestamp) -> Answer<(ClientId, Rotation)> {
+    let give_up = |client: &mut Client| match &mut client.rotated {
+        Some(OutgoingRotation { to, done_at: None, target: Some(target), .. }) => {
+            target.given_up = true;
+            Ok((*to, target.clone()))
+        }
+        _ => Err(ClientRefusal::RotatedElsewhere),
+    };
+    let (id, target) = source.slot.update(give_up).await?.ok_or(ClientRefusal::NoClient)?;
+    for kind in UserKind::ALL {
+        for slot in source.user_slots(kind).await? {
+            // A request that is about to delete this user finds the record changed.
+            set_frozen(&User::in_slot(source, kind, &slot), false).await?;
+        }
+    }
+    let slot = ClientSlot::new(source.backend(), target.key.as_str());
+    let Some((client, _)) = slot.load().await? else { return Ok((id, Rotation::default())) };
+    let target = source.unwrap_keys(slot, client, &target.keys)?;
+    let rotation = Transfer { from: &target, to: source, is_rollback: true }.move_all(started_at).await?;
+    if rotation.is_complete() {
+        target.slot.reset_usage().await?;
+    }
+    Ok((id, Rotation { totp_complete: 0, keys_complete: 0, ..rotation }))
+}
+
+impl Caller {
+    /// Encrypts the keys of another client, bound to the ids of both.
+    fn wrap_keys(&self, other: &Self) -> Result<Vec<u8>, InternalError> {
+        self.records.seal(&Key::new(self.client.id, format_args!("rotation/{}", other.client.id)), &other.keys)
+    }
+
+    fn unwrap_keys(&self, slot: ClientSlot, other: Client, wrapped: &[u8]) -> Result<Self, InternalError> {
+        let keys = self.records.open(&Key::new(self.client.id, format_args!("rotation/{}", other.id)), wrapped)?;
+        Ok(Self::new(&self.factors, slot, other, keys, self.network))
+    }
+
+    /// Sets `source` if a rotation to this client is unfinished. Removes a stale mark, which contains the old keys.
+    pub(super) async fn load_source(&mut self) -> Result<(), InternalError> {
+        let Some(mark) = &self.client.incoming else { return Ok(()) };
+        let slot = ClientSlot::new(self.backend(), mark.key.as_str());
+        match slot.load().await? {
+            Some((source, _)) if source.is_rotating_to(self.client.id) => {
+                self.source = Some(Box::new(self.unwrap_keys(slot, source, &mark.keys)?));
+            }
+            // A request may be about to do step 3.
+            Some((source, _)) if source.rotated.is_none() => {}
+            _ => remove_mark(self, |current| current == mark).await?,
+        }
+        Ok(())
+    }
+
+    /// Returns a user, after moving the record here if it is still with the source of a rotation.
+    pub(super) async fn user(&self, kind: UserKind, id: &SubjectId) -> Answer<User<'_>> {
+        if let Some(from) = &self.source {
+            let transfer = Transfer { from, to: self, is_rollback: false };
+            // A refusal means that this client was disabled after it was authenticated, and the source has rolled back.
+            let moved = transfer.move_user(&User::new(from, kind, id)).await;
+            moved.map_err(|error| error.map_refusal(|_| ClientRefusal::NoClient))?;
+        }
+        Ok(User::new(self, kind, id))
+    }
+}
+
+/// Step 4, or its reverse.
+struct Transfer<'a> {
+    from: &'a Caller,
+    to: &'a Caller,
+    is_rollback: bool,
+}
+
+impl Transfer<'_> {
+    async fn move_all(&self, started_at: Timestamp) -> Answer<Rotation> {
+        let (totp_complete, totp_incomplete) = self.move_kind(UserKind::Totp, started_at).await?;
+        let (keys_complete, keys_incomplete) = self.move_kind(UserKind::SecurityKeys, started_at).await?;
+        Ok(Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete })
+    }
+
+    /// Returns how many users were moved, and how many are left because of the time limit or an error.
+    async fn move_kind(&self, kind: UserKind, started_at: Timestamp) -> Answer<(u64, u64)> {
+        let slots = self.from.user_slots(kind).await?;
+        let moves = slots.into_iter().map(|slot| async move {
+            if started_at.secs_until(self.from.now()) >= MAX_SECS {
+                return false;
+            }
+            let moved = self.move_user(&User::in_slot(self.from, kind, &slot)).await;
+            if let Err(UseCaseError::InternalError(error)) = &moved {
+                tracing::warn!(client = %self.from.client.id, %error, "client rotation: a record was not moved");
+            }
+            moved.is_ok()
+        });
+        let results: Vec<bool> = stream::iter(moves).buffer_unordered(CONCURRENCY).collect().await;
+        let moved = results.iter().filter(|is_moved| **is_moved).count() as u64;
+        Ok((moved, results.len() as u64 - moved))
+    }
+
+    async fn move_user(&self, old: &User<'_>) -> Answer<()> {
+        let (now, store) = (self.from.now(), &self.from.records.store);
+        let Some((mut holder, revision)) = set_frozen(old, true).await? else { return Ok(()) };
+        // A rollback unfreezes all users. If this one was frozen after that, it stays frozen.
+        let (source, target) = if self.is_rollback { (self.to, self.from) } else { (self.from, self.to) };
+        if !source.slot.load().await?.is_some_and(|(source, _)| source.rotates(target.client.id, self.is_rollback)) {
+            return Err(ClientRefusal::RotatedElsewhere.into());
+        }
+        let Some(subject) = &mut holder.subject else { return Ok(()) };
+        subject.transfer = None;
+        let new = User::new(self.to, old.kind, &subject.id);
+
+        // An existing record was copied by an interrupted request and may have changed since, so it is kept. In a
+        // rollback it is the original that an interrupted request left behind, and is overwritten.
+        let existing = store.load(&new.key, now).await?.map(|record| record.revision);
+        if existing.is_none() {
+            copy_attempts(old, &new).await?;
+        }
+        let expect = existing.filter(|_| self.is_rollback).map_or(Expect::Absent, Expect::Revision);
+        let is_written = engine::write_holder(&new, &holder, expect, SideEffects::default(), now).await?.is_some();
+        if self.is_rollback && !is_written {
+            return Err(InternalError::Contended.into());
+        }
+        for credential in keys_of(&holder)? {
+            new.move_credential(self.from, &credential).await?;
+        }
+        if is_written && is_confirmed(&holder) && !self.is_rollback {
+            self.to.slot.add_usage(old.kind.counter(), 1).await?;
+        }
+
+        // Another request may have deleted the record. If it still exists, a rollback has unfrozen it.
+        let is_deleted = store.delete(&old.key, Expect::Revision(revision), now).await?;
+        if !is_deleted && store.load(&old.key, now).await?.is_some() {
+            return Err(InternalError::Contended.into());
+        }
+        store.reset_attempts(&old.attempts()).await?;
+        Ok(())
+    }
+}
+
+/// Forbids or allows changes of a user. Returns the record, or `None` if it is missing or a tombstone.
+async fn set_frozen(user: &User<'_>, is_frozen: bool) -> Result<Option<(Holder, Revision)>, InternalError> {
+    let (state, now) = (is_frozen.then_some(TransferState::Leaving), user.caller.now());
+    for _ in 0..TRIES {
+        let found = user.caller.records.load::<Holder>(&user.key, now).await?;
+        let Some((mut holder, revision)) = found else { return Ok(None) };
+        match holder.subject.as_mut().map(|subject| &mut subject.transfer) {
+            None | Some(Some(TransferState::Removed)) => return Ok(None),
+            Some(current) if *current == state => return Ok(Some((holder, revision))),
+            Some(current) => current.clone_from(&state),
+        }
+        let expect = Expect::Revision(revision);
+        if let Some(revision) = engine::write_holder(user, &holder, expect, SideEffects::default(), now).await? {
+            return Ok(Some((holder, revision)));
+        }
+    }
+    Err(InternalError::Contended)
+}
+
+/// Copies the count of failed attempts, so that a rotation does not grant new ones.
+async fn copy_attempts(from: &User<'_>, to: &User<'_>) -> Result<(), InternalError> {
+    let (now, store) = (from.caller.now(), &from.caller.records.store);
+    let failures = store.throttle_state(&from.attempts(), now).await?.failures.min(MAX_COPIED_FAILURES);
+    let copied = if failures > 0 { store.throttle_state(&to.attempts(), now).await?.failures } else { 0 };
+    for failure in copied + 1..=failures {
+        let policy = if failure == failures { limits::SUBJECT } else { NO_BACK_OFF };
+        store.attempt(&to.attempts(), &policy, &to.key, now).await?;
+    }
+    Ok(())
+}

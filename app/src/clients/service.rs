@@ -1,0 +1,500 @@
+//! The life cycle of API keys: request, activation, authentication, rotation, disabling and deletion.
+//!
+//! A person may close the page with the secret too early, so pages can show further secrets for an API key. The first
+//! one that is saved or used becomes the only valid one.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::{InternalError, TRIES};
+use postern_core::factor::email_code;
+use postern_core::model::{
+    Activation, ApiKey, ApiSecret, Client, ClientId, ClientOptions, MailAddress, Network, Refusal, Secret,
+    SessionHandle, Timestamp, Usage, Visit,
+};
+use postern_core::port::{Count, Expect, Key, Lane, Revision, Scope, SideEffects, Window};
+use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, MAX_API_KEYS};
+use postern_core::rules::step_up;
+use serde::{Deserialize, Serialize};
+use subtle::ConstantTimeEq as _;
+
+use super::error::{Answer, ClientRefusal, UseCaseError};
+use super::records::{CLIENT, Caller, ClientSlot, DerivedKeys, UserKind, credential_index, delete_all, verifier};
+use super::rotation::{self, Rotation};
+use crate::admin::ShownAddress;
+use crate::backend::Backend;
+use crate::email::EmailQueue;
+use crate::holders::{Holders, VisitState};
+use crate::letter::{self, Envelope};
+
+/// Limits API keys that one network requests for one address.
+const REQUEST_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
+
+/// How often the last use of a client is written at most.
+const LAST_USE_INTERVAL: Duration = Duration::from_mins(1);
+
+/// How many secrets pages show for one API key.
+const MAX_UNSAVED_SECRETS: usize = 5;
+
+/// Manages and authenticates API keys.
+#[derive(Clone)]
+pub struct Clients {
+    pub(super) backend: Arc<Backend>,
+    pub(super) holders: Holders,
+    emails: EmailQueue,
+    gateway_key: Option<Arc<Secret<String>>>,
+}
+
+/// An API key and its secret, unverified.
+#[derive(Clone, Copy)]
+pub struct Pair<'a> {
+    pub key: &'a str,
+    pub secret: &'a str,
+}
+
+/// An API secret that is shown on a page.
+#[derive(Debug)]
+pub struct ShownSecret {
+    pub secret: ApiSecret,
+    /// Identifies the secret without revealing it.
+    pub fingerprint: String,
+}
+
+/// A client as its owner sees it.
+#[derive(Clone, Debug)]
+pub struct OwnedClient {
+    pub client: Client,
+    pub usage: Usage,
+    /// How many users are throttled after 50 wrong codes or more.
+    pub waiting: usize,
+}
+
+/// A client as an operator sees it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ClientLine {
+    pub key: String,
+    #[serde(flatten)]
+    pub address: ShownAddress,
+    pub state: String,
+    pub asked_at: String,
+    pub activated_at: Option<String>,
+    pub last_used_at: Option<String>,
+    pub totp: u64,
+    pub webauthn: u64,
+    pub failures: u64,
+}
+
+impl Clients {
+    pub fn new(holders: Holders, emails: EmailQueue) -> Self {
+        Self { backend: Arc::clone(&holders.backend), holders, emails, gateway_key: None }
+    }
+
+    /// Requires this key, if there is one, to request and activate API keys.
+    #[must_use]
+    pub fn behind(self, gateway_key: Option<Secret<String>>) -> Self {
+        Self { gateway_key: gateway_key.map(Arc::new), ..self }
+    }
+
+    /// Compares in constant time. Without a gateway, anybody may request API keys.
+    pub(crate) fn check_gateway_key(&self, key: &str) -> Result<(), ClientRefusal> {
+        let matches = |expected: &Secret<String>| expected.expose().as_bytes().ct_eq(key.as_bytes()).into();
+        if self.gateway_key.as_deref().is_none_or(matches) { Ok(()) } else { Err(ClientRefusal::NotTheGateway) }
+    }
+
+    pub(super) fn slot(&self, api_key: &str) -> ClientSlot {
+        ClientSlot::new(&self.backend, api_key)
+    }
+
+    /// Emails a new API key. `session` is the browser session that requested it, if any.
+    ///
+    /// # Errors
+    ///
+    /// `NotAnAddress`, or `SendTooSoon` and `TooManySends` for the rate limits of emails.
+    pub async fn request_key(&self, network: Network, address: &str, session: Option<SessionHandle>) -> Answer<()> {
+        let to: MailAddress = address.parse().map_err(Refusal::from)?;
+        let client = self.create_key(network, &to).await?;
+        let envelope =
+            Envelope { to, written_at: client.asked_at, lasts: API_KEY_ACTIVATION_PERIOD, asked_by: session };
+        self.emails.enqueue(Lane::Urgent, &letter::api_key(self.emails.sender(), envelope, &client.key)).await?;
+        Ok(())
+    }
+
+    /// Creates an API key that expires unless it is activated. Counts against the rate limits of emails.
+    pub(super) async fn create_key(&self, network: Network, address: &MailAddress) -> Answer<Client> {
+        let now = self.backend.now();
+        let requests = Key::new(self.emails.address_and_network_slot(address, network), "key-pause");
+        if let Count::Over(until) = self.backend.store.count(&requests, &REQUEST_LIMIT, now).await? {
+            return Err(Refusal::SendTooSoon { until }.into());
+        }
+        self.emails.count_send(address, network, now).await?;
+        let mut key = [0; 20];
+        self.backend.entropy.fill(&mut key);
+        let client = Client::new(self.backend.entropy.id(), key.into(), address.clone(), now);
+        self.slot(client.key.as_str()).write(&client, Expect::Absent).await?;
+        tracing::info!(target: "postern::auth", client = %client.id, result = "key asked", %network, "client");
+        Ok(client)
+    }
+
+    /// Activates an API key and returns its secret, which is never shown again.
+    ///
+    /// # Errors
+    ///
+    /// `NoApiKey` unless the key was sent to this address, `AlreadyActivated` or `TooManyApiKeys`.
+    pub async fn activate(&self, network: Network, address: &str, key: &str) -> Answer<ApiSecret> {
+        self.create_secret(network, &address.parse().map_err(Refusal::from)?, key, false).await
+    }
+
+    /// Activates an API key if necessary, and returns a secret for a page.
+    ///
+    /// # Errors
+    ///
+    /// As [`activate`](Self::activate), with `AlreadyActivated` once a secret was saved or used, or five were shown.
+    pub async fn show_secret(&self, network: Network, owner: &MailAddress, key: &str) -> Answer<ShownSecret> {
+        let secret = self.create_secret(network, owner, key, true).await?;
+        Ok(ShownSecret { fingerprint: BASE64URL_NOPAD.encode(&verifier(&secret)), secret })
+    }
+
+    async fn create_secret(
+        &self,
+        network: Network,
+        owner: &MailAddress,
+        key: &str,
+        on_page: bool,
+    ) -> Answer<ApiSecret> {
+        let slot = self.slot(key);
+        let Some((mut client, revision)) = slot.load().await?.filter(|(client, _)| client.is_owned_by(owner)) else {
+            return self.refuse(network, key, ClientRefusal::NoApiKey).await;
+        };
+        if client.activated.is_some() && !(on_page && (1..MAX_UNSAVED_SECRETS).contains(&client.unsaved_secrets())) {
+            return self.refuse(network, key, ClientRefusal::AlreadyActivated).await;
+        }
+        self.add_to_owner(&client).await?;
+        let mut bytes = [0; 32];
+        self.backend.entropy.fill(&mut bytes);
+        let secret = ApiSecret::new(Secret::new(bytes));
+        let (at, verifier) = (self.backend.now(), verifier(&secret));
+        let activation = client.activated.get_or_insert(Activation { at, verifier, unsaved: Vec::new() });
+        activation.verifier = verifier;
+        activation.unsaved.extend(on_page.then_some(verifier));
+        if !slot.write(&client, Expect::Revision(revision)).await? {
+            return self.refuse(network, key, ClientRefusal::AlreadyActivated).await;
+        }
+        tracing::info!(target: "postern::auth", client = %client.id, result = "activated", %network, "client");
+        Ok(secret)
+    }
+
+    /// Records that the owner saved a secret, and revokes the others.
+    ///
+    /// # Errors
+    ///
+    /// `NoApiKey` unless the key is the owner's, or `SecretReplaced` if another secret was saved or used first.
+    pub async fn confirm_saved(&self, owner: &MailAddress, key: &str, fingerprint: &str) -> Answer<()> {
+        let slot = self.slot(key);
+        slot.load().await?.filter(|(client, _)| client.is_owned_by(owner)).ok_or(ClientRefusal::NoApiKey)?;
+        let verifier = BASE64URL_NOPAD.decode(fingerprint.as_bytes()).ok().and_then(|bytes| bytes.try_into().ok());
+        revoke_other_secrets(&slot, &verifier.ok_or(ClientRefusal::SecretReplaced)?).await
+    }
+
+    /// Authenticates a client.
+    ///
+    /// # Errors
+    ///
+    /// `NoClient` if the key or secret is wrong or the client is not active, or `TooManyRefusals` after many of those.
+    pub async fn authenticate(&self, network: Network, key: &str, secret: &str) -> Answer<Caller> {
+        let verified = self.verify_enabled(network, Pair { key, secret }).await?;
+        let Some((mut caller, revision)) = verified.filter(|(caller, _)| caller.client.rotated.is_none()) else {
+            return self.refuse(network, key, ClientRefusal::NoClient).await;
+        };
+        let now = self.backend.now();
+        if caller.client.last_used_at.is_none_or(|last| now >= last + LAST_USE_INTERVAL) {
+            caller.client.last_used_at = Some(now);
+            // On a conflict, another request has recorded the use.
+            caller.slot.write(&caller.client, Expect::Revision(revision)).await?;
+        }
+        caller.load_source().await?;
+        Ok(caller)
+    }
+
+    pub(super) async fn verify_enabled(&self, network: Network, pair: Pair<'_>) -> Answer<Option<(Caller, Revision)>> {
+        Ok(self.verify(network, pair).await?.filter(|(caller, _)| caller.client.disabled_at.is_none()))
+    }
+
+    /// Returns the client if the secret is correct, even a disabled one. Takes as long if there is no such client.
+    async fn verify(&self, network: Network, pair: Pair<'_>) -> Answer<Option<(Caller, Revision)>> {
+        let slot = self.slot(pair.key.parse().as_ref().map_or("", ApiKey::as_str));
+        let mut found = slot.load().await?;
+        let secret = pair.secret.parse().unwrap_or_else(|_| ApiSecret::new(Secret::new([0; 32])));
+        let verifier = verifier(&secret);
+        let activation = found.as_ref().and_then(|(client, _)| client.activated.as_ref());
+        let Some(activation) = activation.filter(|activation| activation.accepts(&verifier)) else { return Ok(None) };
+        // Users are encrypted with this secret from now on.
+        if !activation.unsaved.is_empty() {
+            match revoke_other_secrets(&slot, &verifier).await {
+                Err(UseCaseError::Refused(_)) => return Ok(None),
+                revoked => revoked?,
+            }
+            found = slot.load().await?;
+        }
+        let keys = DerivedKeys::new(&secret);
+        Ok(found.map(|(client, revision)| (Caller::new(&self.holders.factors, slot, client, keys, network), revision)))
+    }
+
+    /// Counts a refusal and returns it, or [`ClientRefusal::TooManyRefusals`].
+    async fn refuse<T>(&self, network: Network, api_key: &str, refusal: ClientRefusal) -> Answer<T> {
+        let count = self.backend.count_refusal(network, "client-refusals", api_key, self.backend.now()).await?;
+        if let Count::Over(until) = count {
+            return Err(ClientRefusal::TooManyRefusals { until }.into());
+        }
+        tracing::info!(target: "postern::auth", result = "refused", problem = refusal.code(), %network, "client");
+        Err(refusal.into())
+    }
+
+    /// Moves the users of `old` to `new`. After the first request, `old` is accepted only to finish this rotation, even
+    /// if it is disabled, and `new` also finds users who have not been moved yet.
+    ///
+    /// # Errors
+    ///
+    /// `NoClient` if a pair is wrong; `RotatedElsewhere` or `RotationUnfinished` if one is part of another rotation.
+    pub async fn rotate(&self, network: Network, old: Pair<'_>, new: Pair<'_>) -> Answer<Rotation> {
+        let (from, to) = match (self.verify(network, old).await?, self.verify_enabled(network, new).await?) {
+            (None, _) => return self.refuse(network, old.key, ClientRefusal::NoClient).await,
+            (_, None) => return self.refuse(network, new.key, ClientRefusal::NoClient).await,
+            (Some((from, _)), Some((to, _))) => (from, to),
+        };
+        if from.client.disabled_at.is_some() && !from.client.is_rotating_to(to.client.id) {
+            return self.refuse(network, old.key, ClientRefusal::NoClient).await;
+        }
+        if from.client.id == to.client.id {
+            return Err(ClientRefusal::RotatedElsewhere.into());
+        }
+        let rotation = rotation::rotate(&from, &to).await?;
+        let (client, to) = (from.client.id, to.client.id);
+        let moved = rotation.totp_complete + rotation.keys_complete;
+        let left = rotation.totp_incomplete + rotation.keys_incomplete;
+        tracing::info!(target: "postern::auth", %client, %to, result = "rotated", moved, left, %network, "client");
+        Ok(rotation)
+    }
+
+    /// Returns the verified address whose API keys a session manages. If the address has an account, only sessions of
+    /// the account may: otherwise an email code would bypass its second factor.
+    pub(crate) async fn owner(&self, state: &VisitState) -> Answer<MailAddress> {
+        if state.must_enrol {
+            return Err(Refusal::SecondFactorNeeded.into());
+        }
+        let address = state.address()?.ok_or(ClientRefusal::AddressNotProved)?;
+        if state.account().is_none() && self.holders.index.has_account(&address, state.now).await? {
+            return Err(ClientRefusal::AddressHasAccount.into());
+        }
+        Ok(address)
+    }
+
+    /// Returns the activated clients of an address, oldest first.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn list_owned(&self, owner: &MailAddress) -> Result<Vec<OwnedClient>, InternalError> {
+        let mut owned = Vec::new();
+        for client in self.load_owned(owner).await? {
+            let slot = self.slot(client.key.as_str());
+            owned.push(OwnedClient { client, usage: slot.usage().await?, waiting: slot.throttled().await?.len() });
+        }
+        Ok(owned)
+    }
+
+    pub(crate) async fn find_owned(&self, owner: &MailAddress, id: &str) -> Answer<Client> {
+        let id: ClientId = id.parse().map_err(|_| ClientRefusal::NoApiKey)?;
+        Ok(self.load_owned(owner).await?.into_iter().find(|client| client.id == id).ok_or(ClientRefusal::NoApiKey)?)
+    }
+
+    pub(crate) async fn change_options(
+        &self,
+        key: &ApiKey,
+        change: impl Fn(&mut ClientOptions),
+    ) -> Answer<ClientOptions> {
+        let change = move |client: &mut Client| {
+            change(&mut client.options);
+            Ok(client.options)
+        };
+        Ok(self.slot(key.as_str()).update(change).await?.ok_or(ClientRefusal::NoApiKey)?)
+    }
+
+    /// An account session follows the step-up rules; a visitor must have verified the address within 10 minutes.
+    pub(crate) fn check_may_disable(&self, visit: &Visit, state: &VisitState) -> Answer<()> {
+        if visit.is_signed_in() {
+            return Ok(self.holders.check_may_manage(visit, state)?);
+        }
+        match state.only(&email_code::KIND).and_then(|record| state.proved_at(record.id)) {
+            Some(at) if state.now <= at + step_up::FRESH => Ok(()),
+            _ => Err(ClientRefusal::AddressNotProved.into()),
+        }
+    }
+
+    pub(crate) async fn disable_owned(&self, visit: &Visit, id: &str) -> Answer<()> {
+        // A malformed id should not cause a step-up.
+        id.parse::<ClientId>().map_err(|_| ClientRefusal::NoApiKey)?;
+        let state = self.holders.load_visit_state(visit).await?;
+        let owner = self.owner(&state).await?;
+        self.check_may_disable(visit, &state)?;
+        self.disable(self.find_owned(&owner, id).await?.key.as_str(), &visit.network.to_string()).await
+    }
+
+    /// Disables a client for anybody who has its secret.
+    ///
+    /// # Errors
+    ///
+    /// `NoClient` if the key or secret is wrong, or `TooManyRefusals` after many of those.
+    pub async fn disable_by_secret(&self, network: Network, key: &str, secret: &str) -> Answer<()> {
+        match self.verify_enabled(network, Pair { key, secret }).await? {
+            Some((caller, _)) => self.disable(caller.client.key.as_str(), &network.to_string()).await,
+            None => self.refuse(network, key, ClientRefusal::NoClient).await,
+        }
+    }
+
+    /// Disables any client.
+    ///
+    /// # Errors
+    ///
+    /// `NoApiKey` if there is none with this key.
+    pub async fn disable_for_operator(&self, key: &str) -> Answer<()> {
+        self.disable(key, "operator").await
+    }
+
+    async fn disable(&self, key: &str, by: &str) -> Answer<()> {
+        let disable = |client: &mut Client| {
+            client.disabled_at.get_or_insert(self.backend.now());
+            Ok(client.id)
+        };
+        let client = self.slot(key).update(disable).await?.ok_or(ClientRefusal::NoApiKey)?;
+        tracing::info!(target: "postern::auth", %client, result = "disabled", by, "client");
+        Ok(())
+    }
+
+    /// Deletes a client with its users. It is disabled first and deleted last, so an interrupted call can be repeated.
+    ///
+    /// # Errors
+    ///
+    /// `NoApiKey`, or `RotationUnfinished` for the target of a rotation, whose source would lose users.
+    pub async fn delete_for_operator(&self, key: &str) -> Answer<()> {
+        let slot = self.slot(key);
+        self.load_deletable(&slot).await?;
+        self.disable_for_operator(key).await?;
+        // A disabled client cannot become the target of a rotation, but it may have become one just before.
+        let client = self.load_deletable(&slot).await?;
+        for kind in UserKind::ALL {
+            delete_all(&self.backend, &kind.record_name(&client)).await?;
+        }
+        delete_all(&self.backend, &credential_index(&client)).await?;
+        self.remove_from_owner(&client).await?;
+        slot.reset_usage().await?;
+        self.backend.store.delete(&slot.key, Expect::Anything, self.backend.now()).await?;
+        tracing::info!(target: "postern::auth", client = %client.id, result = "deleted", by = "operator", "client");
+        Ok(())
+    }
+
+    async fn load_deletable(&self, slot: &ClientSlot) -> Answer<Client> {
+        for _ in 0..TRIES {
+            let (client, _) = slot.load().await?.ok_or(ClientRefusal::NoApiKey)?;
+            if rotation::ensure_not_target(&self.backend, &client).await? {
+                return Ok(client);
+            }
+        }
+        Err(InternalError::Contended.into())
+    }
+
+    /// Returns all clients, oldest first. Unreadable records are logged and skipped.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn list(&self) -> Result<Vec<ClientLine>, InternalError> {
+        let mut scan = self.backend.store.scan(Scope::Named(CLIENT.to_owned()), self.backend.now()).await?;
+        // A scan may return a client twice.
+        let mut clients = BTreeMap::new();
+        while let Some(values) = scan.next().await? {
+            for value in values {
+                let client = self.backend.records.open_scanned::<Client>(&value)?;
+                clients.extend(client.map(|client| ((client.asked_at, value.key), client)));
+            }
+        }
+        let mut lines = Vec::new();
+        for client in clients.into_values() {
+            let Usage { totp, keys, failures } = self.slot(client.key.as_str()).usage().await?;
+            lines.push(ClientLine {
+                key: client.key.to_string(),
+                address: (&client.address).into(),
+                state: client.state().name().to_owned(),
+                asked_at: client.asked_at.rfc3339(),
+                activated_at: client.activated.map(|activated| activated.at.rfc3339()),
+                last_used_at: client.last_used_at.map(Timestamp::rfc3339),
+                totp,
+                webauthn: keys,
+                failures,
+            });
+        }
+        Ok(lines)
+    }
+
+    /// Returns the key of an address's list of API keys. An entry counts only if its client has the same address.
+    fn owner_index(&self, owner: &MailAddress) -> Key {
+        Key::new(self.backend.lookup.name("address", &owner.lookup_form()), "clients")
+    }
+
+    async fn load_owned(&self, owner: &MailAddress) -> Result<Vec<Client>, InternalError> {
+        let keys = self.backend.records.load::<Vec<ApiKey>>(&self.owner_index(owner), self.backend.now()).await?;
+        let mut clients = Vec::new();
+        for key in keys.map(|(keys, _)| keys).unwrap_or_default() {
+            let found = InternalError::skip_unreadable(self.slot(key.as_str()).load().await)?;
+            clients.extend(found.map(|(client, _)| client).filter(|client| client.is_owned_by(owner)));
+        }
+        Ok(clients)
+    }
+
+    /// Adds a client to the list of its address, and prunes the expired ones.
+    pub(super) async fn add_to_owner(&self, client: &Client) -> Answer<()> {
+        let (index, now) = (self.owner_index(&client.address), self.backend.now());
+        let mut update = self.backend.records.update(&index, now);
+        loop {
+            let mut keys = Vec::new();
+            for key in update.load::<Vec<ApiKey>>().await?.unwrap_or_default() {
+                let stored = self.backend.store.load(&self.slot(key.as_str()).key, now).await?;
+                keys.extend(stored.map(|_| key));
+            }
+            if !keys.contains(&client.key) {
+                if keys.len() >= MAX_API_KEYS {
+                    return Err(ClientRefusal::TooManyApiKeys.into());
+                }
+                keys.push(client.key.clone());
+            }
+            if update.write(&keys, None, SideEffects::default()).await?.is_some() {
+                return Ok(());
+            }
+        }
+    }
+
+    async fn remove_from_owner(&self, client: &Client) -> Result<(), InternalError> {
+        let index = self.owner_index(&client.address);
+        let mut update = self.backend.records.update(&index, self.backend.now());
+        while let Some(mut keys) = update.load::<Vec<ApiKey>>().await? {
+            keys.retain(|key| *key != client.key);
+            let is_removed = match keys[..] {
+                [] => update.delete().await?,
+                _ => update.write(&keys, None, SideEffects::default()).await?.is_some(),
+            };
+            if is_removed {
+                break;
+            }
+        }
+        Ok(())
+    }
+}
+
+async fn revoke_other_secrets(slot: &ClientSlot, verifier: &[u8; 32]) -> Answer<()> {
+    let revoke = |client: &mut Client| {
+        let is_valid = client.activated.as_mut().is_some_and(|activation| activation.settle(verifier));
+        if is_valid { Ok(()) } else { Err(ClientRefusal::SecretReplaced) }
+    };
+    Ok(slot.update(revoke).await?.ok_or(ClientRefusal::NoApiKey)?)
+}

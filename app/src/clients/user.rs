@@ -1,0 +1,237 @@
+//! The record of a client's user (a *subject*), and the credential index.
+//!
+//! The index makes a security key unique among the users of a client (WebAuthn Level 3, 7.1.26). An entry is reserved
+//! before the user's record is written. After ten minutes it counts only if that record contains the credential.
+
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use postern_core::engine::{self, Committed, InternalError, Records, Update, VerificationContext, Verified};
+use postern_core::factor::Factors;
+use postern_core::factor::security_key::{AppId, State, keys_of};
+use postern_core::figures;
+use postern_core::model::{FactorRecord, Holder, Refusal, Subject, SubjectId, Timestamp, TransferState};
+use postern_core::port::{Expect, Key, Revision, SideEffects};
+use postern_core::rules::limits;
+use postern_core::rules::throttle::Policy;
+use serde::{Deserialize, Serialize};
+
+use super::error::{Answer, ClientRefusal};
+use super::records::{Caller, UserKind, credential_index};
+
+/// How long a user who is removed during a rotation leaves a tombstone. No request takes as long.
+const TOMBSTONE_TTL: Duration = Duration::from_mins(10);
+
+const RESERVATION_TTL: Duration = Duration::from_mins(10);
+
+/// Access to the record of a user, who need not exist.
+pub(super) struct User<'a> {
+    pub caller: &'a Caller,
+    pub kind: UserKind,
+    pub key: Key,
+}
+
+#[derive(Serialize, Deserialize)]
+struct IndexEntry {
+    /// The slot of the user's record.
+    slot: String,
+    reserved_at: Timestamp,
+}
+
+impl VerificationContext for User<'_> {
+    type Before = ();
+    type Passed = Verified;
+    type Refusal = ClientRefusal;
+
+    fn records(&self) -> &Records {
+        &self.caller.records
+    }
+
+    fn factors(&self) -> &Factors {
+        &self.caller.factors
+    }
+
+    fn place(&self) -> &Key {
+        &self.key
+    }
+
+    fn policy(&self, _now: Timestamp) -> Policy {
+        limits::SUBJECT
+    }
+
+    fn ends(&self, holder: &Holder, now: Timestamp) -> Option<Timestamp> {
+        (!is_confirmed(holder)).then_some(now + self.caller.client.options.enrolment_lifetime())
+    }
+
+    fn has_lapsed(&self, record: &FactorRecord, now: Timestamp) -> bool {
+        record.confirmed_at.is_none() && now >= record.added_at + self.caller.client.options.enrolment_lifetime()
+    }
+
+    fn admit(&self, holder: &Holder, _now: Timestamp) -> Result<(), ClientRefusal> {
+        match holder.transfer() {
+            Some(TransferState::Leaving) => Err(ClientRefusal::NoClient),
+            Some(TransferState::Removed) => Err(Refusal::NotEnrolled.into()),
+            None => Ok(()),
+        }
+    }
+
+    fn accept(&self, _: &mut Holder, (): (), verified: &Verified, _: Timestamp) -> Answer<Committed<Verified>> {
+        Ok(Committed { passed: verified.clone(), event: None })
+    }
+}
+
+pub(super) fn is_confirmed(holder: &Holder) -> bool {
+    holder.factors.iter().any(|factor| factor.confirmed_at.is_some())
+}
+
+impl<'a> User<'a> {
+    pub fn new(caller: &'a Caller, kind: UserKind, id: &SubjectId) -> Self {
+        Self::in_slot(caller, kind, &caller.index.name("subject", &id.to_string()))
+    }
+
+    pub fn in_slot(caller: &'a Caller, kind: UserKind, slot: &str) -> Self {
+        Self { caller, kind, key: Key::new(slot, kind.record_name(&caller.client)) }
+    }
+
+    /// Returns the key of the counter of failed attempts.
+    pub fn attempts(&self) -> Key {
+        engine::tries(&self.key, &self.kind.factor())
+    }
+
+    pub fn update(&self) -> Update<'_> {
+        self.records().update(&self.key, self.caller.now())
+    }
+
+    /// Loads the record. Refuses if it is missing, a tombstone, or being moved to another client.
+    pub async fn load(&self, update: &mut Update<'_>) -> Answer<Holder> {
+        let holder = update.load().await?.ok_or(Refusal::NotEnrolled)?;
+        self.admit(&holder, self.caller.now())?;
+        Ok(holder)
+    }
+
+    pub async fn security_keys(&self) -> Answer<Vec<State>> {
+        Ok(keys_of(&self.load(&mut self.update()).await?)?)
+    }
+
+    /// Writes the record. Returns `None` if it has changed since `update` loaded it.
+    pub async fn save(&self, update: &Update<'_>, holder: &Holder) -> Result<Option<Revision>, InternalError> {
+        update.write(holder, self.ends(holder, self.caller.now()), SideEffects::default()).await
+    }
+
+    /// Changes the record by compare-and-set.
+    pub async fn change<T>(&self, change: impl Fn(&mut Holder) -> Answer<T>) -> Answer<T> {
+        let mut update = self.update();
+        loop {
+            let mut holder = self.load(&mut update).await?;
+            let result = change(&mut holder)?;
+            if self.save(&update, &holder).await?.is_some() {
+                return Ok(result);
+            }
+        }
+    }
+
+    /// Creates the record; fails with [`InternalError::Contended`] if it exists. Refuses if a rotation has begun since
+    /// the caller was authenticated, because it may have listed the users already and would miss this one.
+    pub async fn create(&self, holder: &Holder) -> Answer<()> {
+        self.save(&self.update(), holder).await?.ok_or(InternalError::Contended)?;
+        let client = self.caller.slot.load().await?;
+        if client.is_none_or(|(client, _)| client.rotated.is_some() || client.disabled_at.is_some()) {
+            self.records().store.delete(&self.key, Expect::Anything, self.caller.now()).await?;
+            return Err(ClientRefusal::NoClient.into());
+        }
+        Ok(())
+    }
+
+    pub async fn remove(&self) -> Answer<()> {
+        let mut update = self.update();
+        loop {
+            let holder = self.load(&mut update).await?;
+            if self.try_remove(&update, &holder).await? {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Removes the user with attempts and index entries. Returns `false` if the record has changed since `update` loaded
+    /// it. During a rotation it leaves a tombstone, because another request may be about to copy the user here.
+    pub async fn try_remove(&self, update: &Update<'_>, holder: &Holder) -> Answer<bool> {
+        let is_removed = match (&self.caller.source, &holder.subject) {
+            (Some(_), Some(subject)) => {
+                let subject = Some(Subject { transfer: Some(TransferState::Removed), ..*subject });
+                let (tombstone, now) = (Holder { subject, ..Holder::default() }, self.caller.now());
+                update.write(&tombstone, Some(now + TOMBSTONE_TTL), SideEffects::default()).await?.is_some()
+            }
+            _ => update.delete().await?,
+        };
+        if is_removed {
+            figures::follow_up("reset attempts", self.records().store.reset_attempts(&self.attempts()).await);
+            self.release_credentials(&keys_of(holder)?).await;
+            if is_confirmed(holder) {
+                self.caller.slot.record_usage(self.kind.counter(), -1).await;
+            }
+        }
+        Ok(is_removed)
+    }
+
+    /// Reserves a credential. Refuses with [`Refusal::AlreadyEnrolled`] if another user of the client has it.
+    pub async fn reserve_credential(&self, credential: &State) -> Answer<()> {
+        let now = self.caller.now();
+        if let Some(source) = &self.caller.source
+            && let Some((entry, _)) = source.records.load(&index_key(source, credential), now).await?
+            && is_enrolled(source, &entry, credential).await?
+        {
+            return Err(Refusal::AlreadyEnrolled.into());
+        }
+        let key = index_key(self.caller, credential);
+        let mut update = self.records().update(&key, now);
+        loop {
+            if let Some(entry) = update.load::<IndexEntry>().await?.filter(|entry| entry.slot != self.key.slot())
+                && (now < entry.reserved_at + RESERVATION_TTL || is_enrolled(self.caller, &entry, credential).await?)
+            {
+                return Err(Refusal::AlreadyEnrolled.into());
+            }
+            let entry = IndexEntry { slot: self.key.slot().to_owned(), reserved_at: now };
+            if update.write(&entry, None, SideEffects::default()).await?.is_some() {
+                return Ok(());
+            }
+        }
+    }
+
+    /// Deletes the index entries of removed credentials. A failure is only logged, as stale entries do not count.
+    pub async fn release_credentials(&self, credentials: &[State]) {
+        for credential in credentials {
+            let key = index_key(self.caller, credential);
+            let mut update = self.records().update(&key, self.caller.now());
+            let released = match update.load::<IndexEntry>().await {
+                Ok(Some(entry)) if entry.slot == self.key.slot() => update.delete().await,
+                other => other.map(|_| false),
+            };
+            figures::follow_up("release credential", released);
+        }
+    }
+
+    /// Moves the index entry of a credential from another client to this user.
+    pub async fn move_credential(&self, from: &Caller, credential: &State) -> Result<(), InternalError> {
+        let (key, now) = (index_key(self.caller, credential), self.caller.now());
+        let entry = IndexEntry { slot: self.key.slot().to_owned(), reserved_at: now };
+        self.records().write(&key, Expect::Anything, &entry, None, SideEffects::default(), now).await?;
+        self.records().store.delete(&index_key(from, credential), Expect::Anything, now).await?;
+        Ok(())
+    }
+}
+
+/// A credential id is unique only within one relying party or U2F application.
+fn qualified_id(credential: &State) -> String {
+    let party = credential.app_id.as_ref().map_or(credential.rp_id.as_str(), AppId::as_str);
+    format!("{} {party}", BASE64URL_NOPAD.encode(&credential.credential_id))
+}
+
+fn index_key(caller: &Caller, credential: &State) -> Key {
+    Key::new(caller.index.name("credential", &qualified_id(credential)), credential_index(&caller.client))
+}
+
+/// Returns whether the user that an index entry names has the credential.
+async fn is_enrolled(caller: &Caller, entry: &IndexEntry, credential: &State) -> Result<bool, InternalError> {
+    let holder = User::in_slot(caller, UserKind::SecurityKeys, &entry.slot).update().load::<Holder>().await?;
+    Ok(keys_of(&holder.unwrap_or_default())?.iter().any(|key| qualified_id(key) == qualified_id(credential)))
+}
