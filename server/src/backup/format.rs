@@ -1,8 +1,8 @@
 //! The format of a backup:
 //!
-//! 1. a line `postern backup 1`
+//! 1. a line `postern backup 2`
 //! 2. a line of JSON: the [`Header`]
-//! 3. chunks: a length (4 bytes, big-endian) and as many bytes of MessagePack, a list of [`Item`]s
+//! 3. chunks: a length (4 bytes, big-endian) and as many bytes of MessagePack, a list of [`StoredValue`]s
 //! 4. the length 0
 //! 5. a length and as many bytes: the SHA-256 hash of all bytes before, sealed with the master key. It shows that nothing
 //!    is missing or was changed.
@@ -14,13 +14,11 @@ use std::io::{self, BufRead, BufReader, Read as _};
 use std::path::Path;
 
 use postern_core::model::Timestamp;
-use postern_core::port::{Content, Key, LoadedRecord, Revision, StoredValue};
-use postern_core::rules::throttle::ThrottleState;
+use postern_core::port::StoredValue;
 use serde::{Deserialize, Serialize};
-use serde_bytes::ByteBuf;
 use sha2::{Digest as _, Sha256};
 
-const FIRST_LINE: &[u8] = b"postern backup 1\n";
+const FIRST_LINE: &[u8] = b"postern backup 2\n";
 
 /// The maximum length of the header, in bytes.
 const LONGEST_HEADER: u64 = 4_096;
@@ -39,61 +37,9 @@ pub struct Header {
     /// The identity of the store.
     pub identity: String,
     /// The number of the last change in it, if a journal can continue it.
-    #[serde(default)]
     pub position: Option<u64>,
     /// Whether `postern backup --move` made it.
-    #[serde(default)]
     pub is_move: bool,
-}
-
-/// A value of the store. Times are in milliseconds since 1970.
-#[derive(Serialize, Deserialize)]
-struct Item {
-    slot: String,
-    name: String,
-    content: ItemContent,
-}
-
-#[derive(Serialize, Deserialize)]
-enum ItemContent {
-    Record { value: ByteBuf, ends: Option<Timestamp> },
-    Attempts { failures: u32, not_before: Timestamp, forgotten: Timestamp },
-    Log { newest_first: Vec<ByteBuf>, ends: Option<Timestamp> },
-    Sum(u64),
-}
-
-impl From<StoredValue> for Item {
-    fn from(StoredValue { key, content }: StoredValue) -> Self {
-        let content = match content {
-            Content::Record(record, ends) => ItemContent::Record { value: record.value.into(), ends },
-            Content::Attempts(state, forgotten) => {
-                ItemContent::Attempts { failures: state.failures, not_before: state.not_before, forgotten }
-            }
-            Content::Log(entries, ends) => {
-                ItemContent::Log { newest_first: entries.into_iter().map(ByteBuf::from).collect(), ends }
-            }
-            Content::Sum(sum) => ItemContent::Sum(sum),
-        };
-        Self { slot: key.slot().to_owned(), name: key.name().to_owned(), content }
-    }
-}
-
-impl From<Item> for StoredValue {
-    fn from(Item { slot, name, content }: Item) -> Self {
-        let content = match content {
-            ItemContent::Record { value, ends } => {
-                Content::Record(LoadedRecord { value: value.into_vec(), revision: Revision(0) }, ends)
-            }
-            ItemContent::Attempts { failures, not_before, forgotten } => {
-                Content::Attempts(ThrottleState { failures, not_before }, forgotten)
-            }
-            ItemContent::Log { newest_first, ends } => {
-                Content::Log(newest_first.into_iter().map(ByteBuf::into_vec).collect(), ends)
-            }
-            ItemContent::Sum(sum) => Content::Sum(sum),
-        };
-        Self { key: Key::new(slot, name), content }
-    }
 }
 
 /// Writes a backup. Its methods return the bytes to append to the file.
@@ -108,9 +54,7 @@ impl Encoder {
     }
 
     pub fn values(&mut self, values: Vec<StoredValue>) -> Vec<u8> {
-        let items: Vec<Item> = values.into_iter().map(Item::from).collect();
-        // Numbers, texts and bytes always encode.
-        let bytes = with_length(&rmp_serde::to_vec_named(&items).unwrap_or_default());
+        let bytes = with_length(&encode(&values));
         self.0.update(&bytes);
         bytes
     }
@@ -121,6 +65,12 @@ impl Encoder {
         let hash: [u8; 32] = self.0.finalize().into();
         [end, with_length(&seal(&hash))].concat()
     }
+}
+
+/// Encodes a value as MessagePack without field names, so renaming a field does not change the format.
+pub(super) fn encode(value: &impl Serialize) -> Vec<u8> {
+    // Numbers, strings and bytes always encode.
+    rmp_serde::to_vec(value).unwrap_or_default()
 }
 
 /// A chunk is far smaller than 4 GiB: a scan returns values in pages.
@@ -178,8 +128,7 @@ impl<R: BufRead> Decoder<R> {
         if chunk.is_empty() {
             return Ok(None);
         }
-        let items: Vec<Item> = rmp_serde::from_slice(&chunk).map_err(|_| FormatError::Damaged)?;
-        Ok(Some(items.into_iter().map(StoredValue::from).collect()))
+        rmp_serde::from_slice(&chunk).map(Some).map_err(|_| FormatError::Damaged)
     }
 
     /// Returns the hash of what was read and the sealed one, after the last values.
@@ -203,6 +152,9 @@ fn read_with_length(input: &mut impl BufRead) -> Result<Vec<u8>, FormatError> {
 
 #[cfg(test)]
 mod tests {
+    use postern_core::port::{Content, Key, LoadedRecord, Revision};
+    use postern_core::rules::throttle::ThrottleState;
+
     use super::*;
 
     fn values() -> Vec<StoredValue> {

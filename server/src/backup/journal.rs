@@ -1,7 +1,7 @@
 //! The journal: the changes of the embedded store since the backups in a folder, so that any moment between them can be
 //! restored.
 //!
-//! A file begins with the line `postern journal 1` and a number (8 bytes, big-endian): no change between that one and the
+//! A file begins with the line `postern journal 2` and a number (8 bytes, big-endian): no change between that one and the
 //! first entry is missing. Each commit follows as a length (4 bytes, big-endian) and as many bytes of MessagePack, an
 //! [`Entry`], and then a length and as many bytes: the SHA-256 hash of the file up to there, sealed with the master key. The
 //! last entry may be cut off.
@@ -14,22 +14,20 @@ use std::io::{self, BufRead, BufReader, Read as _, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::sync::{Arc, Mutex, PoisonError};
-use std::thread::JoinHandle;
 use std::time::Duration;
 
 use postern_app::maintenance::{BackupSealer, SAME_STORE};
 use postern_core::model::Timestamp;
-use postern_core::port::{Clock as _, Key, LogEntry};
+use postern_core::port::Clock as _;
 use serde::{Deserialize, Serialize};
-use serde_bytes::ByteBuf;
 use sha2::{Digest as _, Sha256};
 
 use super::files;
-use super::format::{FormatError, Header, with_length};
+use super::format::{FormatError, Header, encode, with_length};
 use crate::platform::SystemClock;
-use crate::store::{Change, ChangeLog};
+use crate::store::{Change, ChangeLog, JoinOnDrop};
 
-const FIRST_LINE: &[u8] = b"postern journal 1\n";
+const FIRST_LINE: &[u8] = b"postern journal 2\n";
 
 /// The length of a sealed hash in bytes: 32, and 45 that sealing adds.
 const SEALED_HASH_LENGTH: u32 = 77;
@@ -45,66 +43,14 @@ const WAITING: usize = 1_024;
 pub(super) struct Entry {
     pub(super) at: Timestamp,
     pub(super) number: u64,
-    changes: Vec<EntryChange>,
+    pub(super) changes: Vec<Change>,
 }
 
-/// A change as it is stored. Keys are slot and name.
-#[derive(Serialize, Deserialize)]
-enum EntryChange {
-    Written(String, String, ByteBuf, Option<Timestamp>),
-    Deleted(String, String),
-    Appended(String, String, ByteBuf, u64, Option<Timestamp>),
-}
-
-impl From<Change> for EntryChange {
-    fn from(change: Change) -> Self {
-        let parts = |key: &Key| (key.slot().to_owned(), key.name().to_owned());
-        match change {
-            Change::Written { key, value, ends } => {
-                let (slot, name) = parts(&key);
-                Self::Written(slot, name, value.into(), ends)
-            }
-            Change::Deleted(key) => {
-                let (slot, name) = parts(&key);
-                Self::Deleted(slot, name)
-            }
-            Change::Appended(LogEntry { log, value, most, ends }) => {
-                let (slot, name) = parts(&log);
-                Self::Appended(slot, name, value.into(), most as u64, ends)
-            }
-        }
-    }
-}
-
-impl From<EntryChange> for Change {
-    fn from(change: EntryChange) -> Self {
-        match change {
-            EntryChange::Written(slot, name, value, ends) => {
-                Self::Written { key: Key::new(slot, name), value: value.into_vec(), ends }
-            }
-            EntryChange::Deleted(slot, name) => Self::Deleted(Key::new(slot, name)),
-            EntryChange::Appended(slot, name, value, most, ends) => {
-                let most = usize::try_from(most).unwrap_or(usize::MAX);
-                Self::Appended(LogEntry { log: Key::new(slot, name), value: value.into_vec(), most, ends })
-            }
-        }
-    }
-}
-
-impl Entry {
-    fn new(number: u64, changes: Vec<Change>) -> Self {
-        Self { at: SystemClock.now(), number, changes: changes.into_iter().map(EntryChange::from).collect() }
-    }
-
-    pub(super) fn into_changes(self) -> impl Iterator<Item = Change> {
-        self.changes.into_iter().map(Change::from)
-    }
-}
-
-/// Passes changes to the thread that writes the journal. Dropping it ends the thread after the last of them.
+/// Passes changes to the thread that writes the journal. Dropping it waits until all are written.
 pub struct Journal {
-    entries: Option<SyncSender<Entry>>,
-    thread: Option<JoinHandle<()>>,
+    // Declared before the thread, which exits when this is dropped.
+    entries: SyncSender<Entry>,
+    _thread: JoinOnDrop,
 }
 
 impl Journal {
@@ -117,27 +63,15 @@ impl Journal {
         let recorded = Recorded(Arc::new(Mutex::new(Commits { since: since.unwrap_or(last), last })));
         let (sender, entries) = sync_channel(WAITING);
         let writer = JournalWriter { folder: folder.to_owned(), sealer, file: None, recorded: recorded.clone() };
-        let thread = std::thread::Builder::new().name("journal".to_owned()).spawn(move || writer.run(&entries))?;
-        Ok((Self { entries: Some(sender), thread: Some(thread) }, recorded))
+        let thread = JoinOnDrop::spawn("journal", move || writer.run(&entries))?;
+        Ok((Self { entries: sender, _thread: thread }, recorded))
     }
 }
 
 impl ChangeLog for Journal {
-    fn record(&mut self, number: u64, changes: Vec<Change>) {
-        // What finds no room is missing, as the next number shows.
-        if let Some(entries) = &self.entries {
-            let _ = entries.try_send(Entry::new(number, changes));
-        }
-    }
-}
-
-impl Drop for Journal {
-    fn drop(&mut self) {
-        drop(self.entries.take());
-        if let Some(thread) = self.thread.take() {
-            // The result only says whether the thread panicked.
-            let _ = thread.join();
-        }
+    fn record(&self, number: u64, changes: Vec<Change>) {
+        // If the queue is full, the number of the next entry reveals the gap.
+        let _ = self.entries.try_send(Entry { at: SystemClock.now(), number, changes });
     }
 }
 
@@ -214,8 +148,7 @@ impl JournalWriter {
             self.file = Some(JournalFile { file, path, begun: entry.at, hash, beginning });
         }
         let Some(JournalFile { file, hash, beginning, .. }) = &mut self.file else { return Ok(()) };
-        // Numbers, texts and bytes always encode.
-        let bytes = with_length(&rmp_serde::to_vec(entry).unwrap_or_default());
+        let bytes = with_length(&encode(entry));
         hash.update(&bytes);
         let sealed = with_length(&self.sealer.seal(&hash.clone().finalize().into()));
         hash.update(&sealed);
@@ -325,6 +258,8 @@ fn continued_since(folder: &Path, last: u64) -> Result<Option<u64>, FormatError>
 
 #[cfg(test)]
 mod tests {
+    use postern_core::port::Key;
+
     use super::*;
 
     fn seal(hash: &[u8]) -> Vec<u8> {
@@ -335,8 +270,9 @@ mod tests {
     fn journal() -> (Vec<u8>, [usize; 2]) {
         let mut bytes = [FIRST_LINE, &[0; 8]].concat();
         let ends = [1, 2].map(|number| {
-            let change = Change::Written { key: Key::new("ada", "holder"), value: vec![7; 20], ends: None };
-            let entry = Entry { at: Timestamp::from_secs(1_000), number, changes: vec![change.into()] };
+            let change =
+                Change::Written { key: Key::new("ada", "holder"), value: vec![7; 20].into(), expires_at: None };
+            let entry = Entry { at: Timestamp::from_secs(1_000), number, changes: vec![change] };
             bytes.extend(with_length(&rmp_serde::to_vec(&entry).expect("MessagePack")));
             bytes.extend(with_length(&seal(&Sha256::digest(&bytes))));
             bytes.len()

@@ -21,13 +21,8 @@ pub struct Replay {
     /// Whether the journal ends inside an entry.
     pub is_truncated: bool,
     /// `None`: deleted.
-    records: HashMap<Key, Option<Record>>,
+    records: HashMap<Key, Option<Content>>,
     logs: HashMap<Key, Log>,
-}
-
-struct Record {
-    value: Vec<u8>,
-    ends: Option<Timestamp>,
 }
 
 #[derive(Default)]
@@ -90,7 +85,7 @@ impl Replay {
                 }
                 (self.as_of, self.position) = (entry.at, Some(next));
                 next += 1;
-                entry.into_changes().for_each(|change| self.apply(change, self.as_of));
+                entry.changes.into_iter().for_each(|change| self.apply(change, self.as_of));
             }
             self.is_truncated = reader.is_truncated;
         }
@@ -107,8 +102,9 @@ impl Replay {
 
     fn apply(&mut self, change: Change, at: Timestamp) {
         match change {
-            Change::Written { key, value, ends } => {
-                self.records.insert(key, Some(Record { value, ends }));
+            Change::Written { key, value, expires_at } => {
+                let record = LoadedRecord { value: value.into_vec(), revision: Revision(0) };
+                self.records.insert(key, Some(Content::Record(record, expires_at)));
             }
             Change::Deleted(key) => {
                 self.records.insert(key, None);
@@ -156,16 +152,10 @@ impl Replay {
 
     /// Returns the changed values as they were at the time. Those that a backup would not contain are left out.
     fn values(&self) -> impl Iterator<Item = StoredValue> {
-        let records = self.records.iter().filter_map(|(key, record)| Some((key, record.as_ref()?)));
-        let records = records.map(|(key, Record { value, ends })| {
-            let record = LoadedRecord { value: value.clone(), revision: Revision(0) };
-            StoredValue { key: key.clone(), content: Content::Record(record, *ends) }
-        });
-        let logs = self.logs.iter().map(|(key, log)| StoredValue {
-            key: key.clone(),
-            content: Content::Log(log.newest_first.clone(), log.ends),
-        });
-        records.chain(logs).filter(|value| self.is_restored(value))
+        let records = self.records.iter().filter_map(|(key, record)| Some((key, record.clone()?)));
+        let logs = self.logs.iter().map(|(key, log)| (key, Content::Log(log.newest_first.clone(), log.ends)));
+        let values = records.chain(logs).map(|(key, content)| StoredValue { key: key.clone(), content });
+        values.filter(|value| self.is_restored(value))
     }
 }
 

@@ -12,27 +12,26 @@ use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Key, LoadedRecord, Revision, Store, StoreDecorator, StoreFault, Write, WriteOutcome};
 use postern_core::rules::throttle::{Attempt, Policy};
 
+use super::error::Result;
 use crate::figures::LOST_WRITES;
-
-type Result<T> = std::result::Result<T, StoreFault>;
 
 /// How long a write is remembered: longer than a fail-over takes, and than any code, challenge or pending sign-in is
 /// valid.
-const LASTS: Duration = Duration::from_hours(1);
+const HISTORY_TTL: Duration = Duration::from_hours(1);
 /// The maximum number of remembered writes, a few hundred bytes each; the oldest are dropped first.
-const MOST: usize = 200_000;
+const MAX_WRITES: usize = 200_000;
 /// The maximum size of all remembered values, in bytes. Beyond it, only the revisions of the oldest writes are kept: if
 /// one of these writes is lost, the caller gets an error, and nothing is accepted twice.
-const MOST_BYTES: usize = 64 << 20;
+const MAX_TOTAL_BYTES: usize = 64 << 20;
 /// How often a lost write is repeated before the caller gets an error. Other requests may be repeating it too.
-const ROUNDS: u32 = 4;
+const MAX_REPLAYS: u32 = 4;
 /// The maximum size of a value that is remembered, in bytes.
-const LARGEST: usize = 64 << 10;
+const MAX_VALUE_BYTES: usize = 64 << 10;
 
 /// A store that preserves the acknowledged writes of this process across a fail-over.
 pub struct FailOverStore {
     inner: Arc<dyn Store>,
-    memory: Mutex<Memory>,
+    history: Mutex<History>,
 }
 
 /// What replaced a revision of a record.
@@ -41,49 +40,49 @@ enum Successor {
     /// Replaced by this write, which created this revision.
     ReplacedBy(Arc<Write>, Revision),
     /// Replaced by a write whose value was not remembered.
-    NotKept,
+    Evicted,
     Removed,
 }
 
 #[derive(Default)]
-struct Memory {
+struct History {
     /// The successor of each replaced revision, with its position in the order of remembering.
-    successors: HashMap<Place, (Successor, u64)>,
+    successors: HashMap<Version, (Successor, u64)>,
     /// The number of writes remembered so far.
-    remembered: u64,
+    sequence: u64,
     /// All remembered revisions, oldest first.
-    order: VecDeque<(Timestamp, Place)>,
+    order: VecDeque<(Timestamp, Version)>,
     /// The revisions with a remembered value, oldest first, and the size of the value in bytes.
-    kept: VecDeque<(Place, usize)>,
+    cached: VecDeque<(Version, usize)>,
     bytes: usize,
 }
 
 /// A revision of a record.
-type Place = (Key, u64);
+type Version = (Key, u64);
 
-impl Memory {
-    fn remember(&mut self, place: Place, successor: Successor, now: Timestamp) {
+impl History {
+    fn remember(&mut self, version: Version, successor: Successor, now: Timestamp) {
         if let Successor::ReplacedBy(write, _) = &successor {
             let bytes = size(write);
             self.bytes += bytes;
-            self.kept.push_back((place.clone(), bytes));
+            self.cached.push_back((version.clone(), bytes));
         }
-        self.remembered += 1;
-        self.successors.insert(place.clone(), (successor, self.remembered));
-        self.order.push_back((now, place));
-        while self.bytes > MOST_BYTES
-            && let Some((place, bytes)) = self.kept.pop_front()
+        self.sequence += 1;
+        self.successors.insert(version.clone(), (successor, self.sequence));
+        self.order.push_back((now, version));
+        while self.bytes > MAX_TOTAL_BYTES
+            && let Some((version, bytes)) = self.cached.pop_front()
         {
             self.bytes -= bytes;
-            self.successors.entry(place).and_modify(|(successor, _)| *successor = Successor::NotKept);
+            self.successors.entry(version).and_modify(|(successor, _)| *successor = Successor::Evicted);
         }
         while let Some((since, _)) = self.order.front()
-            && (*since + LASTS <= now || self.order.len() > MOST)
+            && (*since + HISTORY_TTL <= now || self.order.len() > MAX_WRITES)
         {
-            let Some((_, place)) = self.order.pop_front() else { break };
-            self.successors.remove(&place);
-            if self.kept.front().is_some_and(|(kept, _)| *kept == place)
-                && let Some((_, bytes)) = self.kept.pop_front()
+            let Some((_, version)) = self.order.pop_front() else { break };
+            self.successors.remove(&version);
+            if self.cached.front().is_some_and(|(cached, _)| *cached == version)
+                && let Some((_, bytes)) = self.cached.pop_front()
             {
                 self.bytes -= bytes;
             }
@@ -99,72 +98,71 @@ fn size(write: &Write) -> usize {
 
 impl FailOverStore {
     pub fn new(inner: Arc<dyn Store>) -> Self {
-        Self { inner, memory: Mutex::default() }
+        Self { inner, history: Mutex::default() }
     }
 
-    fn memory(&self) -> MutexGuard<'_, Memory> {
-        self.memory.lock().unwrap_or_else(PoisonError::into_inner)
+    fn history(&self) -> MutexGuard<'_, History> {
+        self.history.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     fn successor(&self, key: &Key, revision: Revision) -> Option<Successor> {
-        let place = (key.clone(), revision.0);
-        self.memory().successors.get(&place).map(|(successor, _)| successor.clone())
+        let version = (key.clone(), revision.0);
+        self.history().successors.get(&version).map(|(successor, _)| successor.clone())
     }
 
     /// Returns the number of writes remembered so far. It must be read before the store is.
-    fn remembered(&self) -> u64 {
-        self.memory().remembered
+    fn sequence(&self) -> u64 {
+        self.history().sequence
     }
 
     /// Whether a loaded record is outdated because a write was lost: this process had replaced or deleted it before the
-    /// store was read, when `remembered` writes were known. A record that was replaced after that is not a loss.
-    fn is_behind(&self, key: &Key, found: Option<&LoadedRecord>, remembered: u64) -> bool {
+    /// store was read, when `sequence` writes were known. A record that was replaced after that is not a loss.
+    fn is_stale(&self, key: &Key, found: Option<&LoadedRecord>, sequence: u64) -> bool {
         let Some(stored) = found else { return false };
-        let place = (key.clone(), stored.revision.0);
-        self.memory().successors.get(&place).is_some_and(|(_, at)| *at <= remembered)
+        let version = (key.clone(), stored.revision.0);
+        self.history().successors.get(&version).is_some_and(|(_, at)| *at <= sequence)
     }
 
     /// Returns the current record. Repeats lost writes first if `found` is outdated.
     async fn current(
         &self,
         key: &Key,
-        found: Option<LoadedRecord>,
-        remembered: u64,
+        mut found: Option<LoadedRecord>,
+        mut sequence: u64,
         now: Timestamp,
     ) -> Result<Option<LoadedRecord>> {
-        let (mut found, mut remembered) = (found, remembered);
-        for _ in 0..ROUNDS {
-            let Some(stored) = found.as_ref().filter(|_| self.is_behind(key, found.as_ref(), remembered)) else {
+        for _ in 0..MAX_REPLAYS {
+            let Some(stored) = found.as_ref().filter(|_| self.is_stale(key, found.as_ref(), sequence)) else {
                 return Ok(found);
             };
-            self.restore(key, stored.revision, now).await?;
-            remembered = self.remembered();
+            self.replay(key, stored.revision, now).await?;
+            sequence = self.sequence();
             found = self.inner.load(key, now).await?;
         }
-        if self.is_behind(key, found.as_ref(), remembered) {
-            return Err(StoreFault("the store went back behind what was accepted".to_owned()));
+        if self.is_stale(key, found.as_ref(), sequence) {
+            return Err(StoreFault("the store lost an acknowledged write that cannot be repeated".to_owned()));
         }
         Ok(found)
     }
 
     /// Repeats the writes that came after `lost_at`, each with its original revision. Another process that loads a
     /// record in between recognises it as outdated and continues.
-    async fn restore(&self, key: &Key, lost_at: Revision, now: Timestamp) -> Result<()> {
+    async fn replay(&self, key: &Key, lost_at: Revision, now: Timestamp) -> Result<()> {
         tracing::error!("the store lost an acknowledged write, as in a fail-over; repeating it");
         metrics::counter!(LOST_WRITES).increment(1);
-        let mut standing = lost_at;
-        while let Some(successor) = self.successor(key, standing) {
+        let mut current = lost_at;
+        while let Some(successor) = self.successor(key, current) {
             match successor {
                 Successor::Removed => {
-                    self.inner.delete(key, Expect::Revision(standing), now).await?;
+                    self.inner.delete(key, Expect::Revision(current), now).await?;
                     return Ok(());
                 }
-                Successor::NotKept => return Ok(()),
+                Successor::Evicted => return Ok(()),
                 Successor::ReplacedBy(write, revision) => {
-                    let expect = Expect::Revision(standing);
-                    let again = Write { expect, revision: Some(revision), ..(*write).clone() };
-                    let WriteOutcome::Done(_) = self.inner.write(again, now).await? else { return Ok(()) };
-                    standing = revision;
+                    let expect = Expect::Revision(current);
+                    let repeated = Write { expect, revision: Some(revision), ..(*write).clone() };
+                    let WriteOutcome::Done(_) = self.inner.write(repeated, now).await? else { return Ok(()) };
+                    current = revision;
                 }
             }
         }
@@ -178,34 +176,34 @@ impl StoreDecorator for FailOverStore {
     }
 
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>> {
-        let remembered = self.remembered();
+        let sequence = self.sequence();
         let found = self.inner.load(key, now).await?;
-        self.current(key, found, remembered, now).await
+        self.current(key, found, sequence, now).await
     }
 
     async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
-        let Expect::Revision(former) = write.expect else { return self.inner.write(write, now).await };
-        if self.successor(&write.key, former).is_some() {
+        let Expect::Revision(previous) = write.expect else { return self.inner.write(write, now).await };
+        if self.successor(&write.key, previous).is_some() {
             return Ok(WriteOutcome::Conflict);
         }
         let key = write.key.clone();
-        let kept = (size(&write) <= LARGEST).then(|| Arc::new(write.clone()));
+        let cached = (size(&write) <= MAX_VALUE_BYTES).then(|| Arc::new(write.clone()));
         let written = self.inner.write(write, now).await?;
         if let WriteOutcome::Done(revision) = written {
-            let successor = kept.map_or(Successor::NotKept, |kept| Successor::ReplacedBy(kept, revision));
-            self.memory().remember((key, former.0), successor, now);
+            let successor = cached.map_or(Successor::Evicted, |cached| Successor::ReplacedBy(cached, revision));
+            self.history().remember((key, previous.0), successor, now);
         }
         Ok(written)
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool> {
-        let Expect::Revision(former) = expect else { return self.inner.delete(key, expect, now).await };
-        if self.successor(key, former).is_some() {
+        let Expect::Revision(previous) = expect else { return self.inner.delete(key, expect, now).await };
+        if self.successor(key, previous).is_some() {
             return Ok(false);
         }
         let deleted = self.inner.delete(key, expect, now).await?;
         if deleted {
-            self.memory().remember((key.clone(), former.0), Successor::Removed, now);
+            self.history().remember((key.clone(), previous.0), Successor::Removed, now);
         }
         Ok(deleted)
     }
@@ -227,9 +225,9 @@ impl StoreDecorator for FailOverStore {
         record: &Key,
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
-        let remembered = self.remembered();
+        let sequence = self.sequence();
         let (attempt, found) = self.inner.attempt(count, policy, record, now).await?;
-        Ok((attempt, self.current(record, found, remembered, now).await?))
+        Ok((attempt, self.current(record, found, sequence, now).await?))
     }
 }
 
@@ -250,12 +248,12 @@ mod tests {
         let Ok(WriteOutcome::Done(first)) = port.write(write(Expect::Absent, b"1"), NOW).await else {
             panic!("a write")
         };
-        let remembered = store.remembered();
+        let sequence = store.sequence();
         let found = inner.load(&key, NOW).await.expect("an answer");
-        let over = port.write(write(Expect::Revision(first), b"2"), NOW).await.expect("an answer");
-        let loaded = store.current(&key, found, remembered, NOW).await.expect("no fault").expect("a record");
+        let overwritten = port.write(write(Expect::Revision(first), b"2"), NOW).await.expect("an answer");
+        let loaded = store.current(&key, found, sequence, NOW).await.expect("no fault").expect("a record");
         assert_eq!((loaded.revision, loaded.value), (first, b"1".to_vec()));
-        let there = inner.load(&key, NOW).await.expect("an answer").expect("a record");
-        assert_eq!(over, WriteOutcome::Done(there.revision), "nothing was written again");
+        let stored = inner.load(&key, NOW).await.expect("an answer").expect("a record");
+        assert_eq!(overwritten, WriteOutcome::Done(stored.revision), "nothing was written again");
     }
 }

@@ -6,7 +6,7 @@ use std::io::{ErrorKind, Write as _};
 use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 
-use super::OpenError;
+use super::error::OpenError;
 
 const FILE: &str = "store-id";
 
@@ -28,7 +28,7 @@ pub fn read_marker(folder: &Path) -> Result<Option<String>, OpenError> {
 /// start.
 pub fn keep_marker(folder: &Path, identity: &str) {
     let path = marker_path(folder);
-    if let Err(error) = write_whole(folder, &path, identity) {
+    if let Err(error) = write_atomically(folder, &path, identity) {
         tracing::warn!(
             path = %path.display(),
             %error,
@@ -37,8 +37,7 @@ pub fn keep_marker(folder: &Path, identity: &str) {
     }
 }
 
-/// Writes a file atomically.
-fn write_whole(folder: &Path, path: &Path, identity: &str) -> std::io::Result<()> {
+fn write_atomically(folder: &Path, path: &Path, identity: &str) -> std::io::Result<()> {
     DirBuilder::new().recursive(true).mode(0o700).create(folder)?;
     let new = path.with_extension("new");
     // It may be left from before. Whoever owns the folder could have put a link to another file there.

@@ -3,14 +3,16 @@
 
 use async_trait::async_trait;
 
-use super::store::{Count, Expect, Key, LoadedRecord, LogEntry, Result, Store, Tally, Window, Write, WriteOutcome};
-use super::{JobId, Lane, LeasedJob, NewJob, Scan, Scope, StoredValue};
+use super::store::{
+    Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, Result, Scan, Scope, Store,
+    StoredValue, Tally, Window, Write, WriteOutcome,
+};
 use crate::model::Timestamp;
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 
 /// Declares [`StoreDecorator`] and implements [`Store`] with it, from one list of the port's operations.
 macro_rules! forwarded {
-    ($($operation:ident($($argument:ident: $type:ty),*) -> $answer:ty;)*) => {
+    ($($operation:ident($($argument:ident: $type:ty),*) -> $output:ty;)*) => {
         /// The names of all operations of [`Store`].
         pub const STORE_OPERATIONS: &[&str] = &[$(stringify!($operation)),*];
 
@@ -32,7 +34,7 @@ macro_rules! forwarded {
 
             $(
                 #[doc = concat!("[`Store::", stringify!($operation), "`]; by default that of the inner store.")]
-                fn $operation(&self, $($argument: $type),*) -> impl Future<Output = Result<$answer>> + Send {
+                fn $operation(&self, $($argument: $type),*) -> impl Future<Output = Result<$output>> + Send {
                     async move { self.around(stringify!($operation), self.inner().$operation($($argument),*)).await }
                 }
             )*
@@ -41,7 +43,7 @@ macro_rules! forwarded {
         #[async_trait]
         impl<D: StoreDecorator> Store for D {
             $(
-                async fn $operation(&self, $($argument: $type),*) -> Result<$answer> {
+                async fn $operation(&self, $($argument: $type),*) -> Result<$output> {
                     StoreDecorator::$operation(self, $($argument),*).await
                 }
             )*

@@ -2,8 +2,6 @@
 //! expensive work. Their implementations are in `server/`, those for tests in `crate::testing`.
 
 mod decorator;
-mod job;
-mod scan;
 mod store;
 mod work;
 
@@ -12,11 +10,9 @@ use async_trait::async_trait;
 use crate::model::{Letter, Timestamp};
 
 pub use decorator::{STORE_OPERATIONS, StoreDecorator};
-pub use job::{JobId, Lane, LeasedJob, MAX_POSTPONEMENT, NewJob};
-pub use scan::{Content, Scan, Scope, StoredValue, is_lasting};
 pub use store::{
-    Count, Expect, Key, LoadedRecord, LogEntry, PORTAL_SLOT, Revision, SideEffects, Store, StoreFault, Tally, Window,
-    Write, WriteOutcome,
+    Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob, PORTAL_SLOT,
+    Revision, Scan, Scope, SideEffects, Store, StoreFault, StoredValue, Tally, Window, Write, WriteOutcome, is_lasting,
 };
 pub use work::{BlockingPool, Work, WorkError, WorkOrder, WorkPriority, WorkSlot};
 

@@ -1,6 +1,6 @@
 //! The store port: a database of byte strings under keys. Each method is atomic.
 //!
-//! Expiry is judged against the `now` that is passed in. A time to live in the database itself is garbage collection:
+//! Expiry is checked against the `now` that is passed in. A time to live in the database itself is garbage collection:
 //! it may remove only records that have already expired by `now`. `testing::store_suite` checks every implementation
 //! against this description.
 //!
@@ -12,15 +12,14 @@ use std::fmt;
 use std::time::Duration;
 
 use async_trait::async_trait;
+use serde::{Deserialize, Serialize};
 
-use super::job::{JobId, Lane, LeasedJob, NewJob};
-use super::scan::{Content, Scan, Scope, StoredValue};
 use crate::model::Timestamp;
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 
 /// The key of a value. All keys with the same `slot` are stored together, so that one write can change several of them;
 /// on Redis Cluster the slot is the hash tag. `name` identifies the value within the slot.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Key {
     slot: String,
     name: String,
@@ -52,13 +51,14 @@ impl fmt::Display for Key {
 
 /// Identifies one version of a record. A revision is never reused for a key, not even after a delete, so that a slow
 /// writer cannot mistake a later record for the one that it read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Revision(pub u64);
 
 /// A record as it was read.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LoadedRecord {
     /// The record's bytes.
+    #[serde(with = "serde_bytes")]
     pub value: Vec<u8>,
     /// The version that was read, for a conditional write.
     pub revision: Revision,
@@ -76,12 +76,12 @@ pub enum Expect {
 }
 
 impl Expect {
-    /// Returns whether the condition holds. `there` is the revision of the live record, if there is one. All stores use
+    /// Returns whether the condition holds. `current` is the revision of the live record, if there is one. All stores use
     /// this function.
-    pub fn is_met_by(self, there: Option<Revision>) -> bool {
+    pub fn is_met_by(self, current: Option<Revision>) -> bool {
         match self {
-            Self::Absent => there.is_none(),
-            Self::Revision(expected) => there == Some(expected),
+            Self::Absent => current.is_none(),
+            Self::Revision(expected) => current == Some(expected),
             Self::Anything => true,
         }
     }
@@ -158,11 +158,12 @@ impl Tally {
 }
 
 /// An entry for a log, which keeps only its newest entries.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct LogEntry {
     /// The log.
     pub log: Key,
     /// The entry's bytes.
+    #[serde(with = "serde_bytes")]
     pub value: Vec<u8>,
     /// How many entries the log keeps, including this one.
     pub most: usize,
@@ -210,19 +211,17 @@ impl Window {
         // There is room again when the surplus events and one more have left. A limit of 0 never has room.
         Count::Over(times.get(surplus).copied().unwrap_or(now) + self.span)
     }
-}
 
-impl Window {
-    /// Returns when a full window has room again, or `None` if it has room now. `deciding` is the time that
-    /// [`deciding`](Self::deciding) returns.
-    pub fn full_until(&self, deciding: Option<Timestamp>, now: Timestamp) -> Option<Timestamp> {
-        let leaves = if self.limit == 0 { now } else { deciding?.min(now) } + self.span;
-        (leaves > now).then_some(leaves)
+    /// Returns when a full window has room again, or `None` if it has room now. `oldest_counted` is the result of
+    /// [`oldest_counted`](Self::oldest_counted).
+    pub fn full_until(&self, oldest_counted: Option<Timestamp>, now: Timestamp) -> Option<Timestamp> {
+        let frees_at = if self.limit == 0 { now } else { oldest_counted?.min(now) } + self.span;
+        (frees_at > now).then_some(frees_at)
     }
 
     /// Returns the time that decides whether the window is full: that of the event number `limit`, counted from the
     /// newest. `times` are sorted oldest first.
-    pub fn deciding(&self, times: &[Timestamp]) -> Option<Timestamp> {
+    pub fn oldest_counted(&self, times: &[Timestamp]) -> Option<Timestamp> {
         let newer = usize::try_from(self.limit.checked_sub(1)?).unwrap_or(usize::MAX);
         times.iter().rev().nth(newer).copied()
     }
@@ -237,6 +236,137 @@ pub enum Count {
     Over(Timestamp),
 }
 
+/// The maximum time by which a job is postponed, enough for the hourly limits on emails. A job that is due later than
+/// this was queued or leased by a clock that was ahead, and is treated as due.
+pub const MAX_POSTPONEMENT: Duration = Duration::from_hours(2);
+
+/// A lane of the queue. Workers lease from each lane separately and so decide which has priority.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Lane {
+    /// Jobs that a user waits for, such as an email with a code.
+    Urgent,
+    /// All other jobs.
+    Bulk,
+}
+
+impl Lane {
+    /// Both lanes, the more urgent first.
+    pub const ALL: [Self; 2] = [Self::Urgent, Self::Bulk];
+}
+
+/// A job to be queued.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NewJob {
+    /// The lane to queue it in.
+    pub lane: Lane,
+    /// The job's data. The queue does not interpret it.
+    pub value: Vec<u8>,
+    /// The earliest time at which the job can be leased.
+    pub due: Timestamp,
+    /// When the job is dropped if it is not finished.
+    pub ends: Timestamp,
+}
+
+/// Names a job to [`Store::finish`] and [`Store::postpone`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct JobId {
+    /// The lane that holds the job.
+    pub lane: Lane,
+    /// Unique within a store, and never reused.
+    pub number: u64,
+}
+
+/// A job that only this caller may work on until the lease expires.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LeasedJob {
+    /// Names the job.
+    pub id: JobId,
+    /// The job's data, as it was queued.
+    pub value: Vec<u8>,
+    /// How many times the job was leased, including this time.
+    pub lease: u32,
+    /// When the job is dropped if it is not finished.
+    pub ends: Timestamp,
+}
+
+/// Values that expire within this time are not part of a backup: sessions, codes, ceremonies, quorums.
+const MIN_BACKUP_TTL: Duration = Duration::from_hours(24);
+
+/// Returns whether a backup contains a value that expires then.
+pub fn is_lasting(ends: Option<Timestamp>, now: Timestamp) -> bool {
+    ends.is_none_or(|ends| ends > now + MIN_BACKUP_TTL)
+}
+
+/// What a scan returns.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Scope {
+    /// The records with this name, in every slot.
+    Named(String),
+    /// All records, attempt counts, logs and sums. Windows, which expire within a day, and jobs are left out.
+    Everything,
+}
+
+/// A value of a store, with all that is needed to write it into another one.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StoredValue {
+    /// Its key.
+    pub key: Key,
+    /// The value.
+    pub content: Content,
+}
+
+impl StoredValue {
+    /// Returns whether a backup contains the value.
+    pub fn is_lasting(&self, now: Timestamp) -> bool {
+        match &self.content {
+            Content::Record(_, ends) | Content::Log(_, ends) => is_lasting(*ends, now),
+            Content::Attempts(_, expires_at) => is_lasting(Some(*expires_at), now),
+            Content::Sum(_) => true,
+        }
+    }
+}
+
+/// The kinds of value that a scan returns.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Content {
+    /// A record, and when it expires.
+    Record(LoadedRecord, Option<Timestamp>),
+    /// A count of attempts, and when it expires.
+    Attempts(ThrottleState, Timestamp),
+    /// The entries of a log, newest first, and when it expires.
+    Log(#[serde(with = "byte_strings")] Vec<Vec<u8>>, Option<Timestamp>),
+    /// A sum.
+    Sum(u64),
+}
+
+/// Like `serde_bytes`, for a list. Without it, each byte would be encoded as a number.
+mod byte_strings {
+    use serde::{Deserialize as _, Deserializer, Serializer};
+    use serde_bytes::{ByteBuf, Bytes};
+
+    pub fn serialize<S: Serializer>(list: &[Vec<u8>], serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_seq(list.iter().map(|bytes| Bytes::new(bytes)))
+    }
+
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<Vec<u8>>, D::Error> {
+        Ok(Vec::deserialize(deserializer)?.into_iter().map(ByteBuf::into_vec).collect())
+    }
+}
+
+/// A scan in progress. A value that exists during the whole scan is returned at least once; one that is written or
+/// deleted meanwhile may be missing. The embedded store returns what it contained when the scan began.
+#[async_trait]
+pub trait Scan: Send {
+    /// Returns the next values, possibly none, or `None` at the end.
+    async fn next(&mut self) -> Result<Option<Vec<StoredValue>>>;
+
+    /// Returns the number of the last lasting change that the scan contains, if it shows the store as it was at one
+    /// moment. `None`: the values were read at different times.
+    fn position(&self) -> Option<u64> {
+        None
+    }
+}
+
 /// Error returned when the store did not reply, or replied with something unreadable. Whether a write happened is
 /// unknown.
 #[derive(Debug, thiserror::Error)]
@@ -246,6 +376,10 @@ pub struct StoreFault(pub String);
 pub(super) type Result<T> = std::result::Result<T, StoreFault>;
 
 /// The database. A write returns once it is as durable as the store is configured to make it.
+///
+/// # Errors
+///
+/// Every method fails if the store is unavailable or a value that it needs is corrupt.
 #[async_trait]
 pub trait Store: Send + Sync + 'static {
     /// Returns the record, or `None` if it does not exist or has expired.
@@ -275,7 +409,7 @@ pub trait Store: Send + Sync + 'static {
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)>;
 
-    /// Takes back an attempt that was allowed as number `attempt` and never judged, by [`ThrottleState::without`].
+    /// Takes back an attempt that was allowed as number `attempt` and never verified, by [`ThrottleState::without`].
     async fn take_back(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()>;
 
     /// Returns the state of a count without counting, or [`ThrottleState::NONE`] if there is no count.
@@ -339,11 +473,11 @@ pub trait Store: Send + Sync + 'static {
     }
 
     /// Returns whether the store contains nothing except these records, windows and jobs.
-    async fn is_vacant(&self, but: &[Key], now: Timestamp) -> Result<bool> {
+    async fn is_vacant(&self, except: &[Key], now: Timestamp) -> Result<bool> {
         let mut scan = self.scan(Scope::Everything, now).await?;
         while let Some(values) = scan.next().await? {
             let is_known =
-                |value: &StoredValue| matches!(value.content, Content::Record(..)) && but.contains(&value.key);
+                |value: &StoredValue| matches!(value.content, Content::Record(..)) && except.contains(&value.key);
             if !values.iter().all(is_known) {
                 return Ok(false);
             }

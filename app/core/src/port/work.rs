@@ -64,12 +64,16 @@ pub type Work = Box<dyn FnOnce() + Send>;
 
 /// Runs expensive work.
 pub trait BlockingPool: Send + Sync + 'static {
-    /// Reserves a place in the queue, or fails at once. A caller that counts an attempt reserves its place before, so
+    /// Reserves a slot in the queue, or fails at once. A caller that counts an attempt reserves its slot before, so
     /// that a full queue does not cost an attempt.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the queue is full or the caller's share of it is used up.
     fn reserve(&self, order: WorkOrder) -> Result<Box<dyn WorkSlot>, WorkError>;
 }
 
-/// A place in the queue. Dropping it frees the place.
+/// A reserved slot in the queue. Dropping it frees the slot.
 #[async_trait]
 pub trait WorkSlot: Send {
     /// Runs the work and returns when it has ended. The work may be incomplete if it panicked or if the process is
@@ -78,7 +82,11 @@ pub trait WorkSlot: Send {
 }
 
 impl dyn BlockingPool {
-    /// Reserves a place, runs the work and returns its result.
+    /// Reserves a slot, runs the work and returns its result.
+    ///
+    /// # Errors
+    ///
+    /// Fails if no slot is free or the work was cancelled.
     pub async fn answer<T: Send + 'static>(
         &self,
         order: WorkOrder,
@@ -89,15 +97,19 @@ impl dyn BlockingPool {
 }
 
 impl dyn WorkSlot {
-    /// Runs the work and returns its result, or [`WorkError::Cancelled`] if it was not done.
+    /// Runs the work and returns its result.
+    ///
+    /// # Errors
+    ///
+    /// [`WorkError::Cancelled`] if the work panicked or the process is stopping.
     pub async fn answer<T: Send + 'static>(
         self: Box<Self>,
         work: impl FnOnce() -> T + Send + 'static,
     ) -> Result<T, WorkError> {
-        let answer = Arc::new(Mutex::new(None));
-        let here = Arc::clone(&answer);
-        let put = move || *here.lock().unwrap_or_else(PoisonError::into_inner) = Some(work());
-        self.run(Box::new(put)).await;
-        answer.lock().unwrap_or_else(PoisonError::into_inner).take().ok_or(WorkError::Cancelled)
+        let result = Arc::new(Mutex::new(None));
+        let output = Arc::clone(&result);
+        let task = move || *output.lock().unwrap_or_else(PoisonError::into_inner) = Some(work());
+        self.run(Box::new(task)).await;
+        result.lock().unwrap_or_else(PoisonError::into_inner).take().ok_or(WorkError::Cancelled)
     }
 }

@@ -80,7 +80,7 @@ fn doubled(wait: Duration, doublings: u32, longest: Duration) -> Duration {
 }
 
 /// The state of one count: the failures in a row, and when the next attempt is allowed.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct ThrottleState {
     /// Wrong answers since the last right one.
     pub failures: u32,

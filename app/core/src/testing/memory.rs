@@ -1,18 +1,15 @@
 //! An in-memory store for tests. It passes the same conformance suite as every other store, and can fail on demand.
 
-mod scan;
-
 use std::collections::{BTreeSet, HashMap, VecDeque};
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
 use async_trait::async_trait;
 
-use self::scan::MemoryScan;
 use crate::model::Timestamp;
 use crate::port::{
-    Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob, Revision, Scan,
-    Scope, SideEffects, Store, StoreFault, StoredValue, Tally, Window, Write, WriteOutcome,
+    Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, MAX_POSTPONEMENT, NewJob, Revision,
+    Scan, Scope, SideEffects, Store, StoreFault, StoredValue, Tally, Window, Write, WriteOutcome,
 };
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 
@@ -23,7 +20,7 @@ type Result<T> = std::result::Result<T, StoreFault>;
 pub struct MemoryStore {
     rows: Mutex<Rows>,
     down: AtomicBool,
-    no_tallies: AtomicBool,
+    tallies_down: AtomicBool,
     full: AtomicBool,
     calls: AtomicU64,
     /// The number of calls after which every call fails. 0: none fails.
@@ -33,7 +30,7 @@ pub struct MemoryStore {
 #[derive(Clone, Default)]
 struct Rows {
     records: HashMap<Key, (LoadedRecord, Option<Timestamp>)>,
-    /// The state of each count, and when the count is forgotten.
+    /// The state of each count, and when the count expires.
     counts: HashMap<Key, (ThrottleState, Timestamp)>,
     /// Oldest first.
     windows: HashMap<Key, Vec<Timestamp>>,
@@ -66,12 +63,12 @@ pub struct Snapshot(Rows);
 impl MemoryStore {
     /// Copies the contents.
     pub fn snapshot(&self) -> Snapshot {
-        Snapshot(self.rows.lock().unwrap_or_else(PoisonError::into_inner).clone())
+        Snapshot(self.lock().clone())
     }
 
     /// Replaces the contents by an earlier snapshot.
     pub fn restore_snapshot(&self, to: &Snapshot) {
-        *self.rows.lock().unwrap_or_else(PoisonError::into_inner) = to.0.clone();
+        *self.lock() = to.0.clone();
     }
 
     /// While `down`, every call fails, as with an unreachable server. Any call of this method also ends
@@ -87,13 +84,13 @@ impl MemoryStore {
         self.full.store(full, Ordering::SeqCst);
     }
 
-    fn room(&self) -> Result<()> {
+    fn check_space(&self) -> Result<()> {
         if self.full.load(Ordering::SeqCst) { Err(StoreFault("the disk is full".to_owned())) } else { Ok(()) }
     }
 
     /// While `down`, changes of sums that are not part of a write fail.
     pub fn set_tallies_down(&self, down: bool) {
-        self.no_tallies.store(down, Ordering::SeqCst);
+        self.tallies_down.store(down, Ordering::SeqCst);
     }
 
     /// Makes every call after the next `calls` calls fail, until [`set_down`](Self::set_down) is called.
@@ -103,7 +100,7 @@ impl MemoryStore {
 
     /// Returns every record, expired or not.
     pub fn records(&self) -> Vec<(Key, Vec<u8>)> {
-        let rows = self.rows.lock().unwrap_or_else(PoisonError::into_inner);
+        let rows = self.lock();
         rows.records.iter().map(|(key, (stored, _))| (key.clone(), stored.value.clone())).collect()
     }
 
@@ -117,7 +114,7 @@ impl MemoryStore {
     pub fn holds(&self, bytes: &[u8]) -> bool {
         let found = |text: &[u8]| !bytes.is_empty() && text.windows(bytes.len()).any(|window| window == bytes);
         let named = |key: &Key| found(key.slot().as_bytes()) || found(key.name().as_bytes());
-        let rows = self.rows.lock().unwrap_or_else(PoisonError::into_inner);
+        let rows = self.lock();
         rows.records.iter().any(|(key, (stored, _))| named(key) || found(&stored.value))
             || rows.logs.iter().any(|(key, log)| named(key) || log.newest_first.iter().any(|value| found(value)))
             || rows.jobs.values().any(|job| found(&job.value))
@@ -126,38 +123,88 @@ impl MemoryStore {
 
     /// Returns the keys of all values that have not expired, except jobs and sums.
     pub fn keys(&self, now: Timestamp) -> BTreeSet<Key> {
-        let rows = self.rows.lock().unwrap_or_else(PoisonError::into_inner);
-        let records = rows.records.iter().filter(|(_, (_, ends))| lives(*ends, now)).map(|(key, _)| key);
-        let counts = rows.counts.iter().filter(|(_, (_, forgotten))| *forgotten > now).map(|(key, _)| key);
-        let logs = rows.logs.iter().filter(|(_, log)| lives(log.ends, now)).map(|(key, _)| key);
+        let rows = self.lock();
+        let records = rows.records.iter().filter(|(_, (_, ends))| is_live(*ends, now)).map(|(key, _)| key);
+        let counts = rows.counts.iter().filter(|(_, (_, expires_at))| *expires_at > now).map(|(key, _)| key);
+        let logs = rows.logs.iter().filter(|(_, log)| is_live(log.ends, now)).map(|(key, _)| key);
         records.chain(counts).chain(logs).chain(rows.windows.keys()).cloned().collect()
     }
 
+    fn lock(&self) -> MutexGuard<'_, Rows> {
+        self.rows.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Counts a call, and fails it if the store is down.
     fn rows(&self) -> Result<MutexGuard<'_, Rows>> {
         let call = self.calls.fetch_add(1, Ordering::SeqCst);
         let last = self.last_call.load(Ordering::SeqCst);
         if self.down.load(Ordering::SeqCst) || (last > 0 && call >= last) {
             return Err(StoreFault("the store is down".to_owned()));
         }
-        Ok(self.rows.lock().unwrap_or_else(PoisonError::into_inner))
+        Ok(self.lock())
+    }
+}
+
+/// Returns its values in small pages, so that callers are tested with several.
+struct MemoryScan(Vec<StoredValue>);
+
+#[async_trait]
+impl Scan for MemoryScan {
+    async fn next(&mut self) -> Result<Option<Vec<StoredValue>>> {
+        let page = self.0.split_off(self.0.len().saturating_sub(3));
+        Ok(Some(page).filter(|page| !page.is_empty()))
     }
 }
 
 impl Rows {
+    fn live_values(&self, scope: &Scope, now: Timestamp) -> Vec<StoredValue> {
+        let value = |(key, content): (&Key, Content)| StoredValue { key: key.clone(), content };
+        let records = self.records.iter().filter(|(_, (_, ends))| is_live(*ends, now));
+        let records = records.map(|(key, (record, ends))| (key, Content::Record(record.clone(), *ends)));
+        if let Scope::Named(name) = scope {
+            return records.filter(|(key, _)| key.name() == name).map(value).collect();
+        }
+        let counts = self.counts.iter().filter(|(_, (_, expires_at))| *expires_at > now);
+        let counts = counts.map(|(key, (state, expires_at))| (key, Content::Attempts(*state, *expires_at)));
+        let logs = self.logs.iter().filter(|(_, log)| is_live(log.ends, now) && !log.newest_first.is_empty());
+        let logs = logs.map(|(key, log)| (key, Content::Log(log.newest_first.iter().cloned().collect(), log.ends)));
+        let sums = self.tallies.iter().filter(|(_, sum)| **sum > 0).map(|(key, sum)| (key, Content::Sum(*sum)));
+        records.chain(counts).chain(logs).chain(sums).map(value).collect()
+    }
+
+    fn import(&mut self, values: Vec<StoredValue>, now: Timestamp) {
+        for StoredValue { key, content } in values {
+            match content {
+                Content::Record(record, ends) => {
+                    let revision = Revision(self.next_number());
+                    self.records.insert(key, (LoadedRecord { revision, ..record }, ends));
+                }
+                Content::Attempts(state, expires_at) => _ = self.counts.insert(key, (state, expires_at)),
+                Content::Log(entries, _) if entries.is_empty() => {}
+                Content::Log(mut entries, ends) => {
+                    let existing = self.logs.remove(&key).filter(|log| is_live(log.ends, now));
+                    entries.extend(existing.into_iter().flat_map(|log| log.newest_first));
+                    self.logs.insert(key, Log { newest_first: entries.into(), ends });
+                }
+                Content::Sum(sum) => _ = self.tallies.insert(key, sum),
+            }
+        }
+    }
+
     fn next_number(&mut self) -> u64 {
         self.last_number += 1;
         self.last_number
     }
 
     fn live(&self, key: &Key, now: Timestamp) -> Option<&LoadedRecord> {
-        self.records.get(key).filter(|(_, ends)| lives(*ends, now)).map(|(stored, _)| stored)
+        self.records.get(key).filter(|(_, ends)| is_live(*ends, now)).map(|(stored, _)| stored)
     }
 
     fn throttle_state(&self, count: &Key, now: Timestamp) -> ThrottleState {
         self.counts
             .get(count)
-            .filter(|(_, forgotten)| *forgotten > now)
-            .map_or(ThrottleState::NONE, |(standing, _)| *standing)
+            .filter(|(_, expires_at)| *expires_at > now)
+            .map_or(ThrottleState::NONE, |(state, _)| *state)
     }
 
     fn effects(&mut self, effects: SideEffects, revision: Revision, now: Timestamp) {
@@ -177,7 +224,7 @@ impl Rows {
 
     fn append(&mut self, entry: LogEntry, now: Timestamp) {
         let log = self.logs.entry(entry.log).or_default();
-        if !lives(log.ends, now) {
+        if !is_live(log.ends, now) {
             log.newest_first.clear();
         }
         log.newest_first.push_front(entry.value);
@@ -209,7 +256,7 @@ impl Rows {
     }
 }
 
-fn lives(ends: Option<Timestamp>, now: Timestamp) -> bool {
+fn is_live(ends: Option<Timestamp>, now: Timestamp) -> bool {
     ends.is_none_or(|ends| ends > now)
 }
 
@@ -226,7 +273,7 @@ impl Store for MemoryStore {
 
     async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
         let mut rows = self.rows()?;
-        self.room()?;
+        self.check_space()?;
         if !write.expect.is_met_by(rows.live(&write.key, now).map(|stored| stored.revision)) {
             return Ok(WriteOutcome::Conflict);
         }
@@ -238,9 +285,9 @@ impl Store for MemoryStore {
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool> {
         let mut rows = self.rows()?;
-        self.room()?;
-        let there = rows.live(key, now).map(|stored| stored.revision);
-        let delete = there.is_some() && expect.is_met_by(there);
+        self.check_space()?;
+        let current = rows.live(key, now).map(|stored| stored.revision);
+        let delete = current.is_some() && expect.is_met_by(current);
         if delete {
             rows.records.remove(key);
         }
@@ -249,7 +296,7 @@ impl Store for MemoryStore {
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
         let taken = self.rows()?.records.remove(key);
-        Ok(taken.filter(|(_, ends)| lives(*ends, now)).map(|(stored, _)| stored.value))
+        Ok(taken.filter(|(_, ends)| is_live(*ends, now)).map(|(stored, _)| stored.value))
     }
 
     async fn attempt(
@@ -260,21 +307,21 @@ impl Store for MemoryStore {
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
         let mut rows = self.rows()?;
-        let (after, answer) = policy.attempt(rows.throttle_state(count, now), now);
-        let forgotten = now + policy.memory;
-        if !matches!(answer, Attempt::Go(_)) {
-            if let Some((standing, ends)) = rows.counts.get_mut(count) {
-                (*standing, *ends) = (after, (*ends).min(forgotten));
+        let (after, outcome) = policy.attempt(rows.throttle_state(count, now), now);
+        let expires_at = now + policy.memory;
+        if !matches!(outcome, Attempt::Go(_)) {
+            if let Some((state, ends)) = rows.counts.get_mut(count) {
+                (*state, *ends) = (after, (*ends).min(expires_at));
             }
-            return Ok((answer, None));
+            return Ok((outcome, None));
         }
-        rows.counts.insert(count.clone(), (after, forgotten));
-        Ok((answer, rows.live(record, now).cloned()))
+        rows.counts.insert(count.clone(), (after, expires_at));
+        Ok((outcome, rows.live(record, now).cloned()))
     }
 
     async fn take_back(&self, count: &Key, attempt: u32, _: Timestamp) -> Result<()> {
-        if let Some((standing, _)) = self.rows()?.counts.get_mut(count) {
-            *standing = standing.without(attempt);
+        if let Some((state, _)) = self.rows()?.counts.get_mut(count) {
+            *state = state.without(attempt);
         }
         Ok(())
     }
@@ -289,7 +336,7 @@ impl Store for MemoryStore {
     }
 
     async fn tally(&self, tally: &Tally) -> Result<Option<u64>> {
-        if self.no_tallies.load(Ordering::SeqCst) {
+        if self.tallies_down.load(Ordering::SeqCst) {
             return Err(StoreFault("sums are away".to_owned()));
         }
         let mut rows = self.rows()?;
@@ -304,8 +351,8 @@ impl Store for MemoryStore {
     }
 
     async fn full_until(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Option<Timestamp>> {
-        let deciding = self.rows()?.windows.get(key).and_then(|times| window.deciding(times));
-        Ok(window.full_until(deciding, now))
+        let oldest_counted = self.rows()?.windows.get(key).and_then(|times| window.oldest_counted(times));
+        Ok(window.full_until(oldest_counted, now))
     }
 
     async fn append(&self, entry: LogEntry, now: Timestamp) -> Result<()> {
@@ -321,7 +368,7 @@ impl Store for MemoryStore {
 
     async fn recent_each(&self, logs: &[Key], most: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
         let rows = self.rows()?;
-        let live = logs.iter().map(|log| rows.logs.get(log).filter(|log| lives(log.ends, now)));
+        let live = logs.iter().map(|log| rows.logs.get(log).filter(|log| is_live(log.ends, now)));
         let newest = |log: &Log| log.newest_first.iter().take(most).cloned().collect();
         Ok(live.map(|log| log.map_or_else(Vec::new, newest)).collect())
     }
@@ -366,7 +413,7 @@ impl Store for MemoryStore {
     }
 
     async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {
-        self.room()?;
+        self.check_space()?;
         self.rows()?.import(values, now);
         Ok(())
     }

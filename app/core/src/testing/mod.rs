@@ -4,8 +4,8 @@
 mod authenticator;
 mod clock;
 mod entropy;
-mod heavy;
 mod memory;
+mod pool;
 pub mod store_suite;
 mod u2f_token;
 
@@ -15,6 +15,6 @@ pub use authenticator::{
 };
 pub use clock::StoppedClock;
 pub use entropy::SeededEntropy;
-pub use heavy::{BusyQueue, InlinePool};
 pub use memory::MemoryStore;
+pub use pool::{BusyQueue, InlinePool};
 pub use u2f_token::{U2fAuthenticationDraft, U2fRegistrationDraft, U2fToken};

@@ -4,38 +4,25 @@
 use std::net::IpAddr;
 use std::time::Duration;
 
-use fred::interfaces::ClusterInterface;
-use fred::prelude::{
-    Builder, Client, ClientLike, Config, Error, ErrorKind, FredResult, Pool, ReconnectPolicy, ServerConfig, TcpConfig,
-    Value,
-};
-use fred::socket2::TcpKeepalive;
-use fred::types::config::{ClusterDiscoveryPolicy, Options, Server};
-use fred::types::{ClusterHash, ConnectHandle, CustomCommand};
-use futures::future::{join_all, select_all, try_join_all};
+use fred::prelude::{ClientLike as _, Config, Error, ErrorKind, FredResult, Pool, ReconnectPolicy, ServerConfig};
+use fred::types::ConnectHandle;
+use fred::types::config::{ClusterDiscoveryPolicy, Server};
+use futures::future::{select_all, try_join_all};
 
-use super::name;
-use super::node::{self, NodeInfo};
+use super::client::{await_connected, builder};
 use super::sentinels::{Primary, Sentinels};
+use super::{dns, node};
 
-/// The time limit of a command. It is short enough to respond with 503 within two seconds.
-pub(super) const ANSWER: Duration = Duration::from_millis(1_500);
-/// The pause between two look-ups of the server's name.
-const RESOLVE: Duration = Duration::from_secs(2);
-/// The time limit for connecting as a whole.
-const CONNECT: Duration = Duration::from_secs(5);
-/// The pause between two checks whether a client has connected.
-const LOOK: Duration = Duration::from_millis(100);
-/// TCP keep-alive: the idle time before the first probe, and the time between probes.
-const KEEP_ALIVE: Duration = Duration::from_secs(5);
+const DNS_POLL_INTERVAL: Duration = Duration::from_secs(2);
+const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The number of connections. Each carries many commands at once.
-const CONNECTIONS: usize = 4;
+const POOL_SIZE: usize = 4;
 
 /// Error returned when no connections can be opened.
 #[derive(Debug)]
 pub(super) enum ConnectError {
     /// No node responds as a primary. Another attempt may succeed.
-    Away(String),
+    Unavailable(String),
     /// The node refuses the credentials or the configuration.
     Refused(String),
 }
@@ -44,15 +31,15 @@ impl From<Error> for ConnectError {
     fn from(error: Error) -> Self {
         let refused = ["WRONGPASS", "NOAUTH", "NOPERM", "ERR AUTH", "ERR invalid password", "ERR DB index"];
         let is_refused = matches!(error.kind(), ErrorKind::Auth | ErrorKind::Config | ErrorKind::Url)
-            || refused.iter().any(|sign| error.details().starts_with(sign));
-        if is_refused { Self::Refused(error.to_string()) } else { Self::Away(reason(&error)) }
+            || refused.iter().any(|prefix| error.details().starts_with(prefix));
+        if is_refused { Self::Refused(error.to_string()) } else { Self::Unavailable(error_message(&error)) }
     }
 }
 
-/// Returns an error in words. The library prints those of the operating system as structures of Rust.
-fn reason(error: &Error) -> String {
-    let words = error.details().rsplit_once(": \"").and_then(|(_, words)| words.strip_suffix("\" }"));
-    words.map_or_else(|| error.to_string(), str::to_owned)
+/// Returns the message of an error. fred formats I/O errors with `Debug`.
+fn error_message(error: &Error) -> String {
+    let message = error.details().rsplit_once(": \"").and_then(|(_, message)| message.strip_suffix("\" }"));
+    message.map_or_else(|| error.to_string(), str::to_owned)
 }
 
 /// Opens connections with one configuration.
@@ -67,19 +54,15 @@ impl Connector {
             // The nodes in the URL may be unavailable, so other known nodes are tried too.
             *policy = ClusterDiscoveryPolicy::UseCache;
         }
-        let sentinels = Sentinels::of(&config)?;
+        let sentinels = Sentinels::from_config(&config)?;
         Ok(Self { config, sentinels })
-    }
-
-    pub(super) fn is_clustered(&self) -> bool {
-        self.config.server.is_clustered()
     }
 
     /// Connects to the primary, or to a cluster.
     pub(super) async fn connect(&self) -> Result<ConnectedPool, ConnectError> {
-        let connecting = tokio::time::timeout(CONNECT, self.try_connect());
-        let away = |_| ConnectError::Away(format!("no answer within {} s", CONNECT.as_secs()));
-        connecting.await.map_err(away)?
+        let connecting = tokio::time::timeout(CONNECT_TIMEOUT, self.try_connect());
+        let timed_out = |_| ConnectError::Unavailable(format!("timed out after {} s", CONNECT_TIMEOUT.as_secs()));
+        connecting.await.map_err(timed_out)?
     }
 
     async fn try_connect(&self) -> Result<ConnectedPool, ConnectError> {
@@ -87,45 +70,42 @@ impl Connector {
         if let Some(sentinels) = &self.sentinels {
             let server = match sentinels.primary().await {
                 Primary::At(server) => server,
-                Primary::Moving => return Err(ConnectError::Away("a fail-over is under way".to_owned())),
-                Primary::Unknown(why) => return Err(ConnectError::Away(why)),
+                Primary::FailingOver => return Err(ConnectError::Unavailable("a fail-over is under way".to_owned())),
+                Primary::Unknown(reason) => return Err(ConnectError::Unavailable(reason)),
             };
             sentinels.add_reported_sentinels().await;
             config.server = ServerConfig::Centralized { server };
         }
         let mut connected = ConnectedPool::start(&config).await?;
         connected.wait().await?;
-        if !self.is_clustered()
-            && let Some(why) = first_defect(&connected.pool).await
-        {
-            return Err(ConnectError::Away(why));
+        if !connected.pool.is_clustered() {
+            node::check_roles(&connected.pool).await.map_err(ConnectError::Unavailable)?;
         }
         Ok(connected)
     }
 
-    /// Waits until the connections lead to the wrong server, and returns the reason: Sentinel reports another primary
-    /// or a fail-over, or, without Sentinel, the server's name resolves to other addresses.
-    pub(super) async fn moved(&self, connected: &Origin) -> String {
-        match &self.sentinels {
-            Some(sentinels) => sentinels.moved(&connected.server).await,
-            None => name::moved(&connected.addresses, RESOLVE, || name::resolve(&connected.server)).await,
+    /// Waits until a connection closes or the primary moves, according to Sentinel or else to DNS. Returns the reason.
+    pub(super) async fn disconnected(&self, connected: &mut ConnectedPool) -> String {
+        let moved = async {
+            match &self.sentinels {
+                Some(sentinels) => sentinels.moved(&connected.server).await,
+                None => dns::moved(&connected.addresses, DNS_POLL_INTERVAL, || dns::resolve(&connected.server)).await,
+            }
+        };
+        tokio::select! {
+            reason = moved => reason,
+            error = closed(&mut connected.tasks) => error.to_string(),
         }
     }
 }
 
-/// The destination of connections.
-#[derive(Clone)]
-pub(super) struct Origin {
-    /// The server, or any node of a cluster.
-    pub(super) server: Server,
-    /// The addresses of the server when the connections were opened.
-    addresses: Vec<IpAddr>,
-}
-
 /// A pool of connections. Dropping it closes them and aborts all commands in progress.
 pub(super) struct ConnectedPool {
-    pool: Pool,
-    origin: Origin,
+    pub pool: Pool,
+    /// The server, or any node of a cluster.
+    pub server: Server,
+    /// The addresses of the server when the connections were opened.
+    addresses: Vec<IpAddr>,
     tasks: Vec<ConnectHandle>,
 }
 
@@ -136,12 +116,12 @@ impl ConnectedPool {
             // The client of a cluster handles changes of single nodes itself.
             builder.set_policy(ReconnectPolicy::new_exponential(0, 100, 1_000, 2));
         }
-        let pool = builder.build_pool(CONNECTIONS)?;
+        let pool = builder.build_pool(POOL_SIZE)?;
         let server = config.server.hosts().into_iter().next();
-        let server = server.ok_or_else(|| Error::new(ErrorKind::Config, "the address names no server"))?;
-        let addresses = name::resolve(&server).await;
+        let server = server.ok_or_else(|| Error::new(ErrorKind::Config, "the URL has no host"))?;
+        let addresses = dns::resolve(&server).await;
         let tasks = pool.connect_pool();
-        Ok(Self { pool, origin: Origin { server, addresses }, tasks })
+        Ok(Self { pool, server, addresses, tasks })
     }
 
     /// Waits until every connection is open or one has failed.
@@ -149,31 +129,16 @@ impl ConnectedPool {
         let connected = try_join_all(self.pool.clients().iter().map(await_connected));
         tokio::select! {
             connected = connected => connected.map(drop),
-            (ended, ..) = select_all(&mut self.tasks) => match ended {
-                Ok(Err(error)) => Err(error),
-                _ => Err(Error::new(ErrorKind::IO, "a connection was closed")),
-            },
+            error = closed(&mut self.tasks) => Err(error),
         }
     }
+}
 
-    pub(super) fn pool(&self) -> &Pool {
-        &self.pool
-    }
-
-    pub(super) fn origin(&self) -> &Origin {
-        &self.origin
-    }
-
-    pub(super) async fn nodes(&self) -> Vec<FredResult<NodeInfo>> {
-        node::read_all(&self.pool).await
-    }
-
-    /// Waits until a connection closes, and returns the reason.
-    pub(super) async fn closed(&mut self) -> String {
-        match select_all(&mut self.tasks).await.0 {
-            Ok(Err(error)) => error.to_string(),
-            _ => "a connection was closed".to_owned(),
-        }
+/// Waits until one of the connections closes.
+async fn closed(tasks: &mut [ConnectHandle]) -> Error {
+    match select_all(tasks).await.0 {
+        Ok(Err(error)) => error,
+        _ => Error::new(ErrorKind::IO, "connection closed"),
     }
 }
 
@@ -185,67 +150,6 @@ impl Drop for ConnectedPool {
     }
 }
 
-/// Waits until a client has connected. The library reads the client's state before it subscribes to changes. It could
-/// miss a change in between and wait for ever, so it is called again after a pause.
-pub(super) async fn await_connected(client: &Client) -> FredResult<()> {
-    loop {
-        if let Ok(connected) = tokio::time::timeout(LOOK, client.wait_for_connect()).await {
-            return connected;
-        }
-    }
-}
-
-/// Checks every connection, for a cluster to every primary. Returns the first problem.
-pub(super) async fn first_defect(pool: &Pool) -> Option<String> {
-    let asked = pool.clients().iter().map(|client| async move {
-        if !pool.is_clustered() {
-            return vec![defect(client, None).await];
-        }
-        let nodes = client.cached_cluster_state().map(|state| state.unique_primary_nodes()).unwrap_or_default();
-        join_all(nodes.into_iter().map(|node| defect(client, Some(node)))).await
-    });
-    let mut answers = join_all(asked).await.into_iter().flatten();
-    answers.find_map(|answer| answer.unwrap_or_else(|error| Some(error.to_string())))
-}
-
-pub(super) fn builder(config: Config) -> Builder {
-    let mut builder = Builder::from_config(config);
-    builder.with_performance_config(|performance| performance.default_command_timeout = ANSWER).with_connection_config(
-        |connection| {
-            connection.connection_timeout = Duration::from_secs(1);
-            connection.internal_command_timeout = Duration::from_secs(1);
-            connection.max_command_attempts = 1;
-            connection.unresponsive.max_timeout = Some(ANSWER);
-            connection.unresponsive.interval = Duration::from_millis(250);
-            let keep_alive = TcpKeepalive::new().with_time(KEEP_ALIVE).with_interval(KEEP_ALIVE);
-            connection.tcp = TcpConfig { keepalive: Some(keep_alive), nodelay: Some(true), ..TcpConfig::default() };
-        },
-    );
-    builder
-}
-
-/// Asks a node for its role. Returns a problem if it is not a primary. A node that refuses to report its role is
-/// accepted, as it responds.
-async fn defect(client: &Client, node: Option<Server>) -> FredResult<Option<String>> {
-    let options = Options { timeout: Some(ANSWER), cluster_node: node, fail_fast: true, ..Options::default() };
-    let role = CustomCommand::new_static("ROLE", ClusterHash::Random, false);
-    match client.with_options(&options).custom::<Value, Value>(role, Vec::new()).await {
-        Ok(Value::Array(role)) => Ok(match role.first().and_then(Value::as_str).as_deref() {
-            Some("master") | None => None,
-            Some(other) => Some(format!("the node is no primary ({other})")),
-        }),
-        Ok(_) => Ok(None),
-        Err(error) if is_answer(&error) => Ok(None),
-        Err(error) => Err(error),
-    }
-}
-
-/// Whether the error is a refusal of the command, which shows that the node responds.
-pub(super) fn is_answer(error: &Error) -> bool {
-    let refused = ["ERR unknown command", "NOPERM", "BUSY"];
-    refused.iter().any(|sign| error.details().starts_with(sign))
-}
-
 #[cfg(test)]
 mod tests {
     use std::io;
@@ -254,13 +158,16 @@ mod tests {
 
     #[test]
     fn errors_of_the_operating_system_are_told_in_words() {
-        for (error, words) in [
+        for (error, message) in [
             (io::Error::from_raw_os_error(111), "Connection refused"),
             (io::Error::other("failed to lookup address information"), "failed to lookup address information"),
         ] {
-            assert_eq!(reason(&Error::from(error)), words);
+            assert_eq!(error_message(&Error::from(error)), message);
         }
-        assert_eq!(reason(&Error::new(ErrorKind::Timeout, "Request timed out.")), "Timeout Error: Request timed out.");
+        assert_eq!(
+            error_message(&Error::new(ErrorKind::Timeout, "Request timed out.")),
+            "Timeout Error: Request timed out."
+        );
     }
 
     #[tokio::test]

@@ -1,33 +1,23 @@
 //! The names of keys in Redis: `postern:{slot}:kind:name`, where `postern:` is the configured prefix.
 
-use std::fmt::Write;
+use std::borrow::Cow;
 use std::sync::Arc;
 
+use percent_encoding::{AsciiSet, CONTROLS, percent_decode_str, utf8_percent_encode};
 use postern_core::port::{Key, Lane};
 
 /// The kind of a value, so that one [`Key`] can name a value of each kind.
 #[derive(Clone, Copy, Debug)]
+#[repr(u8)]
 pub(super) enum Kind {
-    Record,
-    Count,
-    Window,
-    Log,
-    Tally,
+    Record = b'r',
+    Count = b'c',
+    Window = b'w',
+    Log = b'l',
+    Tally = b't',
 }
 
-impl Kind {
-    const ALL: [Self; 5] = [Self::Record, Self::Count, Self::Window, Self::Log, Self::Tally];
-
-    const fn letter(self) -> char {
-        match self {
-            Self::Record => 'r',
-            Self::Count => 'c',
-            Self::Window => 'w',
-            Self::Log => 'l',
-            Self::Tally => 't',
-        }
-    }
-}
+const KINDS: [Kind; 5] = [Kind::Record, Kind::Count, Kind::Window, Kind::Log, Kind::Tally];
 
 /// Names the keys of a store. Several portals can share a Redis if each has a prefix of its own.
 #[derive(Clone, Debug)]
@@ -39,91 +29,67 @@ impl KeyNames {
     }
 
     pub(super) fn name(&self, kind: Kind, key: &Key) -> String {
-        format!("{}{{{}}}:{}:{}", self.0, tag(key.slot()), kind.letter(), key.name())
+        format!("{}{{{}}}:{}:{}", self.0, hash_tag(key.slot()), char::from(kind as u8), key.name())
     }
 
-    /// Reads the name of a key. Returns `None` for keys of the mail queue and those of others.
-    pub(super) fn read(&self, name: &[u8]) -> Option<(Kind, Key)> {
+    /// Reads the name of a key. Returns `None` for keys of the job queue and those of others.
+    pub(super) fn parse(&self, name: &[u8]) -> Option<(Kind, Key)> {
         let name = std::str::from_utf8(name).ok()?.strip_prefix(&*self.0)?;
-        let (tag, rest) = name.strip_prefix('{')?.split_once('}')?;
+        let (hash_tag, rest) = name.strip_prefix('{')?.split_once('}')?;
         let (kind, name) = rest.strip_prefix(':')?.split_once(':')?;
-        let kind = Kind::ALL.into_iter().find(|known| kind.chars().eq([known.letter()]))?;
-        Some((kind, Key::new(slot(tag)?, name)))
+        let kind = KINDS.into_iter().find(|known| kind.as_bytes() == [*known as u8])?;
+        Some((kind, Key::new(slot(hash_tag)?, name)))
     }
 
     /// Returns the pattern that matches all keys of the store.
     pub(super) fn pattern(&self) -> String {
-        format!("{}{{*", escaped(&self.0))
+        format!("{}{{*", escape_glob(&self.0))
     }
 
     /// Returns the pattern of all records with a name. It also matches longer names with the same ending.
     pub(super) fn pattern_of_records(&self, name: &str) -> String {
-        format!("{}}}:r:{}", self.pattern(), escaped(name))
+        format!("{}}}:r:{}", self.pattern(), escape_glob(name))
     }
 
-    /// Returns a key of the mail queue.
-    fn letters(&self, name: &str) -> String {
-        format!("{}{{letters}}:{name}", self.0)
+    /// Returns a key of the job queue.
+    pub(super) fn queue(&self, name: &str) -> String {
+        format!("{}{{queue}}:{name}", self.0)
     }
 
     /// Returns the key of a lane's schedule.
-    pub(super) fn due_in(&self, lane: Lane) -> String {
+    pub(super) fn schedule(&self, lane: Lane) -> String {
         match lane {
-            Lane::Urgent => self.letters("due"),
-            Lane::Bulk => self.letters("due-in-bulk"),
+            Lane::Urgent => self.queue("due"),
+            Lane::Bulk => self.queue("due-bulk"),
         }
-    }
-
-    /// Returns the key of the last id of a job.
-    pub(super) fn last_id(&self) -> String {
-        self.letters("last")
-    }
-
-    /// Returns the prefix of the key of each job.
-    pub(super) fn job(&self) -> String {
-        self.letters("job:")
-    }
-
-    /// Returns the prefix of the keys of unreadable jobs, which are kept until they expire.
-    pub(super) fn damaged_job(&self) -> String {
-        self.letters("damaged:")
     }
 }
 
 /// Escapes a text for a pattern of Redis.
-fn escaped(text: &str) -> String {
+fn escape_glob(text: &str) -> String {
     let mut pattern = String::with_capacity(text.len());
-    for letter in text.chars() {
-        if matches!(letter, '*' | '?' | '[' | ']' | '^' | '-' | '\\') {
+    for character in text.chars() {
+        if matches!(character, '*' | '?' | '[' | ']' | '^' | '-' | '\\') {
             pattern.push('\\');
         }
-        pattern.push(letter);
+        pattern.push(character);
     }
     pattern
 }
 
 /// Escapes a slot as a hash tag. A brace would end the tag early, so that two slots could collide. With an empty tag
 /// Redis would hash the whole key, so that keys of one slot would end up on different nodes.
-fn tag(slot: &str) -> String {
-    let mut tag = String::with_capacity(slot.len());
-    for letter in slot.chars() {
-        match letter {
-            '{' | '}' | '%' => {
-                // Writing to a string cannot fail.
-                let _ = write!(tag, "%{:02X}", u32::from(letter));
-            }
-            letter => tag.push(letter),
-        }
-    }
-    if tag.is_empty() { "%".to_owned() } else { tag }
+fn hash_tag(slot: &str) -> Cow<'_, str> {
+    const RESERVED: &AsciiSet = &CONTROLS.add(b'{').add(b'}').add(b'%');
+    if slot.is_empty() { "%".into() } else { utf8_percent_encode(slot, RESERVED).into() }
 }
 
 /// Returns the slot of a hash tag.
-fn slot(tag: &str) -> Option<String> {
-    if tag == "%" {
+fn slot(hash_tag: &str) -> Option<String> {
+    if hash_tag == "%" {
         return Some(String::new());
     }
-    percent_encoding::percent_decode_str(tag).decode_utf8().ok().map(Into::into)
+    percent_decode_str(hash_tag).decode_utf8().ok().map(Into::into)
 }
 
 #[cfg(test)]
@@ -147,7 +113,7 @@ mod tests {
             ]
         );
         for (slot, name) in ["", "a", "}", "{", "a}b", "%", "%7D"].into_iter().zip(names) {
-            assert!(matches!(keys.read(name.as_bytes()), Some((Kind::Record, key)) if key == Key::new(slot, "x")));
+            assert!(matches!(keys.parse(name.as_bytes()), Some((Kind::Record, key)) if key == Key::new(slot, "x")));
         }
     }
 }

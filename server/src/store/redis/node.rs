@@ -3,48 +3,71 @@
 use std::sync::LazyLock;
 
 use fred::interfaces::ClusterInterface;
-use fred::prelude::{ClientLike, FredResult, Pool};
-use fred::types::InfoKind;
-use fred::types::config::Options;
+use fred::prelude::{Client, ClientLike, Error, FredResult, Pool, Value};
+use fred::types::config::Server;
+use fred::types::{ClusterHash, CustomCommand, InfoKind};
+use futures::future::join_all;
 
-use super::connector::{ANSWER, is_answer};
+use super::client::probe_options;
 use crate::telemetry::RateLimit;
 
 /// The oldest supported version, which introduced `GETDEL`.
-const OLDEST: [u64; 2] = [6, 2];
+const MIN_VERSION: [u64; 2] = [6, 2];
 /// The percentage of `maxmemory` at which a warning is logged.
-const NEARLY_FULL: u64 = 90;
+const MEMORY_WARNING_PERCENT: u64 = 90;
 /// Redis is checked every few seconds; the warning is logged once a minute.
-static NEARLY_FULL_LINES: LazyLock<RateLimit> = LazyLock::new(RateLimit::default);
+static MEMORY_WARNINGS: LazyLock<RateLimit> = LazyLock::new(RateLimit::default);
 
 /// The response to `INFO`.
+#[derive(Default)]
 pub(super) struct NodeInfo(String);
 
-/// Requests the status of the server, or of each primary of a cluster.
+/// Returns the primaries of a cluster, sorted, including unavailable ones. A single server is one `None`.
+pub(super) fn primaries(client: &Client) -> Vec<Option<Server>> {
+    let Some(routing) = client.cached_cluster_state().filter(|_| client.is_clustered()) else { return vec![None] };
+    let mut nodes = routing.unique_primary_nodes();
+    nodes.sort_by(|a, b| (&a.host, a.port).cmp(&(&b.host, b.port)));
+    nodes.into_iter().map(Some).collect()
+}
+
+/// Requests the status of each primary.
 pub(super) async fn read_all(pool: &Pool) -> Vec<FredResult<NodeInfo>> {
     let client = pool.next_connected();
-    let nodes = match client.cached_cluster_state() {
-        Some(state) if pool.is_clustered() => state.unique_primary_nodes().into_iter().map(Some).collect(),
-        _ => vec![None],
-    };
-    let mut answers = Vec::new();
-    for node in nodes {
-        let options = Options { timeout: Some(ANSWER), cluster_node: node, fail_fast: true, ..Options::default() };
-        let info: FredResult<String> = client.with_options(&options).info(Some(InfoKind::Default)).await;
-        answers.push(match info {
-            Err(error) if is_answer(&error) => Ok(NodeInfo(String::new())),
+    let read = |node| async move {
+        match client.with_options(&probe_options(node)).info(Some(InfoKind::Default)).await {
+            Err(error) if is_command_rejected(&error) => Ok(NodeInfo::default()),
             info => info.map(NodeInfo),
-        });
+        }
+    };
+    join_all(primaries(client).into_iter().map(read)).await
+}
+
+/// Checks that every connection reaches a primary. A node that refuses to report its role passes, since it responds.
+pub(super) async fn check_roles(pool: &Pool) -> Result<(), String> {
+    let mut checks = Vec::new();
+    for client in pool.clients() {
+        checks.extend(primaries(client).into_iter().map(|node| check_role(client, node)));
     }
-    answers
+    join_all(checks).await.into_iter().collect()
+}
+
+async fn check_role(client: &Client, node: Option<Server>) -> Result<(), String> {
+    let role = CustomCommand::new_static("ROLE", ClusterHash::Random, false);
+    match client.with_options(&probe_options(node)).custom::<Value, Value>(role, Vec::new()).await {
+        Ok(Value::Array(role)) => match role.first().and_then(Value::as_str).as_deref() {
+            Some("master") | None => Ok(()),
+            Some(other) => Err(format!("the node is not a primary ({other})")),
+        },
+        Err(error) if !is_command_rejected(&error) => Err(error.to_string()),
+        _ => Ok(()),
+    }
+}
+
+fn is_command_rejected(error: &Error) -> bool {
+    ["ERR unknown command", "NOPERM", "BUSY"].iter().any(|prefix| error.details().starts_with(prefix))
 }
 
 impl NodeInfo {
-    #[cfg(test)]
-    pub(super) const fn new(lines: String) -> Self {
-        Self(lines)
-    }
-
     /// Returns a property. `INFO` has one on each line, as `name:value`.
     pub(super) fn get(&self, name: &str) -> Option<&str> {
         self.0.lines().find_map(|line| line.trim_end().strip_prefix(name)?.strip_prefix(':'))
@@ -55,32 +78,44 @@ impl NodeInfo {
     }
 
     /// Returns an error if the portal must not start with this node. Properties that the node hides are not checked.
-    pub(super) fn check_at_start(info: Option<&Self>) -> Result<(), String> {
-        let Some(info) = info else {
-            tracing::warn!("Redis does not report its maxmemory-policy; make sure that it is noeviction");
-            return Ok(());
-        };
-        info.check_version()?;
-        info.check_policy()
+    pub(super) fn check_at_startup(&self) -> Result<(), String> {
+        self.check_version()?;
+        self.check_policy()
+    }
+
+    /// Returns recommendations on durability and availability.
+    pub(super) fn advice(&self) -> Vec<String> {
+        let is = |name, value| self.get(name) == Some(value);
+        let save_failed = is("rdb_last_bgsave_status", "err") || is("aof_last_write_status", "err");
+        let advice = [
+            (
+                is("aof_enabled", "0"),
+                "a crash of Redis loses all writes since its last snapshot; set appendonly to yes",
+            ),
+            (save_failed, "Redis failed to save its data; check its log and its free disk space"),
+            (is("connected_slaves", "0"), "Redis has no replica, so the portal is unavailable whenever Redis is"),
+            (is("maxmemory", "0"), "Redis has no maxmemory, so the system kills it when memory runs out"),
+        ];
+        advice.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text.to_owned()).collect()
     }
 
     /// Returns an error if this node cannot serve requests now.
     pub(super) fn check(&self) -> Result<(), String> {
         match self.get("role") {
             Some("master") | None => {}
-            Some(_) => return Err("Redis is a replica and takes no writes".to_owned()),
+            Some(_) => return Err("Redis is a read-only replica".to_owned()),
         }
         if self.get("maxmemory_policy").is_some() {
-            self.check_policy().map_err(|why| format!("Redis: {why}"))?;
+            self.check_policy().map_err(|reason| format!("Redis: {reason}"))?;
         }
-        self.check_room()
+        self.check_memory()
     }
 
     fn check_version(&self) -> Result<(), String> {
         let Some(version) = self.get("redis_version") else { return Ok(()) };
         let mut numbers = version.split('.').map(|number| number.parse::<u64>().unwrap_or(0));
         let found = [numbers.next().unwrap_or(0), numbers.next().unwrap_or(0)];
-        if found < OLDEST {
+        if found < MIN_VERSION {
             return Err(format!("its version is {version}, and Postern needs 6.2 or later"));
         }
         Ok(())
@@ -102,15 +137,15 @@ impl NodeInfo {
     }
 
     /// Returns an error if the memory is full, and logs a warning if it is nearly full.
-    fn check_room(&self) -> Result<(), String> {
-        let (Some(most @ 1..), Some(used)) = (self.number("maxmemory"), self.number("used_memory")) else {
+    fn check_memory(&self) -> Result<(), String> {
+        let (Some(max @ 1..), Some(used)) = (self.number("maxmemory"), self.number("used_memory")) else {
             return Ok(());
         };
-        if used >= most {
-            return Err(format!("the memory of Redis is full: {used} of {most} bytes are used"));
+        if used >= max {
+            return Err(format!("the memory of Redis is full: {used} of {max} bytes are used"));
         }
-        if used / 100 * 100 >= most / 100 * NEARLY_FULL && NEARLY_FULL_LINES.permit().is_some() {
-            tracing::warn!(used_bytes = used, most_bytes = most, "the memory of Redis is nearly full");
+        if used / 100 * 100 >= max / 100 * MEMORY_WARNING_PERCENT && MEMORY_WARNINGS.permit().is_some() {
+            tracing::warn!(used_bytes = used, max_bytes = max, "the memory of Redis is nearly full");
         }
         Ok(())
     }
@@ -130,17 +165,26 @@ mod tests {
             [("6.0.16", false), ("5.0.14", false), ("2.8", false), ("6.2.0", true), ("7.0.15", true), ("10.0.1", true)]
         {
             let info = node(&format!("redis_version:{version} maxmemory_policy:noeviction"));
-            let checked = NodeInfo::check_at_start(Some(&info));
+            let checked = info.check_at_startup();
             assert_eq!(checked.is_ok(), is_fine, "{version}");
-            assert!(checked.err().is_none_or(|why| why.contains(version) && why.contains("6.2")));
+            assert!(checked.err().is_none_or(|reason| reason.contains(version) && reason.contains("6.2")));
         }
     }
 
     #[test]
     fn full_memory_is_no_room_and_no_limit_is_room() {
-        assert!(node("maxmemory:100 used_memory:100").check_room().is_err());
+        assert!(node("maxmemory:100 used_memory:100").check_memory().is_err());
         for room in ["maxmemory:100 used_memory:99", "maxmemory:0 used_memory:5", "used_memory:5", ""] {
-            assert!(node(room).check_room().is_ok(), "{room}");
+            assert!(node(room).check_memory().is_ok(), "{room}");
         }
+    }
+
+    #[test]
+    fn durable_redis_with_a_replica_needs_no_advice() {
+        let fine = "aof_enabled:1 aof_last_write_status:ok rdb_last_bgsave_status:ok connected_slaves:1 maxmemory:9";
+        assert_eq!(node(fine).advice(), [""; 0]);
+        assert_eq!(node("").advice(), [""; 0], "hidden properties are ignored");
+        let poor = "aof_enabled:0 rdb_last_bgsave_status:err connected_slaves:0 maxmemory:0";
+        assert_eq!(node(poor).advice().len(), 4);
     }
 }

@@ -16,23 +16,22 @@ use futures::future::{join_all, select_ok};
 use tokio::sync::broadcast;
 use tokio::task::AbortHandle;
 
-use super::connector::{await_connected, builder};
+use super::client::{await_connected, builder};
 
-/// The time limit of a request to a sentinel.
-const ANSWER: Duration = Duration::from_secs(1);
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(1);
 /// How often sentinels are polled in case an event was missed.
-const LOOK: Duration = Duration::from_secs(1);
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The channels on which a sentinel announces the beginning and the end of a fail-over.
 const EVENTS: [&str; 5] =
     ["+try-failover", "+elected-leader", "+failover-state-*", "+promoted-slave", "+switch-master"];
 /// The maximum number of sentinels: those in the URL and those that they report.
-const MOST: usize = 16;
+const MAX_SENTINELS: usize = 16;
 
 /// The primary according to the sentinels.
 pub(super) enum Primary {
     At(Server),
     /// A fail-over is in progress.
-    Moving,
+    FailingOver,
     /// No sentinel reports a primary, for this reason.
     Unknown(String),
 }
@@ -62,7 +61,7 @@ impl Drop for Sentinel {
 
 impl Sentinels {
     /// Returns `None` if the configuration does not use Sentinel.
-    pub(super) fn of(config: &Config) -> FredResult<Option<Self>> {
+    pub(super) fn from_config(config: &Config) -> FredResult<Option<Self>> {
         let ServerConfig::Sentinel { hosts, service_name, username, password } = &config.server else {
             return Ok(None);
         };
@@ -86,9 +85,9 @@ impl Sentinels {
 
     fn add(&self, server: &Server) -> FredResult<()> {
         let mut nodes = self.nodes.lock().unwrap_or_else(PoisonError::into_inner);
-        let place = (server.host.to_string(), server.port);
-        if nodes.len() < MOST && !nodes.contains_key(&place) {
-            nodes.insert(place, self.start(server)?);
+        let address = (server.host.to_string(), server.port);
+        if nodes.len() < MAX_SENTINELS && !nodes.contains_key(&address) {
+            nodes.insert(address, self.start(server)?);
         }
         Ok(())
     }
@@ -127,31 +126,31 @@ impl Sentinels {
     pub(super) async fn primary(&self) -> Primary {
         let clients = self.clients();
         let first = clients.iter().map(|client| Box::pin(await_connected(client)));
-        match tokio::time::timeout(ANSWER, select_ok(first)).await {
+        match tokio::time::timeout(REQUEST_TIMEOUT, select_ok(first)).await {
             Ok(Ok(_)) => {}
-            Ok(Err(error)) => return Primary::Unknown(format!("no sentinel answers: {error}")),
-            Err(_) => return Primary::Unknown("no sentinel answers".to_owned()),
+            Ok(Err(error)) => return Primary::Unknown(format!("no sentinel responds: {error}")),
+            Err(_) => return Primary::Unknown("no sentinel responds".to_owned()),
         }
-        let asked = clients.iter().map(|client| self.ask::<HashMap<String, String>>(client, "MASTER"));
-        let (known, errors): (Vec<_>, Vec<_>) = join_all(asked).await.into_iter().partition(Result::is_ok);
+        let queries = clients.iter().map(|client| self.query::<HashMap<String, String>>(client, "MASTER"));
+        let (known, errors): (Vec<_>, Vec<_>) = join_all(queries).await.into_iter().partition(Result::is_ok);
         let known: Vec<_> = known.into_iter().flatten().collect();
         if known.iter().any(|master| master.get("flags").is_some_and(|flags| flags.contains("failover_in_progress"))) {
-            return Primary::Moving;
+            return Primary::FailingOver;
         }
         let epoch = |master: &&HashMap<String, String>| {
             master.get("config-epoch").and_then(|epoch| epoch.parse::<u64>().ok()).unwrap_or(0)
         };
         match (known.iter().max_by_key(epoch).and_then(server), errors.into_iter().find_map(Result::err)) {
             (Some(server), _) => Primary::At(server),
-            (None, Some(error)) => Primary::Unknown(format!("the sentinels name no primary: {error}")),
-            (None, None) => Primary::Unknown("the sentinels name no primary".to_owned()),
+            (None, Some(error)) => Primary::Unknown(format!("the sentinels report no primary: {error}")),
+            (None, None) => Primary::Unknown("the sentinels report no primary".to_owned()),
         }
     }
 
     /// Connects to sentinels that are not in the URL, since only the one that leads a fail-over announces it in time.
     pub(super) async fn add_reported_sentinels(&self) {
         for client in self.clients() {
-            let Ok(others) = self.ask::<Vec<HashMap<String, String>>>(&client, "SENTINELS").await else { continue };
+            let Ok(others) = self.query::<Vec<HashMap<String, String>>>(&client, "SENTINELS").await else { continue };
             for other in others.iter().filter_map(server) {
                 if let Err(error) = self.add(&other) {
                     tracing::debug!(%error, "a sentinel cannot be used");
@@ -161,10 +160,10 @@ impl Sentinels {
         }
     }
 
-    async fn ask<R: fred::types::FromValue>(&self, client: &Client, what: &str) -> FredResult<R> {
-        let options = Options { timeout: Some(ANSWER), fail_fast: true, ..Options::default() };
+    async fn query<R: fred::types::FromValue>(&self, client: &Client, subcommand: &str) -> FredResult<R> {
+        let options = Options { timeout: Some(REQUEST_TIMEOUT), fail_fast: true, ..Options::default() };
         let sentinel = CustomCommand::new_static("SENTINEL", ClusterHash::Random, false);
-        client.with_options(&options).custom(sentinel, vec![what.to_owned(), self.service.clone()]).await
+        client.with_options(&options).custom(sentinel, vec![subcommand.to_owned(), self.service.clone()]).await
     }
 
     /// Waits until `from` is not the primary any more or a fail-over has begun, and returns the reason. Sentinels that
@@ -175,14 +174,14 @@ impl Sentinels {
             match self.primary().await {
                 Primary::At(server) if server == *from => {}
                 Primary::At(server) => {
-                    tracing::info!(%server, "Sentinel names another primary");
-                    return "Sentinel names another primary".to_owned();
+                    tracing::info!(%server, "Sentinel reports a new primary");
+                    return "Sentinel reports a new primary".to_owned();
                 }
-                Primary::Moving => return "a fail-over is under way".to_owned(),
-                Primary::Unknown(why) => tracing::debug!(reason = %why, "no sentinel reports the primary"),
+                Primary::FailingOver => return "a fail-over is under way".to_owned(),
+                Primary::Unknown(reason) => tracing::debug!(reason = %reason, "no sentinel reports the primary"),
             }
             // Continues after an event or after the polling interval.
-            let _ = tokio::time::timeout(LOOK, events.recv()).await;
+            let _ = tokio::time::timeout(POLL_INTERVAL, events.recv()).await;
         }
     }
 }

@@ -6,7 +6,6 @@ mod check;
 mod clients;
 mod custodians;
 mod doctor;
-mod layouts;
 
 use std::io::{Read, Write as _};
 use std::os::unix::fs::PermissionsExt;

@@ -141,12 +141,12 @@ fn a_file_of_a_newer_layout_is_refused_and_left_alone() {
     write
         .open_table(redb::TableDefinition::<&str, u64>::new("numbers"))
         .expect("a table")
-        .insert("layout", 2)
-        .expect("2");
+        .insert("layout", 99)
+        .expect("a version");
     write.commit().expect("a commit");
     drop(newer);
     let refusal = EmbeddedStore::open(folder.path()).err().expect("a refusal").to_string();
-    assert!(refusal.contains("newer Postern"), "{refusal}");
+    assert!(refusal.contains("layout version 99"), "{refusal}");
 }
 
 #[cfg(unix)]
@@ -262,7 +262,7 @@ async fn damaged_row_is_a_fault_of_its_own_key_alone() {
     );
     for fault in [fault.err(), attempt.err(), taken.err()] {
         let fault = fault.expect("a fault").to_string();
-        assert!(fault.contains("damaged"), "{fault}");
+        assert!(fault.contains("corrupt"), "{fault}");
     }
     assert!(matches!(done.expect("an answer"), WriteOutcome::Done(_)));
     assert!(matches!(third.expect("an answer"), WriteOutcome::Done(_)));

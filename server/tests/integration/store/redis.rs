@@ -156,17 +156,17 @@ async fn damaged_job_is_set_aside_and_blocks_no_other() {
     for value in 1..=3 {
         store.enqueue(job(value), NOW).await.expect("an answer");
     }
-    let names = server.cli(&["zrange", "postern:{letters}:due", "0", "-1"]);
+    let names = server.cli(&["zrange", "postern:{queue}:due", "0", "-1"]);
     let names: Vec<_> = names.lines().collect();
-    assert_eq!(server.cli(&["set", &format!("postern:{{letters}}:job:{}", names[0]), "short", "keepttl"]), "OK");
-    assert_eq!(server.cli(&["del", &format!("postern:{{letters}}:job:{}", names[1])]), "1");
-    assert_eq!(server.cli(&["lpush", &format!("postern:{{letters}}:job:{}", names[1]), "a list"]), "1");
+    assert_eq!(server.cli(&["set", &format!("postern:{{queue}}:job:{}", names[0]), "short", "keepttl"]), "OK");
+    assert_eq!(server.cli(&["del", &format!("postern:{{queue}}:job:{}", names[1])]), "1");
+    assert_eq!(server.cli(&["lpush", &format!("postern:{{queue}}:job:{}", names[1]), "a list"]), "1");
     let leased = store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("an answer").expect("the third");
     assert_eq!(leased.value, [3]);
-    let aside = server.cli(&["get", &format!("postern:{{letters}}:damaged:{}", names[0])]);
+    let aside = server.cli(&["get", &format!("postern:{{queue}}:corrupt:{}", names[0])]);
     assert_eq!(aside, "short", "it can be looked at");
     assert_eq!(store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("an answer"), None);
-    assert_eq!(server.cli(&["set", "postern:{letters}:last", "no number"]), "OK");
+    assert_eq!(server.cli(&["set", "postern:{queue}:last", "no number"]), "OK");
     store.enqueue(job(4), NOW).await.expect("an answer");
     assert_eq!(store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("an answer").expect("a job").value, [4]);
 }
@@ -180,11 +180,11 @@ async fn damaged_value_is_a_fault_of_its_own_key_alone() {
         assert_eq!(server.cli(&["set", &format!("postern:{{slot}}:{kind}:name"), "short"]), "OK");
     }
     let fault = store.load(&key, NOW).await.expect_err("a damaged record").to_string();
-    assert!(fault.contains("damaged record"), "{fault}");
+    assert!(fault.contains("corrupt record"), "{fault}");
     let fault = store.throttle_state(&key, NOW).await.expect_err("a damaged count").to_string();
-    assert!(fault.contains("damaged count"), "{fault}");
+    assert!(fault.contains("corrupt count"), "{fault}");
     let fault = store.attempt(&key, &POLICY, &other, NOW).await.expect_err("a damaged count").to_string();
-    assert!(fault.contains("damaged"), "{fault}");
+    assert!(fault.contains("corrupt"), "{fault}");
     store.attempt(&other, &POLICY, &key, NOW).await.expect_err("a damaged record");
     // It is there: nothing is written in its place by mistake.
     let absent = Write::new(key.clone(), Expect::Absent, b"new".to_vec(), None);
@@ -196,7 +196,7 @@ async fn damaged_value_is_a_fault_of_its_own_key_alone() {
     assert!(matches!(store.write(write, NOW).await.expect("an answer"), WriteOutcome::Done(_)));
     assert_eq!(store.recent(&key, 3, NOW).await.expect("an answer"), [b"event".to_vec()]);
     let fault = store.tally(&Tally { key: key.clone(), by: 1, most: 9 }).await.expect_err("a damaged sum").to_string();
-    assert!(fault.contains("damaged"), "{fault}");
+    assert!(fault.contains("corrupt"), "{fault}");
     assert!(store.delete(&key, Expect::Anything, NOW).await.expect("an answer"), "it can be removed");
 }
 

@@ -1,8 +1,8 @@
--- A log is a list, newest first; each entry is the end it gives the log (8 bytes, ms, signed) and its value.
+-- A log is a list, newest first; each entry is the log's expiry (8 bytes, ms, signed) and its value.
 
--- `last`: index of the last entry to keep, -1 for none. `ttl`: '' if the log stays.
+-- `last`: index of the last entry to keep, -1 for none. `ttl`: '' if the log does not expire.
 local function append(log, entry, last, ttl, now)
-  -- A damaged log begins anew: what it tells of is not to hold up what happens.
+  -- A corrupt log restarts, so that it does not block the writes that it records.
   local newest = redis.pcall('LINDEX', log, 0)
   if newest and (type(newest) ~= 'string' or #newest < 8 or struct.unpack('>i8', newest) <= now) then
     redis.call('DEL', log)

@@ -1,5 +1,5 @@
--- Replaces the values of a log's entries and keeps the end that each gives the log. KEYS: the log. ARGV: the values that it
--- must have, newest first; as many new ones. Answers 1 if replaced, 0 if the log has changed.
+-- Replaces the values of a log's entries and keeps their expiry. KEYS: the log. ARGV: the values that it
+-- must have, newest first; as many new ones. Returns 1 if replaced, 0 if the log has changed.
 local count = #ARGV / 2
 local entries = redis.call('LRANGE', KEYS[1], 0, -1)
 if #entries ~= count then

@@ -1,7 +1,6 @@
--- KEYS: the jobs by when they are due. ARGV: now; until; after when none is put off; the prefix of a job's key; how many ended jobs to drop at most;
--- the prefix under which a damaged job is set aside (same slot), to be looked at until its time to live is over.
--- Answers {id, job} with the lease counted, {} if none is due, {'damaged', id} if one was set aside, or {''} if there
--- may be more behind those dropped.
+-- KEYS: the lane's schedule. ARGV: now; end of the lease; latest valid due time; key prefix of jobs; maximum number of
+-- expired jobs to remove; key prefix of quarantined jobs (same slot), which keep their TTL.
+-- Returns {id, job}, {} if no job is due, {'corrupt', id} after quarantining one, or {''} if it must be called again.
 local now = tonumber(ARGV[1])
 for _ = 1, tonumber(ARGV[5]) do
   local name = redis.call('ZRANGEBYSCORE', KEYS[1], '-inf', ARGV[1], 'LIMIT', 0, 1)[1]
@@ -16,7 +15,7 @@ for _ = 1, tonumber(ARGV[5]) do
   if job and (type(job) ~= 'string' or #job < 12 or not string.match(name, '^%d+$')) then
     redis.call('ZREM', KEYS[1], name)
     redis.call('RENAME', key, ARGV[6] .. name)
-    return {'damaged', name}
+    return {'corrupt', name}
   end
   if job and struct.unpack('>i8', job, 5) > now then
     local leased = struct.pack('>I4', struct.unpack('>I4', job) + 1)

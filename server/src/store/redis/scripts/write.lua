@@ -1,6 +1,6 @@
--- KEYS: the record; the count to reset; the log; other records. The two after the first count only if their arguments
--- say so. ARGV: now; what is expected; the record; its ttl or ''; '1' to reset; the log entry or '', its last index, its
--- ttl; for each of the other records what it becomes, '' for nothing. Answers 1 if written, 0 on a conflict.
+-- KEYS: the record; the count to reset; the log; other records. The second and third are unused unless ARGV says so.
+-- ARGV: now; the condition; the record; its TTL or ''; '1' to reset the count; the log entry or ''; the log's last
+-- index; its TTL; the value of each other record, or '' to delete it. Returns 1 if written, 0 on a conflict.
 local now = tonumber(ARGV[1])
 if not is_met(ARGV[2], revision_of(KEYS[1], now)) then
   return 0

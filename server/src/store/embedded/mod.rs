@@ -1,0 +1,355 @@
+//! The embedded store: a single file, without a database server.
+
+mod file;
+mod operations;
+mod scan;
+mod tables;
+mod writer;
+
+use std::fmt::Display;
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicBool, Ordering};
+
+use async_trait::async_trait;
+use postern_core::model::Timestamp;
+use postern_core::port::{
+    Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, PORTAL_SLOT, Scan, Scope, Store,
+    StoredValue, Tally, Window, Write, WriteOutcome,
+};
+use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
+use redb::ReadTransaction;
+
+use self::file::{DataFile, IN_USE, blocking};
+use self::scan::EmbeddedScan;
+pub use self::tables::Change;
+use self::tables::{ENTRIES, LAST_COMMIT, LogRange, ROWS, ReadRows as _, RowValue, Tables, WindowTimes};
+pub use self::writer::ChangeLog;
+pub(crate) use self::writer::JoinOnDrop;
+use self::writer::Writer;
+use super::error::{OpenError, Result, report_quarantined_job, store_error};
+
+const FILE_NAME: &str = "postern.redb";
+
+/// The maximum number of rows that are removed in one write, so that other writes do not wait long for a sweep.
+const SWEEP_BATCH: usize = 250;
+
+/// The minimum number of free bytes on the disk. The file grows in large steps, and if the disk fills up during a
+/// write, all further writes fail.
+const MIN_FREE_BYTES: u64 = 16 << 20;
+
+/// A store in the file `postern.redb`, which only one process can open at a time.
+pub struct EmbeddedStore {
+    // Declared first, so that the writing thread ends before the file is closed.
+    writer: Writer,
+    file: Arc<DataFile>,
+    /// Whether a request has written since the last call of [`was_idle`](Self::was_idle).
+    was_written: AtomicBool,
+}
+
+impl EmbeddedStore {
+    /// The version of redb.
+    pub const VERSION: &str = env!("REDB_VERSION");
+
+    /// Returns the path of the store in a folder.
+    pub fn path_in(folder: &Path) -> PathBuf {
+        folder.join(FILE_NAME)
+    }
+
+    /// Whether a folder has a store.
+    pub fn is_in(folder: &Path) -> bool {
+        Self::path_in(folder).exists()
+    }
+
+    /// Keeps other processes from opening the store, even a corrupt one, until the returned file is dropped.
+    pub(crate) fn lock(folder: &Path) -> Result<std::fs::File, OpenError> {
+        let path = Self::path_in(folder);
+        let failed =
+            |cause: &dyn Display| OpenError(format!("{} (data_dir) cannot be locked: {cause}", path.display()));
+        let file = std::fs::File::options().read(true).write(true).open(&path).map_err(|error| failed(&error))?;
+        match file.try_lock() {
+            Ok(()) => Ok(file),
+            Err(std::fs::TryLockError::WouldBlock) => Err(failed(&IN_USE)),
+            Err(error) => Err(failed(&error)),
+        }
+    }
+
+    /// Creates a hard link to the file, so that it survives being replaced. Returns the path of the link.
+    pub(crate) fn preserve(folder: &Path, now: Timestamp) -> std::io::Result<PathBuf> {
+        let preserved = folder.join(format!("{FILE_NAME}.replaced-{}", now.as_millis()));
+        std::fs::hard_link(Self::path_in(folder), &preserved)?;
+        Ok(preserved)
+    }
+
+    /// Opens `postern.redb` in an existing folder, or creates it, accessible to its owner only.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file is inaccessible, in use, corrupt or of another layout version.
+    pub fn open(folder: &Path) -> Result<Self, OpenError> {
+        let path = folder.join(FILE_NAME);
+        let failed =
+            |cause: &dyn Display| OpenError(format!("{} (data_dir) cannot be opened: {cause}", path.display()));
+        let file = DataFile::open(&path).map_err(|error| failed(&error))?;
+        let file = Arc::new(file);
+        let writer = Writer::start(file.clone()).map_err(|error| failed(&error))?;
+        Ok(Self { writer, file, was_written: AtomicBool::new(false) })
+    }
+
+    /// Returns the number of the last commit that has changes for the journal; `None` if it cannot be read.
+    pub(crate) fn last_commit(&self) -> Option<u64> {
+        self.file.read(|transaction| tables::read_number(&transaction, LAST_COMMIT)).ok().flatten()
+    }
+
+    /// Passes all further changes to a change log. Only the first call has an effect.
+    pub(crate) fn record_changes(&self, log: Box<dyn ChangeLog>) {
+        self.writer.change_log.get_or_init(|| log);
+    }
+
+    /// Removes rows that have expired by `now`, in small writes. Returns the number of removed rows.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file cannot be written.
+    pub async fn sweep(&self, now: Timestamp) -> Result<usize> {
+        let mut swept = 0;
+        loop {
+            let batch = self.writer.run(move |tables| tables.sweep(now, SWEEP_BATCH)).await?;
+            swept += batch;
+            if batch < SWEEP_BATCH {
+                return Ok(swept);
+            }
+        }
+    }
+
+    /// Returns why nothing can be written any more, or `None`. Only a restart helps in that case.
+    pub fn loss(&self) -> Option<String> {
+        let exited = || self.writer.has_exited().then(|| "the writer thread has exited".to_owned());
+        self.file.check_path().err().map(|error| error.to_string()).or_else(exited)
+    }
+
+    /// Compacts the file if that is worthwhile, and returns the number of bytes freed. Blocks reads and writes
+    /// meanwhile, so it should run while the store is idle.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the file cannot be written or a scan is in progress.
+    pub async fn compact(&self) -> Result<u64> {
+        let file = self.file.clone();
+        blocking(move || file.compact()).await
+    }
+
+    /// Whether no caller has written since the last call of this method.
+    pub(crate) fn was_idle(&self) -> bool {
+        !self.was_written.swap(false, Ordering::Relaxed)
+    }
+
+    async fn read<T: Send + 'static>(
+        &self,
+        read: impl FnOnce(ReadTransaction) -> tables::Result<T> + Send + 'static,
+    ) -> Result<T> {
+        let file = self.file.clone();
+        blocking(move || file.read(read)).await
+    }
+
+    async fn get<T: RowValue>(&self, key: &Key, now: Timestamp) -> Result<Option<T>> {
+        let key = key.clone();
+        self.read(move |transaction| transaction.open_table(ROWS)?.live(&key, now)).await
+    }
+
+    /// Runs a write that ends the idle time of the store.
+    async fn update<T: Send + 'static>(
+        &self,
+        operation: impl FnOnce(&mut Tables<'_>) -> tables::Result<T> + Send + 'static,
+    ) -> Result<T> {
+        self.was_written.store(true, Ordering::Relaxed);
+        self.writer.run(operation).await
+    }
+
+    /// Ends the idle time, unless the process writes on its own behalf, as readiness checks do.
+    fn mark_written(&self, key: &Key) {
+        self.was_written.fetch_or(key.slot() != PORTAL_SLOT, Ordering::Relaxed);
+    }
+
+    async fn take_if(&self, key: Key, expect: Expect, now: Timestamp) -> Result<Option<Vec<u8>>> {
+        // A read does not have to wait for the writer.
+        if self.load(&key, now).await?.is_none() {
+            return Ok(None);
+        }
+        self.mark_written(&key);
+        self.writer.run(move |tables| tables.take(&key, expect, now)).await
+    }
+}
+
+/// Returns the number of free bytes on the disk of a folder, or `None` if the system does not provide it.
+fn free_space(folder: &Path) -> Option<u64> {
+    let disk = nix::sys::statvfs::statvfs(folder).ok()?;
+    Some(disk.blocks_available().saturating_mul(disk.fragment_size()))
+}
+
+/// Returns an error message if the disk has too little free space.
+fn low_space_message(free_bytes: u64) -> Option<String> {
+    (free_bytes < MIN_FREE_BYTES)
+        .then(|| format!("the disk of the embedded store has {} KiB of free space left", free_bytes >> 10))
+}
+
+#[async_trait]
+impl Store for EmbeddedStore {
+    async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>> {
+        self.get(key, now).await
+    }
+
+    async fn load_each(&self, keys: &[Key], now: Timestamp) -> Result<Vec<Option<LoadedRecord>>> {
+        let keys = keys.to_vec();
+        self.read(move |transaction| {
+            let rows = transaction.open_table(ROWS)?;
+            keys.iter().map(|key| rows.live(key, now)).collect()
+        })
+        .await
+    }
+
+    async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
+        self.mark_written(&write.key);
+        self.writer.run(move |tables| tables.write(write, now)).await
+    }
+
+    async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool> {
+        Ok(self.take_if(key.clone(), expect, now).await?.is_some())
+    }
+
+    async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
+        self.take_if(key.clone(), Expect::Anything, now).await
+    }
+
+    async fn attempt(
+        &self,
+        count: &Key,
+        policy: &Policy,
+        record: &Key,
+        now: Timestamp,
+    ) -> Result<(Attempt, Option<LoadedRecord>)> {
+        let (count, policy, record) = (count.clone(), *policy, record.clone());
+        self.update(move |tables| tables.attempt(&count, &policy, &record, now)).await
+    }
+
+    async fn take_back(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
+        let count = count.clone();
+        self.update(move |tables| tables.take_back(&count, attempt, now)).await
+    }
+
+    async fn tally(&self, tally: &Tally) -> Result<Option<u64>> {
+        let tally = tally.clone();
+        self.update(move |tables| tables.tally(&tally)).await
+    }
+
+    async fn throttle_state(&self, count: &Key, now: Timestamp) -> Result<ThrottleState> {
+        Ok(self.get(count, now).await?.unwrap_or(ThrottleState::NONE))
+    }
+
+    async fn reset_attempts(&self, count: &Key) -> Result<()> {
+        let count = count.clone();
+        self.update(move |tables| tables.reset_attempts(&count)).await
+    }
+
+    async fn count(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Count> {
+        let (key, window) = (key.clone(), *window);
+        self.update(move |tables| tables.count(&key, &window, now)).await
+    }
+
+    async fn full_until(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Option<Timestamp>> {
+        let times: WindowTimes = self.get(key, now).await?.unwrap_or_default();
+        Ok(window.full_until(window.oldest_counted(&times), now))
+    }
+
+    async fn append(&self, entry: LogEntry, now: Timestamp) -> Result<()> {
+        self.update(move |tables| tables.append(entry, now)).await
+    }
+
+    async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<bool> {
+        let (log, before, after) = (log.clone(), before.to_vec(), after.to_vec());
+        self.update(move |tables| tables.replace_entries(&log, &before, &after)).await
+    }
+
+    async fn recent_each(&self, logs: &[Key], most: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
+        let logs = logs.to_vec();
+        self.read(move |transaction| {
+            let (rows, entries) = (transaction.open_table(ROWS)?, transaction.open_table(ENTRIES)?);
+            let newest = |log| match rows.live::<LogRange>(log, now)? {
+                Some(_) => tables::read_entries(&entries, log, most),
+                None => Ok(Vec::new()),
+            };
+            logs.iter().map(newest).collect()
+        })
+        .await
+    }
+
+    async fn enqueue(&self, job: NewJob, _now: Timestamp) -> Result<()> {
+        self.update(move |tables| tables.enqueue(job)).await
+    }
+
+    async fn lease(&self, lane: Lane, until: Timestamp, now: Timestamp) -> Result<Option<LeasedJob>> {
+        let (job, quarantined) = self.writer.run(move |tables| tables.lease(lane, until, now)).await?;
+        quarantined.into_iter().for_each(report_quarantined_job);
+        Ok(job)
+    }
+
+    async fn finish(&self, job: JobId) -> Result<()> {
+        self.update(move |tables| tables.finish(job)).await
+    }
+
+    async fn postpone(&self, job: JobId, due: Timestamp) -> Result<()> {
+        self.update(move |tables| tables.postpone(job, due)).await
+    }
+
+    async fn scan(&self, scope: Scope, now: Timestamp) -> Result<Box<dyn Scan>> {
+        Ok(Box::new(self.read(move |transaction| EmbeddedScan::new(transaction, scope, now)).await?))
+    }
+
+    async fn import(&self, values: Vec<StoredValue>, now: Timestamp) -> Result<()> {
+        self.update(move |tables| values.into_iter().try_for_each(|value| tables.import(value, now))).await
+    }
+
+    /// Checks the store. After a failed write, another write is tried, since only that shows whether the error
+    /// persists.
+    async fn ping(&self) -> Result<()> {
+        if let Some(reason) = self.loss().or_else(|| free_space(&self.file.path).and_then(low_space_message)) {
+            return Err(store_error(reason));
+        }
+        if self.file.last_write_failed() {
+            return self.update(|tables| tables.set_number("probe", 1)).await;
+        }
+        self.read(|_| Ok(())).await
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn store_on_a_disk_without_room_is_not_ready_and_says_so() {
+        assert_eq!(low_space_message(MIN_FREE_BYTES), None);
+        assert_eq!(
+            low_space_message(1 << 20).as_deref(),
+            Some("the disk of the embedded store has 1024 KiB of free space left")
+        );
+        assert!(free_space(Path::new("/")).is_some_and(|free_bytes| free_bytes > 0));
+        assert_eq!(free_space(Path::new("/no such folder")), None);
+    }
+
+    #[tokio::test]
+    async fn readiness_checks_leave_the_store_idle() {
+        let folder = tempfile::tempdir().expect("a folder");
+        let store = EmbeddedStore::open(folder.path()).expect("a store");
+        let now = Timestamp::from_secs(1);
+        let write = async |slot: &str| {
+            let key = Key::new(slot, "probe");
+            store.write(Write::new(key.clone(), Expect::Anything, vec![1], None), now).await.expect("written");
+            assert!(store.delete(&key, Expect::Anything, now).await.expect("deleted"));
+        };
+        write(PORTAL_SLOT).await;
+        assert!(store.was_idle());
+        write("somebody").await;
+        assert!(!store.was_idle());
+    }
+}

@@ -1,0 +1,259 @@
+//! The writing operations of the store port, within one transaction.
+//!
+//! Each reads the rows that it needs before it writes any, so that a corrupt row fails only that operation.
+
+use std::time::Duration;
+
+use postern_core::model::Timestamp;
+use postern_core::port::{
+    Content, Count, Expect, JobId, Key, Lane, LeasedJob, LoadedRecord, LogEntry, NewJob, Revision, StoredValue, Tally,
+    Window, Write, WriteOutcome, is_lasting,
+};
+use postern_core::rules::throttle::{Attempt, Policy, ThrottleState};
+use serde_bytes::ByteBuf;
+
+use super::tables::{
+    Change, Error, Job, LogRange, ReadRows as _, Result, Row, RowValue, Tables, WindowTimes, parse_row_key,
+    read_entries, row_key,
+};
+
+/// How long a corrupt job is kept for inspection.
+const QUARANTINE_TTL: Duration = Duration::from_hours(30 * 24);
+/// Name of the counter for revisions and job numbers.
+const SEQUENCE: &str = "sequence";
+
+impl Tables<'_> {
+    pub fn write(&mut self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
+        let current = self.rows.live::<LoadedRecord>(&write.key, now)?;
+        if !write.expect.is_met_by(current.map(|record| record.revision)) {
+            return Ok(WriteOutcome::Conflict);
+        }
+        let revision = write.revision.map_or_else(|| self.increment(SEQUENCE).map(Revision), Ok)?;
+        self.put_record(write.key, LoadedRecord { value: write.value, revision }, write.ends, now)?;
+        for (key, value) in write.effects.records {
+            match value {
+                Some(value) => self.put_record(key, LoadedRecord { value, revision }, None, now)?,
+                None => self.remove_record(&key, now)?,
+            }
+        }
+        if let Some(count) = write.effects.reset {
+            self.reset_attempts(&count)?;
+        }
+        if let Some(entry) = write.effects.event {
+            self.append(entry, now)?;
+        }
+        Ok(WriteOutcome::Done(revision))
+    }
+
+    fn put_record(&mut self, key: Key, record: LoadedRecord, expiry: Option<Timestamp>, now: Timestamp) -> Result<()> {
+        let is_journaled = is_lasting(expiry, now) || self.is_backed_up::<LoadedRecord>(&key, now)?;
+        self.put(&key, &record, expiry)?;
+        if is_journaled {
+            self.changes.push(Change::Written { key, value: record.value.into(), expires_at: expiry });
+        }
+        Ok(())
+    }
+
+    fn remove_record(&mut self, key: &Key, now: Timestamp) -> Result<()> {
+        if self.is_backed_up::<LoadedRecord>(key, now)? {
+            self.changes.push(Change::Deleted(key.clone()));
+        }
+        self.remove(&row_key::<LoadedRecord>(key)).map(drop)
+    }
+
+    /// Returns whether backups contain this row. They may contain an earlier version of a corrupt one.
+    fn is_backed_up<T: RowValue>(&self, key: &Key, now: Timestamp) -> Result<bool> {
+        match self.rows.row::<T>(key) {
+            Err(Error::CorruptRow(_)) => Ok(true),
+            row => Ok(row?.is_some_and(|row| is_lasting(row.expires_at, now))),
+        }
+    }
+
+    /// Deletes a live record that meets the condition, and returns its value.
+    pub fn take(&mut self, key: &Key, expect: Expect, now: Timestamp) -> Result<Option<Vec<u8>>> {
+        let record = self.rows.live::<LoadedRecord>(key, now)?;
+        let Some(record) = record.filter(|record| expect.is_met_by(Some(record.revision))) else { return Ok(None) };
+        self.remove_record(key, now)?;
+        Ok(Some(record.value))
+    }
+
+    pub fn import(&mut self, StoredValue { key, content }: StoredValue, now: Timestamp) -> Result<()> {
+        match content {
+            Content::Record(record, expires_at) => {
+                let revision = Revision(self.increment(SEQUENCE)?);
+                self.put(&key, &LoadedRecord { revision, ..record }, expires_at)
+            }
+            Content::Attempts(state, expires_at) => self.put(&key, &state, Some(expires_at)),
+            Content::Sum(sum) => self.put(&key, &sum, None),
+            Content::Log(entries, ends) => {
+                let entry = |value| LogEntry { log: key.clone(), value, most: usize::MAX, ends };
+                entries.into_iter().rev().try_for_each(|value| self.append(entry(value), now))
+            }
+        }
+    }
+
+    pub fn tally(&mut self, tally: &Tally) -> Result<Option<u64>> {
+        let before = self.rows.row(&tally.key)?.map_or(0, |row| row.value);
+        let after = tally.after(before);
+        match after.filter(|after| *after != before) {
+            Some(0) => _ = self.remove(&row_key::<u64>(&tally.key))?,
+            Some(sum) => self.put(&tally.key, &sum, None)?,
+            None => {}
+        }
+        Ok(after)
+    }
+
+    pub fn attempt(
+        &mut self,
+        count: &Key,
+        policy: &Policy,
+        record: &Key,
+        now: Timestamp,
+    ) -> Result<(Attempt, Option<LoadedRecord>)> {
+        let row = self.rows.row(count)?.and_then(|row| row.live(now));
+        let (state, attempt) = policy.attempt(row.as_ref().map_or(ThrottleState::NONE, |row| row.value), now);
+        let expires_at = Some(now + policy.memory);
+        if let Attempt::Go(_) = attempt {
+            let record = self.rows.live(record, now)?;
+            self.put(count, &state, expires_at)?;
+            return Ok((attempt, record));
+        }
+        // Times from a clock that was ahead are replaced by those that `Policy::attempt` used.
+        if let Some(row) = row.filter(|row| state != row.value || row.expires_at > expires_at) {
+            self.put(count, &state, row.expires_at.min(expires_at))?;
+        }
+        Ok((attempt, None))
+    }
+
+    pub fn take_back(&mut self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
+        let Some(row) = self.rows.row::<ThrottleState>(count)?.and_then(|row| row.live(now)) else { return Ok(()) };
+        let state = row.value.without(attempt);
+        if state == row.value { Ok(()) } else { self.put(count, &state, row.expires_at) }
+    }
+
+    pub fn reset_attempts(&mut self, count: &Key) -> Result<()> {
+        self.remove(&row_key::<ThrottleState>(count)).map(drop)
+    }
+
+    pub fn count(&mut self, key: &Key, window: &Window, now: Timestamp) -> Result<Count> {
+        let mut times: WindowTimes = self.rows.row(key)?.map(|row| row.value).unwrap_or_default();
+        let has_future_times = times.last().is_some_and(|newest| *newest > now);
+        let count = window.count(&mut times, now);
+        if has_future_times || matches!(count, Count::Within(_)) {
+            self.put(key, &times, times.last().map(|newest| *newest + window.span))?;
+        }
+        Ok(count)
+    }
+
+    pub fn append(&mut self, entry: LogEntry, now: Timestamp) -> Result<()> {
+        let log = &entry.log;
+        let was_backed_up = self.is_backed_up::<LogRange>(log, now)?;
+        let range = match self.rows.live::<LogRange>(log, now) {
+            Ok(Some(range)) => range,
+            // A corrupt log restarts like an expired one, so that it does not block the writes that it records.
+            Ok(None) | Err(Error::CorruptRow(_)) => self.remove_entries(log, 0..=u64::MAX).map(|()| 0..0)?,
+            Err(error) => return Err(error),
+        };
+        self.put_entry(log, range.end, &entry.value)?;
+        let end = range.end + 1;
+        let start = range.start.max(end.saturating_sub(entry.most as u64));
+        if let Some(last_dropped) = start.checked_sub(1) {
+            self.remove_entries(log, 0..=last_dropped)?;
+        }
+        self.put(log, &(start..end), entry.ends)?;
+        if was_backed_up {
+            self.changes.push(Change::Appended(entry));
+        } else if is_lasting(entry.ends, now) {
+            // For example the log of a visitor who now has an account: its older entries are in no backup.
+            self.journal_entire_log(log, entry.ends)?;
+        }
+        Ok(())
+    }
+
+    /// Journals all entries of a log with the capacities 1, 2, 3, …, so that replaying them drops any older entries.
+    fn journal_entire_log(&mut self, log: &Key, ends: Option<Timestamp>) -> Result<()> {
+        for (most, value) in (1..).zip(read_entries(&self.entries, log, usize::MAX)?.into_iter().rev()) {
+            self.changes.push(Change::Appended(LogEntry { log: log.clone(), value, most, ends }));
+        }
+        Ok(())
+    }
+
+    pub fn replace_entries(&mut self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<bool> {
+        let Some(row) = self.rows.row::<LogRange>(log)? else { return Ok(before.is_empty()) };
+        if read_entries(&self.entries, log, usize::MAX)? != before {
+            return Ok(false);
+        }
+        row.value.rev().zip(after).try_for_each(|(number, value)| self.put_entry(log, number, value))?;
+        self.journal_entire_log(log, row.expires_at)?;
+        Ok(true)
+    }
+
+    pub fn enqueue(&mut self, job: NewJob) -> Result<()> {
+        let number = self.increment(SEQUENCE)?;
+        let schedule = (job.lane as u8, job.due.as_millis(), number);
+        self.schedule(schedule)?;
+        self.put(&job_key(number), &Job { schedule, leases: 0, value: job.value.into() }, Some(job.ends))
+    }
+
+    /// Returns the leased job, and the numbers of the corrupt jobs that were quarantined on the way.
+    pub fn lease(&mut self, lane: Lane, until: Timestamp, now: Timestamp) -> Result<(Option<LeasedJob>, Vec<u64>)> {
+        let mut quarantined = Vec::new();
+        while let Some(schedule @ (_, _, number)) = self.next_due(lane, now)? {
+            let (id, key) = (JobId { lane, number }, job_key(number));
+            self.unschedule(schedule)?;
+            let Some(bytes) = self.remove(&row_key::<Job>(&key))? else { continue };
+            match Row::<Job>::decode(&bytes) {
+                Ok(Row { value: job, expires_at: Some(ends) }) if ends > now => {
+                    let (lease, value) = (job.leases.saturating_add(1), job.value.to_vec());
+                    self.reschedule(id, Job { leases: lease, ..job }, until, Some(ends))?;
+                    return Ok((Some(LeasedJob { id, value, lease, ends }), quarantined));
+                }
+                Ok(_) => {}
+                Err(_) => {
+                    self.put(&key, &ByteBuf::from(bytes), Some(now + QUARANTINE_TTL))?;
+                    quarantined.push(number);
+                }
+            }
+        }
+        Ok((None, quarantined))
+    }
+
+    pub fn postpone(&mut self, id: JobId, due: Timestamp) -> Result<()> {
+        let Some(row) = self.rows.row::<Job>(&job_key(id.number))? else { return Ok(()) };
+        self.unschedule(row.value.schedule)?;
+        self.reschedule(id, row.value, due, row.expires_at)
+    }
+
+    fn reschedule(&mut self, id: JobId, job: Job, due: Timestamp, expires_at: Option<Timestamp>) -> Result<()> {
+        let schedule = (id.lane as u8, due.as_millis(), id.number);
+        self.schedule(schedule)?;
+        self.put(&job_key(id.number), &Job { schedule, ..job }, expires_at)
+    }
+
+    pub fn finish(&mut self, id: JobId) -> Result<()> {
+        self.remove_cascading(&row_key::<Job>(&job_key(id.number)))
+    }
+
+    /// Removes up to `limit` expired rows, and returns their number.
+    pub fn sweep(&mut self, now: Timestamp, limit: usize) -> Result<usize> {
+        for removed in 0..limit {
+            let Some(row_key) = self.pop_expired(now)? else { return Ok(removed) };
+            self.remove_cascading(&row_key)?;
+        }
+        Ok(limit)
+    }
+
+    /// Removes a row with its log entries or its schedule entry. `lease` drops the schedule entry of a corrupt job.
+    fn remove_cascading(&mut self, row_key: &[u8]) -> Result<()> {
+        let row = self.remove(row_key)?.unwrap_or_default();
+        match parse_row_key(row_key) {
+            Some((LogRange::TAG, log)) => self.remove_entries(&log, 0..=u64::MAX),
+            Some((Job::TAG, _)) => Row::<Job>::decode(&row).map_or(Ok(()), |job| self.unschedule(job.value.schedule)),
+            _ => Ok(()),
+        }
+    }
+}
+
+fn job_key(number: u64) -> Key {
+    Key::new("", number)
+}

@@ -1,0 +1,96 @@
+//! Reads a snapshot of all rows, in pages.
+
+use std::ops::Bound;
+use std::sync::Arc;
+
+use async_trait::async_trait;
+use postern_core::model::Timestamp;
+use postern_core::port::{Content, Key, LoadedRecord, Scan, Scope, StoreFault, StoredValue};
+use postern_core::rules::throttle::ThrottleState;
+use redb::ReadTransaction;
+
+use super::file::blocking;
+use super::tables::{self, ENTRIES, Error, LAST_COMMIT, LogRange, ROWS, Result, Row, RowValue as _};
+use crate::store::error::report_skipped_value;
+
+/// A page ends after this many visited rows, or after this many bytes of values.
+const PAGE_ROWS: usize = 10_000;
+const PAGE_BYTES: usize = 1 << 20;
+
+/// Its transaction keeps deleted rows in the file until the scan is dropped.
+#[derive(Clone)]
+pub(super) struct EmbeddedScan {
+    transaction: Arc<ReadTransaction>,
+    position: Option<u64>,
+    scope: Scope,
+    now: Timestamp,
+    cursor: Bound<Vec<u8>>,
+}
+
+impl EmbeddedScan {
+    pub fn new(transaction: ReadTransaction, scope: Scope, now: Timestamp) -> Result<Self> {
+        let position = tables::read_number(&transaction, LAST_COMMIT)?;
+        Ok(Self { transaction: Arc::new(transaction), position, scope, now, cursor: Bound::Unbounded })
+    }
+
+    /// Returns the next page and the key of its last row.
+    fn read_page(&self) -> Result<Option<(Vec<StoredValue>, Vec<u8>)>> {
+        let (mut values, mut last, mut bytes) = (Vec::new(), None, 0);
+        let range = (self.cursor.as_ref().map(Vec::as_slice), Bound::Unbounded);
+        for entry in self.transaction.open_table(ROWS)?.range::<&[u8]>(range)?.take(PAGE_ROWS) {
+            let (row_key, row) = entry?;
+            last = Some(row_key.value().to_vec());
+            let Some((tag, key)) = tables::parse_row_key(row_key.value()) else { continue };
+            match self.read_content(tag, &key, row.value()) {
+                Ok(Some(content)) => {
+                    bytes += match &content {
+                        Content::Log(entries, _) => entries.iter().map(Vec::len).sum(),
+                        _ => row.value().len(),
+                    };
+                    values.push(StoredValue { key, content });
+                }
+                Ok(None) => {}
+                Err(error @ Error::CorruptRow(_)) => report_skipped_value(&key, error),
+                Err(error) => return Err(error),
+            }
+            if bytes > PAGE_BYTES {
+                break;
+            }
+        }
+        Ok(last.map(|last| (values, last)))
+    }
+
+    /// Decodes a row, unless it has expired or is out of scope.
+    fn read_content(&self, tag: u8, key: &Key, row: &[u8]) -> Result<Option<Content>> {
+        if matches!(&self.scope, Scope::Named(name) if tag != LoadedRecord::TAG || name != key.name()) {
+            return Ok(None);
+        }
+        Ok(match tag {
+            LoadedRecord::TAG => Row::decode(row)?.live(self.now).map(|row| Content::Record(row.value, row.expires_at)),
+            ThrottleState::TAG => {
+                Row::decode(row)?.live(self.now).and_then(|row| Some(Content::Attempts(row.value, row.expires_at?)))
+            }
+            LogRange::TAG => {
+                let Some(row) = Row::<LogRange>::decode(row)?.live(self.now) else { return Ok(None) };
+                let entries = tables::read_entries(&self.transaction.open_table(ENTRIES)?, key, usize::MAX)?;
+                (!entries.is_empty()).then_some(Content::Log(entries, row.expires_at))
+            }
+            u64::TAG => Some(Content::Sum(Row::decode(row)?.value)),
+            _ => None,
+        })
+    }
+}
+
+#[async_trait]
+impl Scan for EmbeddedScan {
+    async fn next(&mut self) -> Result<Option<Vec<StoredValue>>, StoreFault> {
+        let scan = self.clone();
+        let Some((values, last)) = blocking(move || scan.read_page()).await? else { return Ok(None) };
+        self.cursor = Bound::Excluded(last);
+        Ok(Some(values))
+    }
+
+    fn position(&self) -> Option<u64> {
+        self.position
+    }
+}

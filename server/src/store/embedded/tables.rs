@@ -1,0 +1,276 @@
+//! The tables of the embedded store, and the encoding of their rows.
+
+use std::ops::{Range, RangeInclusive};
+
+use postern_core::model::Timestamp;
+use postern_core::port::{Key, Lane, LoadedRecord, LogEntry, MAX_POSTPONEMENT};
+use postern_core::rules::throttle::ThrottleState;
+use redb::{ReadTransaction, ReadableTable, Table, TableDefinition, TableError, WriteTransaction};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use serde_bytes::ByteBuf;
+
+type Bytes = &'static [u8];
+
+/// [`row_key`] → expiry time (8 bytes, big-endian Unix milliseconds) and the value as MessagePack.
+pub(super) const ROWS: TableDefinition<Bytes, Bytes> = TableDefinition::new("rows");
+/// (expiry time, row key) of every row that expires, so that a sweep reads only the rows that it removes.
+const EXPIRY: TableDefinition<(i64, Bytes), ()> = TableDefinition::new("expiry");
+/// (row key of a log, sequence number) → entry.
+pub(super) const ENTRIES: TableDefinition<(Bytes, u64), Bytes> = TableDefinition::new("entries");
+const SCHEDULE: TableDefinition<ScheduleKey, ()> = TableDefinition::new("schedule");
+/// Named numbers. Its name and type must never change, because it holds the layout version.
+const NUMBERS: TableDefinition<&str, u64> = TableDefinition::new("numbers");
+
+/// Name of the number of the last commit that has [`Change`]s.
+pub(super) const LAST_COMMIT: &str = "commits";
+/// The expiry time of rows that do not expire.
+const NEVER: i64 = i64::MAX;
+
+/// Lane, due time and number of a job.
+pub(super) type ScheduleKey = (u8, i64, u64);
+
+#[derive(Debug, thiserror::Error)]
+pub(super) enum Error {
+    /// One row cannot be decoded; the file itself works.
+    #[error("corrupt {0} in the embedded store")]
+    CorruptRow(&'static str),
+    #[error(transparent)]
+    Database(redb::Error),
+}
+
+impl<E: Into<redb::Error>> From<E> for Error {
+    fn from(error: E) -> Self {
+        Self::Database(error.into())
+    }
+}
+
+pub(super) type Result<T, E = Error> = std::result::Result<T, E>;
+
+/// A change that the journal records. Values that backups leave out, attempt counts and sums are not recorded.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub enum Change {
+    Written { key: Key, value: ByteBuf, expires_at: Option<Timestamp> },
+    Deleted(Key),
+    Appended(LogEntry),
+}
+
+/// A type of value that rows hold.
+pub(super) trait RowValue: Serialize + DeserializeOwned + Send + 'static {
+    /// Names the type in errors. No two names begin with the same letter.
+    const NAME: &'static str;
+    /// The first byte of the row key, so that one [`Key`] can name a row of each type.
+    const TAG: u8 = Self::NAME.as_bytes()[0];
+}
+
+/// The times of the events in a sliding window, oldest first.
+pub(super) type WindowTimes = Vec<Timestamp>;
+/// The sequence numbers of a log's entries.
+pub(super) type LogRange = Range<u64>;
+
+#[derive(Serialize, Deserialize)]
+pub(super) struct Job {
+    pub schedule: ScheduleKey,
+    pub leases: u32,
+    pub value: ByteBuf,
+}
+
+impl RowValue for LoadedRecord {
+    const NAME: &'static str = "record";
+}
+impl RowValue for ThrottleState {
+    const NAME: &'static str = "count";
+}
+impl RowValue for WindowTimes {
+    const NAME: &'static str = "window";
+}
+impl RowValue for LogRange {
+    const NAME: &'static str = "log";
+}
+impl RowValue for u64 {
+    const NAME: &'static str = "sum";
+}
+impl RowValue for Job {
+    const NAME: &'static str = "job";
+}
+impl RowValue for ByteBuf {
+    const NAME: &'static str = "quarantined job";
+}
+
+/// Encodes a key unambiguously, as tag, length of the slot, slot and name.
+pub(super) fn row_key<T: RowValue>(key: &Key) -> Vec<u8> {
+    let (slot, name) = (key.slot().as_bytes(), key.name().as_bytes());
+    [&[T::TAG][..], &(slot.len() as u64).to_be_bytes(), slot, name].concat()
+}
+
+pub(super) fn parse_row_key(row_key: &[u8]) -> Option<(u8, Key)> {
+    let (tag, rest) = row_key.split_first()?;
+    let (length, rest) = rest.split_first_chunk()?;
+    let (slot, name) = rest.split_at_checked(usize::try_from(u64::from_be_bytes(*length)).ok()?)?;
+    Some((*tag, Key::new(str::from_utf8(slot).ok()?, str::from_utf8(name).ok()?)))
+}
+
+pub(super) struct Row<T> {
+    pub value: T,
+    pub expires_at: Option<Timestamp>,
+}
+
+impl<T: RowValue> Row<T> {
+    pub fn decode(bytes: &[u8]) -> Result<Self> {
+        let expiry = expiry_of(bytes).ok_or(Error::CorruptRow(T::NAME))?;
+        let value = rmp_serde::from_slice(&bytes[size_of::<i64>()..]).map_err(|_| Error::CorruptRow(T::NAME))?;
+        Ok(Self { value, expires_at: (expiry != NEVER).then(|| Timestamp::from_millis(expiry)) })
+    }
+
+    /// Returns the row unless it has expired.
+    pub fn live(self, now: Timestamp) -> Option<Self> {
+        self.expires_at.is_none_or(|expires_at| expires_at > now).then_some(self)
+    }
+}
+
+fn expiry_of(row: &[u8]) -> Option<i64> {
+    row.first_chunk().copied().map(i64::from_be_bytes)
+}
+
+/// Reads [`ROWS`] in either kind of transaction.
+pub(super) trait ReadRows: ReadableTable<Bytes, Bytes> {
+    /// Returns a row, even if it has expired.
+    fn row<T: RowValue>(&self, key: &Key) -> Result<Option<Row<T>>> {
+        self.get(row_key::<T>(key).as_slice())?.map(|bytes| Row::decode(bytes.value())).transpose()
+    }
+
+    /// Returns the value of a row that has not expired.
+    fn live<T: RowValue>(&self, key: &Key, now: Timestamp) -> Result<Option<T>> {
+        Ok(self.row(key)?.and_then(|row| row.live(now)).map(|row| row.value))
+    }
+}
+
+impl<T: ReadableTable<Bytes, Bytes>> ReadRows for T {}
+
+/// Returns up to `limit` entries of a log, newest first.
+pub(super) fn read_entries(
+    entries: &impl ReadableTable<(Bytes, u64), Bytes>,
+    log: &Key,
+    limit: usize,
+) -> Result<Vec<Vec<u8>>> {
+    let log = row_key::<LogRange>(log);
+    let newest_first = entries.range((log.as_slice(), 0)..=(log.as_slice(), u64::MAX))?.rev().take(limit);
+    newest_first.map(|entry| Ok(entry?.1.value().to_vec())).collect()
+}
+
+/// Returns a named number. A new file has none.
+pub(super) fn read_number(transaction: &ReadTransaction, name: &str) -> Result<Option<u64>> {
+    match transaction.open_table(NUMBERS) {
+        Err(TableError::TableDoesNotExist(_)) => Ok(None),
+        numbers => Ok(numbers?.get(name)?.map(|number| number.value())),
+    }
+}
+
+/// The tables of a write transaction. Only its methods write to them, which keeps the expiry index and `writes` right.
+pub(super) struct Tables<'txn> {
+    pub rows: Table<'txn, Bytes, Bytes>,
+    pub entries: Table<'txn, (Bytes, u64), Bytes>,
+    expiry: Table<'txn, (i64, Bytes), ()>,
+    schedule: Table<'txn, ScheduleKey, ()>,
+    numbers: Table<'txn, &'static str, u64>,
+    /// The number of writes so far. A transaction without any is not committed.
+    pub writes: u64,
+    pub changes: Vec<Change>,
+}
+
+impl<'txn> Tables<'txn> {
+    pub fn open(transaction: &'txn WriteTransaction) -> Result<Self> {
+        Ok(Self {
+            rows: transaction.open_table(ROWS)?,
+            entries: transaction.open_table(ENTRIES)?,
+            expiry: transaction.open_table(EXPIRY)?,
+            schedule: transaction.open_table(SCHEDULE)?,
+            numbers: transaction.open_table(NUMBERS)?,
+            writes: 0,
+            changes: Vec::new(),
+        })
+    }
+
+    pub fn number(&self, name: &str) -> Result<Option<u64>> {
+        Ok(self.numbers.get(name)?.map(|number| number.value()))
+    }
+
+    pub fn set_number(&mut self, name: &str, number: u64) -> Result<()> {
+        self.writes += 1;
+        self.numbers.insert(name, number)?;
+        Ok(())
+    }
+
+    /// Increments a named number and returns it.
+    pub fn increment(&mut self, name: &str) -> Result<u64> {
+        let next = self.number(name)?.unwrap_or(0) + 1;
+        self.set_number(name, next)?;
+        Ok(next)
+    }
+
+    pub fn put<T: RowValue>(&mut self, key: &Key, value: &T, expires_at: Option<Timestamp>) -> Result<()> {
+        self.writes += 1;
+        let (key, expiry) = (&*row_key::<T>(key), expires_at.map_or(NEVER, Timestamp::as_millis));
+        let mut row = expiry.to_be_bytes().to_vec();
+        rmp_serde::encode::write(&mut row, value).map_err(std::io::Error::other)?;
+        let previous = self.rows.insert(key, row.as_slice())?.and_then(|old| expiry_of(old.value())).unwrap_or(NEVER);
+        if previous != expiry {
+            self.expiry.remove((previous, key))?;
+            if expiry != NEVER {
+                self.expiry.insert((expiry, key), ())?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Removes a row, even a corrupt one, and returns its bytes.
+    pub fn remove(&mut self, row_key: &[u8]) -> Result<Option<Vec<u8>>> {
+        let row = self.rows.remove(row_key)?.map(|row| row.value().to_vec());
+        self.writes += u64::from(row.is_some());
+        if let Some(expiry) = row.as_deref().and_then(expiry_of) {
+            self.expiry.remove((expiry, row_key))?;
+        }
+        Ok(row)
+    }
+
+    /// Removes the row that expired first from the expiry index, and returns its key.
+    pub fn pop_expired(&mut self, now: Timestamp) -> Result<Option<Vec<u8>>> {
+        if self.expiry.first()?.is_none_or(|(key, _)| key.value().0 > now.as_millis()) {
+            return Ok(None);
+        }
+        self.writes += 1;
+        Ok(self.expiry.pop_first()?.map(|(key, _)| key.value().1.to_vec()))
+    }
+
+    pub fn put_entry(&mut self, log: &Key, number: u64, value: &[u8]) -> Result<()> {
+        self.writes += 1;
+        self.entries.insert((row_key::<LogRange>(log).as_slice(), number), value)?;
+        Ok(())
+    }
+
+    pub fn remove_entries(&mut self, log: &Key, numbers: RangeInclusive<u64>) -> Result<()> {
+        self.writes += 1;
+        let log = &*row_key::<LogRange>(log);
+        Ok(self.entries.retain_in((log, *numbers.start())..=(log, *numbers.end()), |_, _| false)?)
+    }
+
+    pub fn schedule(&mut self, job: ScheduleKey) -> Result<()> {
+        self.writes += 1;
+        self.schedule.insert(job, ())?;
+        Ok(())
+    }
+
+    pub fn unschedule(&mut self, job: ScheduleKey) -> Result<()> {
+        self.writes += 1;
+        self.schedule.remove(job)?;
+        Ok(())
+    }
+
+    /// Returns the job that has been due longest, or else one that is postponed by more than [`MAX_POSTPONEMENT`].
+    pub fn next_due(&self, lane: Lane, now: Timestamp) -> Result<Option<ScheduleKey>> {
+        let between = |from, to| self.schedule.range((lane as u8, from, 0)..=(lane as u8, to, u64::MAX));
+        let too_late = between((now + MAX_POSTPONEMENT).as_millis().saturating_add(1), i64::MAX)?;
+        let next = between(i64::MIN, now.as_millis())?.chain(too_late.rev()).next();
+        Ok(next.transpose()?.map(|(key, _)| key.value()))
+    }
+}

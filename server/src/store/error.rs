@@ -1,0 +1,27 @@
+//! Errors of both stores, and the reporting of corrupt values, which never block other values.
+
+use std::fmt::Display;
+
+use postern_core::port::{Key, StoreFault};
+
+use crate::figures::DAMAGED_VALUES;
+
+pub(super) type Result<T, E = StoreFault> = std::result::Result<T, E>;
+
+/// Error returned when a store cannot be opened. Never contains a password.
+#[derive(Debug, thiserror::Error)]
+#[error("{0}")]
+pub struct OpenError(pub String);
+
+pub(super) fn store_error(error: impl Display) -> StoreFault {
+    StoreFault(error.to_string())
+}
+
+pub(super) fn report_quarantined_job(job: impl Display) {
+    metrics::counter!(DAMAGED_VALUES, "kind" => "job").increment(1);
+    tracing::error!(%job, "corrupt job quarantined");
+}
+
+pub(super) fn report_skipped_value(key: &Key, error: impl Display) {
+    tracing::error!(name = key.name(), %error, "corrupt value skipped in scan");
+}

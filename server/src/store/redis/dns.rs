@@ -1,0 +1,81 @@
+//! Detects when the name of the Redis server resolves to other addresses. A managed service may move the name to
+//! another node while the old one keeps running, which no connection would notice.
+
+use std::net::IpAddr;
+use std::time::Duration;
+
+use fred::types::config::Server;
+
+/// The number of consecutive look-ups that must find other addresses, since a resolver may alternate during a change.
+const CONFIRMATIONS: u32 = 3;
+
+const LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
+
+/// Returns the addresses of a server, or none if its name cannot be resolved.
+pub(super) async fn resolve(server: &Server) -> Vec<IpAddr> {
+    let lookup = tokio::net::lookup_host((&*server.host, server.port));
+    let Ok(Ok(found)) = tokio::time::timeout(LOOKUP_TIMEOUT, lookup).await else { return Vec::new() };
+    found.map(|address| address.ip()).collect()
+}
+
+/// Waits until the name resolves to none of the addresses in `before`, and returns the reason.
+pub(super) async fn moved<F>(before: &[IpAddr], interval: Duration, resolve: impl Fn() -> F) -> String
+where
+    F: Future<Output = Vec<IpAddr>>,
+{
+    let mut lookups = 0;
+    while lookups < CONFIRMATIONS {
+        tokio::time::sleep(interval).await;
+        let now = resolve().await;
+        let has_moved = !before.is_empty() && !now.is_empty() && now.iter().all(|address| !before.contains(address));
+        lookups = if has_moved { lookups + 1 } else { 0 };
+    }
+    "the host name resolves to a different address".to_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::cell::Cell;
+
+    use tokio::sync::Notify;
+
+    use super::*;
+
+    /// Returns the number of look-ups until the change was reported, or `None` if it was not.
+    async fn lookups(before: &[&str], answers: &[&[&str]]) -> Option<usize> {
+        let read = |texts: &[&str]| texts.iter().map(|text| text.parse().expect("an address")).collect::<Vec<IpAddr>>();
+        let (calls, exhausted) = (Cell::new(0), Notify::new());
+        let resolve = || async {
+            let Some(answer) = answers.get(calls.replace(calls.get() + 1)) else {
+                exhausted.notify_one();
+                return std::future::pending().await;
+            };
+            read(answer)
+        };
+        let before = read(before);
+        tokio::select! {
+            _ = moved(&before, Duration::ZERO, resolve) => Some(calls.get()),
+            () = exhausted.notified() => None,
+        }
+    }
+
+    #[tokio::test]
+    async fn name_that_leads_elsewhere_for_good_has_moved() {
+        let (here, there): (&[&str], &[&str]) = (&["192.0.2.1"], &["192.0.2.2"]);
+        assert_eq!(lookups(here, &[here, there, there, there]).await, Some(4));
+        assert_eq!(lookups(here, &[there, there, here, there, there, there]).await, Some(6), "not while it comes back");
+        let both: &[&str] = &["192.0.2.1", "192.0.2.2"];
+        assert_eq!(lookups(here, &[both, both, both, both]).await, None, "one of several is enough");
+        assert_eq!(lookups(here, &[&[], &[], &[], &[]]).await, None, "a resolver that is away moves nobody");
+        assert_eq!(lookups(&[], &[there, there, there, there]).await, None);
+    }
+
+    #[tokio::test]
+    async fn names_and_addresses_are_resolved() {
+        let server = |host: &str| Server::new(host, 6379);
+        let local: IpAddr = "127.0.0.1".parse().expect("an address");
+        assert!(resolve(&server("localhost")).await.contains(&local));
+        assert_eq!(resolve(&server("127.0.0.1")).await, [local]);
+        assert!(resolve(&server("nowhere.invalid")).await.is_empty());
+    }
+}
