@@ -6,7 +6,7 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | [`words`] | every sentence on pages and in emails |
+//! | [`i18n`] | the current language, and the texts in `app/i18n` |
 //! | [`letter`] | emails, as plain text and as HTML |
 //! | [`backend`] | what all use cases share: store, clock, randomness, limits by network |
 //! | [`holders`] | loading, updating and verifying visitors and accounts |
@@ -21,6 +21,10 @@
 
 // The type of a page contains the types of all its parts, in some pages nested deeper than the default limit.
 #![recursion_limit = "256"]
+
+// First, so that all other modules can use its macros.
+#[macro_use]
+pub mod i18n;
 
 pub mod account;
 pub mod admin;
@@ -43,6 +47,5 @@ pub mod sign_in;
 pub mod vault;
 pub mod walkthrough;
 pub mod web;
-pub mod words;
 
 pub use services::Services;

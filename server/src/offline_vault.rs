@@ -12,7 +12,6 @@ use http::header::CONTENT_TYPE;
 use postern_app::pages::offline_vault_page;
 use postern_app::web::context::AppState;
 use postern_app::web::path::{Page, VAULT_MANIFEST, VAULT_OFFLINE, VAULT_WORKER};
-use postern_app::words::{shell, vault};
 use serde_json::json;
 use sha2::{Digest, Sha256};
 
@@ -45,9 +44,9 @@ async fn worker(State(app): State<AppState>) -> impl IntoResponse {
 
 /// See <https://www.w3.org/TR/appmanifest/>.
 async fn manifest(State(app): State<AppState>) -> impl IntoResponse {
-    let title = vault::words().title;
+    let (name, title) = postern_app::pages::vault_manifest_names(app.portal.backend.name());
     let manifest = json!({
-        "name": (shell::words().title)(title, app.portal.backend.name()),
+        "name": name,
         "short_name": title,
         "start_url": Page::Vault.path(),
         "scope": Page::Vault.path(),

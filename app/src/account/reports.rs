@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::backend::Backend;
 use crate::holders::{Holders, ReportEffects, ReportTicket, UniqueKey, account_visit, language_of, report_ticket_key};
-use crate::words::{language, not_me};
+use crate::i18n;
 use postern_core::assurance;
 use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
@@ -83,11 +83,15 @@ impl Reports {
             assurance::report(holder, ticket.scope.address, ticket.since(holder), now);
             let event =
                 self.holders.activity.external_event(id, EventKind::Disowned, visit.network.to_string(), now)?;
-            let summary = language::write_in(language_of(holder), || {
-                let done = not_me::done(effects.sessions_ended, &effects.suspended, effects.app_passwords);
-                [done, not_me::steps(effects.needs_recovery, self.backend.settings.support.as_deref())]
-                    .concat()
-                    .join(" ")
+            let summary = i18n::write_in(language_of(holder), || {
+                let done =
+                    crate::letter::report_effects(effects.sessions_ended, &effects.suspended, effects.app_passwords);
+                [
+                    done,
+                    crate::letter::report_next_steps(effects.needs_recovery, self.backend.settings.support.as_deref()),
+                ]
+                .concat()
+                .join(" ")
             });
             let mut notifications =
                 self.holders.notifier.prepare(holder, &reporter, EventKind::Disowned, &summary, now)?;

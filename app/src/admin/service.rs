@@ -12,9 +12,8 @@ use crate::holders::{
     ChangeOrigin, FoundAccount, Holders, Notifications, UniqueKey, address_of, credentials, deletion_notifications,
     keys, set_address,
 };
-use crate::letter;
-use crate::words::language;
-use crate::words::notifications::OPERATOR;
+use crate::letter::OPERATOR;
+use crate::{i18n, letter};
 use postern_core::engine::{Answer, InternalError};
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{
@@ -208,7 +207,7 @@ impl AdminService {
         let place = self.holders.index.invitation_key(address);
         let sealed = self.backend.records.seal(&place, &until)?;
         self.backend.store.write(Write::new(place, Expect::Anything, sealed, Some(until)), now).await?;
-        let email = language::write_in(language, || letter::invitation(self.emails.sender(), address.clone(), now));
+        let email = i18n::write_in(language, || letter::invitation(self.emails.sender(), address.clone(), now));
         self.emails.enqueue(Lane::Bulk, &email).await?;
         tracing::info!(target: "postern::auth", result = "invited", at = %now, network = OPERATOR);
         Ok(Invited { address: address.into(), until: views::written(until) })

@@ -9,8 +9,8 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::backend::Backend;
+use crate::i18n;
 use crate::letter::{self, Notification, Repeated};
-use crate::words::language;
 use postern_core::engine::InternalError;
 use postern_core::model::{EventKind, Language, Letter, MailAddress, SessionHandle, Timestamp};
 use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, SideEffects, Window};
@@ -202,7 +202,7 @@ impl EmailQueue {
             link: digest.link.as_deref(),
         };
         let write = || letter::digest(self.sender(), digest.to.clone(), &repeated, digest.asked_by);
-        Ok(Some(language::write_in(digest.language, write)))
+        Ok(Some(i18n::write_in(digest.language, write)))
     }
 
     pub(crate) fn sender(&self) -> letter::LetterSender<'_> {

@@ -6,9 +6,8 @@ use super::links::Links;
 use super::state::address_of;
 use crate::backend::Backend;
 use crate::email::EmailQueue;
-use crate::letter::{self, News, Notification};
-use crate::words::language;
-use crate::words::notifications::OPERATOR;
+use crate::i18n;
+use crate::letter::{self, News, Notification, OPERATOR};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, recovery_codes};
@@ -83,7 +82,7 @@ impl Notifier {
         let ChangeOrigin { browser, network, asked_by, .. } = *origin;
         let news = News { what, name, at: now, browser, network, link: link.as_deref(), support };
         let language = language_of(holder);
-        let letter = language::write_in(language, || letter::news(self.emails.sender(), to, &news, asked_by));
+        let letter = i18n::write_in(language, || letter::news(self.emails.sender(), to, &news, asked_by));
         Ok(vec![Notification { what, network: network.to_owned(), link, language, letter }])
     }
 
@@ -122,7 +121,7 @@ impl Notifier {
 
 /// Returns the language of emails to an account: its own, else that of the request.
 pub fn language_of(holder: &Holder) -> Language {
-    holder.account.as_ref().and_then(|account| account.language).unwrap_or_else(language::current)
+    holder.account.as_ref().and_then(|account| account.language).unwrap_or_else(i18n::current)
 }
 
 /// Returns the notifications of a deletion: for the account's address, and for replaced addresses that could still be

@@ -1,7 +1,7 @@
 //! The email with a code. It names the purpose of the code and links to the page that requested it.
 
-use super::{Email, Envelope, LetterSender};
-use crate::words::emails::{CodeText, words};
+use super::{Email, EmailText, Envelope, LetterSender};
+use crate::i18n::Message;
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::Letter;
 
@@ -42,15 +42,14 @@ impl CodeForm {
         }
     }
 
-    fn text(self) -> &'static CodeText {
-        let words = words();
+    fn text(self) -> Message {
         match self {
-            Self::ConfirmAddress => &words.confirm_address,
-            Self::SignIn => &words.sign_in,
-            Self::StepUp => &words.step_up,
-            Self::ChangeAddress => &words.change_address,
-            Self::ApiKeys => &words.api_keys,
-            Self::DisableApiKey => &words.disable_api_key,
+            Self::ConfirmAddress => message!("mail-code-confirm-address"),
+            Self::SignIn => message!("mail-code-sign-in"),
+            Self::StepUp => message!("mail-code-step-up"),
+            Self::ChangeAddress => message!("mail-code-change-address"),
+            Self::ApiKeys => message!("mail-code-api-keys"),
+            Self::DisableApiKey => message!("mail-code-disable-api-key"),
         }
     }
 }
@@ -58,7 +57,15 @@ impl CodeForm {
 /// Writes the email with a code. The email expires together with the code.
 pub fn email_code(from: LetterSender<'_>, cover: Envelope, form: CodeForm, code: &str) -> Letter {
     // Rounded up to whole minutes.
-    let text = (words().email_code)(form.text(), code, cover.lasts.as_secs().div_ceil(60));
+    let Message { title: heading, text } = form.text();
+    let text = EmailText {
+        subject: t!("mail-code-subject", code = code),
+        heading,
+        text,
+        question: None,
+        button: t!("mail-code-button"),
+        notes: vec![t!("mail-code-validity", count = cover.lasts.as_secs().div_ceil(60)), t!("mail-code-unexpected")],
+    };
     let link = format!("{}{}", from.origin, form.path());
     Email { code: Some(code), ..Email::new(from, text, Some(link)) }.put(cover)
 }

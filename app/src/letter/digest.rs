@@ -1,8 +1,8 @@
 //! The email that summarizes repeated events of an account.
 
-use super::news::{details, report};
+use super::news::{details, event, network, report};
 use super::{Email, Envelope, LetterSender};
-use crate::words::notifications::{event, moment, network, words};
+use crate::i18n::time;
 use postern_core::model::{EventKind, Letter, MailAddress, SessionHandle, Timestamp};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 
@@ -28,22 +28,24 @@ pub fn digest(
     repeated: &Repeated<'_>,
     asked_by: Option<SessionHandle>,
 ) -> Letter {
-    let occurrences = |(what, count): &(EventKind, u32)| (words().occurrences)(event(*what).title, *count);
+    let occurrences = |(what, count): &(EventKind, u32)| {
+        t!("notification-occurrences", count = *count, title = event(*what, "").title)
+    };
     let email = Email {
         list: repeated.counts.iter().map(occurrences).collect(),
         details: details(when(repeated), event_source(repeated)),
-        ..report(from, &words().digest, "", repeated.link, false)
+        ..report(from, message!("notification-digest"), repeated.link, false)
     };
     email.put(Envelope { to, written_at: repeated.written_at, lasts: NOTIFICATION_LIFETIME, asked_by })
 }
 
 fn when(repeated: &Repeated<'_>) -> String {
-    let (since, until) = (moment(repeated.since), moment(repeated.until));
-    if since == until { since } else { (words().period)(&since, &until) }
+    let (since, until) = (time::full(repeated.since), time::full(repeated.until));
+    if since == until { since } else { t!("notification-period", since = &since, until = &until) }
 }
 
 fn event_source(repeated: &Repeated<'_>) -> String {
-    let networks: Vec<&str> = repeated.networks.iter().map(|name| network(name)).collect();
+    let networks: Vec<String> = repeated.networks.iter().map(|name| network(name)).collect();
     let networks = networks.join(", ");
-    if repeated.has_more_networks { (words().and_others)(&networks) } else { networks }
+    if repeated.has_more_networks { t!("notification-and-others", networks = &networks) } else { networks }
 }

@@ -9,15 +9,14 @@ use std::time::Duration;
 
 use askama::Template;
 
-use crate::words::emails::{EmailText, words};
-use crate::words::language;
-use crate::words::notifications::moment;
+use crate::i18n;
+use crate::i18n::time;
 use postern_core::model::{ApiKey, Language, Letter, MailAddress, Secret, SessionHandle, Timestamp};
 use postern_core::rules::limits::{INVITATION_LIFETIME, NOTIFICATION_LIFETIME};
 
 pub use code::{CodeForm, email_code};
 pub use digest::{Repeated, digest};
-pub use news::{News, Notification, news};
+pub use news::{News, Notification, OPERATOR, news, report_effects, report_next_steps};
 
 /// The portal, as every email names it.
 #[derive(Clone, Copy, Debug)]
@@ -43,7 +42,7 @@ struct Email<'a> {
     code: Option<&'a str>,
     list: Vec<String>,
     /// Labels and values.
-    details: Vec<(&'static str, String)>,
+    details: Vec<(String, String)>,
     /// The target of the button.
     link: Option<String>,
 }
@@ -78,9 +77,9 @@ impl<'a> Email<'a> {
         let Envelope { to, written_at, lasts, asked_by } = cover;
         let LetterSender { portal, origin } = self.from;
         let subject = format!("{portal}: {}", self.text.subject);
-        let sender = (words().sender)(portal, origin);
+        let sender = t!("mail-sender", portal = portal, origin = origin);
         let text = rendered(&PlainText { email: self, sender: &sender });
-        let html = rendered(&Html { email: self, sender: &sender, subject: &subject, language: language::current() });
+        let html = rendered(&Html { email: self, sender: &sender, subject: &subject, language: i18n::current() });
         Letter { to, subject: Secret::new(subject), text, html, written_at, ends: written_at + lasts, asked_by }
     }
 }
@@ -92,7 +91,15 @@ fn rendered(template: &impl Template) -> Secret<String> {
 
 /// Writes the email with an API key. The email expires together with the key.
 pub fn api_key(from: LetterSender<'_>, cover: Envelope, key: &ApiKey) -> Letter {
-    let (text, key) = ((words().api_key)(cover.lasts.as_secs() / 3600), key.to_string());
+    let text = EmailText {
+        subject: t!("mail-api-key", "subject"),
+        heading: t!("mail-api-key"),
+        text: t!("mail-api-key", "text"),
+        question: None,
+        button: t!("mail-api-key", "button"),
+        notes: vec![t!("mail-api-key", "note", hours = cover.lasts.as_secs() / 3600), t!("mail-api-key", "unexpected")],
+    };
+    let key = key.to_string();
     let link = format!("{}/clients", from.origin);
     Email { code: Some(&key), ..Email::new(from, text, Some(link)) }.put(cover)
 }
@@ -100,7 +107,14 @@ pub fn api_key(from: LetterSender<'_>, cover: Envelope, key: &ApiKey) -> Letter 
 /// Writes the invitation to create an account. It contains no secret: sign-up also needs a code that is sent to this
 /// address. The email expires together with the invitation.
 pub fn invitation(from: LetterSender<'_>, to: MailAddress, now: Timestamp) -> Letter {
-    let text = (words().invitation)(from.portal, INVITATION_LIFETIME.as_secs() / 86_400);
+    let text = EmailText {
+        subject: t!("mail-invitation", "subject"),
+        heading: t!("mail-invitation", portal = from.portal),
+        text: t!("mail-invitation", "text", days = INVITATION_LIFETIME.as_secs() / 86_400),
+        question: None,
+        button: t!("mail-invitation", "button"),
+        notes: vec![t!("mail-invitation", "note"), t!("mail-invitation", "unexpected")],
+    };
     let cover = Envelope { to, written_at: now, lasts: INVITATION_LIFETIME, asked_by: None };
     Email::new(from, text, Some(format!("{}/sign-in", from.origin))).put(cover)
 }
@@ -108,13 +122,43 @@ pub fn invitation(from: LetterSender<'_>, to: MailAddress, now: Timestamp) -> Le
 /// Writes the email that tells an owner that the portal was restored from a backup of the time `as_of`.
 pub fn restored(from: LetterSender<'_>, to: MailAddress, as_of: Timestamp, now: Timestamp) -> Letter {
     let cover = Envelope { to, written_at: now, lasts: NOTIFICATION_LIFETIME, asked_by: None };
-    Email::new(from, (words().restored)(&moment(as_of)), Some(format!("{}/sign-in", from.origin))).put(cover)
+    let text = EmailText {
+        subject: t!("mail-restored", "subject"),
+        heading: t!("mail-restored"),
+        text: t!("mail-restored", "text", as_of = time::full(as_of)),
+        question: Some(t!("mail-restored", "question")),
+        button: t!("mail-restored", "button"),
+        notes: vec![t!("mail-restored", "note")],
+    };
+    Email::new(from, text, Some(format!("{}/sign-in", from.origin))).put(cover)
 }
 
 /// Writes the email with which an operator tests the delivery of emails.
 pub fn test(from: LetterSender<'_>, to: MailAddress, now: Timestamp) -> Letter {
     let cover = Envelope { to, written_at: now, lasts: Duration::from_mins(5), asked_by: None };
-    Email::new(from, (words().test)(), Some(format!("{}/", from.origin))).put(cover)
+    let text = EmailText {
+        subject: t!("mail-test", "subject"),
+        heading: t!("mail-test"),
+        text: t!("mail-test", "text"),
+        question: None,
+        button: t!("mail-test", "button"),
+        notes: vec![],
+    };
+    Email::new(from, text, Some(format!("{}/", from.origin))).put(cover)
+}
+
+/// The texts of one email. The templates add its code, its details and its link.
+#[derive(Clone, Debug)]
+struct EmailText {
+    /// What happened, for the subject line.
+    subject: String,
+    heading: String,
+    text: String,
+    /// Shown before the button.
+    question: Option<String>,
+    button: String,
+    /// Paragraphs below the button.
+    notes: Vec<String>,
 }
 
 #[cfg(test)]

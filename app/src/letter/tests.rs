@@ -1,8 +1,7 @@
 //! Tests of every kind of email in every language.
 
 use super::*;
-use crate::words::language::write_in;
-use crate::words::notifications;
+use crate::i18n::write_in;
 use postern_core::model::EventKind;
 
 const ORIGIN: &str = "https://door.example.org";
@@ -64,7 +63,7 @@ const EVENTS: [EventKind; 26] = [
 /// Writes the notification of an event like the portal does.
 fn notification(what: EventKind) -> Sample {
     let removed = ["<i>Old phone</i>".to_owned()];
-    let reported = crate::words::not_me::done(2, &removed, 1).join(" ");
+    let reported = report_effects(2, &removed, 1).join(" ");
     let name = match what {
         EventKind::AddressChanged | EventKind::AddressReplaced | EventKind::AddressRestored => "b\u{2026}@example.org",
         EventKind::RecoveryUsed => "1",
@@ -77,7 +76,7 @@ fn notification(what: EventKind) -> Sample {
         _ => (Some(REPORT_LINK), Some(REPORT_LINK.to_owned())),
     };
     let (browser, network) = match what {
-        EventKind::Reset | EventKind::Unblocked => ("", notifications::OPERATOR),
+        EventKind::Reset | EventKind::Unblocked => ("", OPERATOR),
         _ => ("Firefox on Linux", "192.0.2.7"),
     };
     let told = News { what, name, at: at(), browser, network, link, support: None };
@@ -90,7 +89,7 @@ fn several() -> Sample {
         since: at(),
         until: at() + Duration::from_mins(2),
         written_at: at(),
-        networks: &["192.0.2.7".to_owned(), notifications::OPERATOR.to_owned()],
+        networks: &["192.0.2.7".to_owned(), OPERATOR.to_owned()],
         has_more_networks: true,
         link: Some(REPORT_LINK),
     };

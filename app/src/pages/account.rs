@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 
 use leptos::prelude::*;
 
-use super::activity::happened;
+use super::activity::AccountEvent;
 use super::document::{cards, page, session_of};
 use super::gate::waiting_application;
 use super::views::account::{
@@ -13,14 +13,14 @@ use super::views::account::{
 };
 use super::{app_password, recovery};
 use crate::holders::VisitState;
+use crate::i18n::Message;
 use crate::pages::parts::NoteView;
 use crate::web::context::RequestContext;
 use crate::web::factor::{FactorCatalog, FactorDisplay};
 use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormResponse, FormRoute};
 use crate::web::path::{EXPORT_ACCOUNT, NEW_RECOVERY_CODES, Page};
-use crate::words::account::{outcome, words};
-use crate::words::refusals::{General, describe};
+use crate::web::refusals::{General, describe};
 use postern_core::engine::Answer;
 use postern_core::factor;
 use postern_core::model::{
@@ -49,7 +49,7 @@ pub fn forms() -> Vec<FormRoute> {
 }
 
 pub fn account_page() -> impl IntoView {
-    page(HERE, words().title, SCRIPTS, load)
+    page(HERE, t!("account-title"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
@@ -119,7 +119,10 @@ fn note_of(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> Option<No
     }
     let done = flash.done()?;
     if done == Outcome::RecoveryUsed {
-        return Some(NoteView::wait((words().recovery_used)(codes_left)));
+        return Some(NoteView::wait(Message::new(
+            t!("account-recovery-used"),
+            t!("account-recovery-used", "text", count = codes_left),
+        )));
     }
     outcome(done, flash.typed("name").unwrap_or_default()).map(NoteView::done)
 }
@@ -185,7 +188,7 @@ fn trusted(browser: &TrustedBrowser) -> TrustedRow {
 }
 
 fn event(event: &postern_core::model::Event, factors: &FactorCatalog) -> EventView {
-    EventView { what: happened(event, factors), at: event.at, from: event.network.clone() }
+    EventView { what: AccountEvent::from_event(event, factors), at: event.at, from: event.network.clone() }
 }
 
 async fn rename(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
@@ -214,4 +217,31 @@ async fn distrust(context: RequestContext, fields: FormFields) -> Answer<(Outcom
 /// Returns the account's data as a JSON file.
 async fn export(context: RequestContext, _: FormFields) -> Answer<FormResponse> {
     Ok(FormResponse::file("postern-account.json", &context.portal().accounts.export(&context.visit).await?))
+}
+
+/// Returns the message after a successful form. `name` is the name of the factor, or the new address.
+pub fn outcome(outcome: Outcome, name: &str) -> Option<Message> {
+    Some(match outcome {
+        Outcome::AccountMade => message!("account-account-created"),
+        Outcome::AlreadySignedIn => message!("account-already-signed-in"),
+        Outcome::SteppedUp => message!("step-up-confirmed"),
+        Outcome::Renamed => message!("account-renamed"),
+        Outcome::CodesRenewed => message!("account-codes-renewed"),
+        Outcome::SessionEnded => message!("account-session-ended"),
+        Outcome::OthersEnded => message!("account-others-ended"),
+        Outcome::TrustEnded => message!("account-trust-ended"),
+        Outcome::AppPasswordRemoved => message!("app-password-removed"),
+        Outcome::KeyApproved => message!("recovery-approved"),
+        Outcome::AddressReleased => message!("recovery-address-released"),
+        Outcome::FactorAdded => {
+            Message::new(t!("account-factor-added", name = name), t!("account-factor-added", "text"))
+        }
+        Outcome::Removed => {
+            Message::new(t!("account-factor-removed", name = name), t!("account-factor-removed", "text"))
+        }
+        Outcome::AddressChanged => {
+            Message::new(t!("account-address-changed", address = name), t!("account-address-changed", "text"))
+        }
+        _ => return None,
+    })
 }

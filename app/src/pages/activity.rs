@@ -1,48 +1,64 @@
-//! Converts events of an account for display.
+//! Describes the events of an account.
 
 use crate::web::factor::FactorCatalog;
-use crate::words::activity::AccountEvent;
 use postern_core::factor::email_code;
 use postern_core::model::{Event, EventKind};
 
-/// Returns the event for display.
-pub fn happened(event: &Event, factors: &FactorCatalog) -> AccountEvent {
-    match event.what {
-        EventKind::SignedIn if event.factor == email_code::KIND => AccountEvent::SignedIn { with: None },
-        what => account_event_of(what, factors.label(&event.factor).name),
-    }
+/// An event for display.
+#[derive(Clone, Debug)]
+pub struct AccountEvent {
+    pub kind: EventKind,
+    /// The name of the factor concerned; empty for a sign-in with an email code only.
+    pub factor: String,
 }
 
-/// Returns the event for display. `name` is the name of the factor that it concerns.
-pub fn account_event_of(what: EventKind, name: &str) -> AccountEvent {
-    let name = name.to_owned();
-    match what {
-        EventKind::AccountMade => AccountEvent::AccountMade,
-        EventKind::SignedIn | EventKind::RecoveryUsed => AccountEvent::SignedIn { with: Some(name) },
-        EventKind::SignedOut => AccountEvent::SignedOut,
-        EventKind::Passed => AccountEvent::Confirmed { with: name },
-        EventKind::Enrolled => AccountEvent::FactorAdded { name },
-        EventKind::Renamed => AccountEvent::FactorRenamed { name },
-        EventKind::Removed => AccountEvent::FactorRemoved { name },
-        EventKind::Cloned => AccountEvent::KeyCloned { name },
-        EventKind::BecameSynced => AccountEvent::KeyBecameSynced { name },
-        EventKind::CountNotRisen => AccountEvent::KeyCountNotRisen { name },
-        EventKind::CodesRenewed => AccountEvent::CodesMade,
-        EventKind::AddressChanged | EventKind::AddressReplaced => AccountEvent::AddressChanged,
-        EventKind::AddressRestored => AccountEvent::AddressRestored,
-        EventKind::KeyApproved => AccountEvent::KeyApproved,
-        EventKind::RecoveryLinkIssued => AccountEvent::RecoveryLinkIssued,
-        EventKind::RecoveryLinkRedeemed => AccountEvent::RecoveryLinkRedeemed,
-        EventKind::AddressReleased => AccountEvent::AddressReleased,
-        EventKind::WrongAnswers => AccountEvent::WrongAnswers { name },
-        EventKind::FactorLocked => AccountEvent::FactorLocked { name },
-        EventKind::SessionsEnded => AccountEvent::SessionsEnded,
-        EventKind::Exported => AccountEvent::Exported,
-        EventKind::Disowned => AccountEvent::NotMe,
-        EventKind::Reset => AccountEvent::FactorsReset,
-        EventKind::Unblocked => AccountEvent::Unblocked,
-        EventKind::Deleted => AccountEvent::Deleted,
-        EventKind::AppPasswordCreated => AccountEvent::AppPasswordCreated,
-        EventKind::AppPasswordRemoved => AccountEvent::AppPasswordRemoved,
+impl AccountEvent {
+    pub fn new(kind: EventKind, factor: impl Into<String>) -> Self {
+        Self { kind, factor: factor.into() }
+    }
+
+    pub fn from_event(event: &Event, factors: &FactorCatalog) -> Self {
+        let email_only = event.what == EventKind::SignedIn && event.factor == email_code::KIND;
+        Self::new(event.what, if email_only { String::new() } else { factors.label(&event.factor).name })
+    }
+
+    pub fn describe(&self) -> String {
+        let name = &self.factor;
+        match self.kind {
+            EventKind::AccountMade => t!("activity-account-created"),
+            EventKind::SignedIn if name.is_empty() => t!("activity-signed-in-email-only"),
+            EventKind::SignedIn | EventKind::RecoveryUsed => t!("activity-signed-in", name = name),
+            EventKind::SignedOut => t!("activity-signed-out"),
+            EventKind::Passed => t!("activity-confirmed", name = name),
+            EventKind::Enrolled => t!("activity-factor-added", name = name),
+            EventKind::Renamed => t!("activity-factor-renamed", name = name),
+            EventKind::Removed => t!("activity-factor-removed", name = name),
+            EventKind::Cloned => t!("activity-key-cloned", name = name),
+            EventKind::BecameSynced => t!("activity-key-synced", name = name),
+            EventKind::CountNotRisen => t!("activity-key-counter-unchanged", name = name),
+            EventKind::CodesRenewed => t!("activity-codes-created"),
+            EventKind::AddressChanged | EventKind::AddressReplaced => t!("activity-address-changed"),
+            EventKind::SessionsEnded => t!("activity-sessions-ended"),
+            EventKind::Exported => t!("activity-exported"),
+            EventKind::Disowned => t!("activity-reported"),
+            EventKind::Reset => t!("activity-factors-reset"),
+            EventKind::Unblocked => t!("activity-unlocked"),
+            EventKind::Deleted => t!("activity-deleted"),
+            EventKind::AddressRestored => t!("activity-address-restored"),
+            EventKind::KeyApproved => t!("activity-key-approved"),
+            EventKind::RecoveryLinkIssued => t!("activity-recovery-link-issued"),
+            EventKind::RecoveryLinkRedeemed => t!("activity-recovery-link-redeemed"),
+            EventKind::AddressReleased => t!("activity-address-released"),
+            EventKind::WrongAnswers => t!("activity-failed-attempts", name = name),
+            EventKind::FactorLocked => t!("activity-factor-locked", name = name),
+            EventKind::AppPasswordCreated => t!("activity-app-password-created"),
+            EventKind::AppPasswordRemoved => t!("activity-app-password-removed"),
+        }
+    }
+
+    /// Returns whether the activity list highlights the event.
+    pub const fn is_suspicious(&self) -> bool {
+        use EventKind::{Cloned, Disowned, FactorLocked, Reset, WrongAnswers};
+        matches!(self.kind, Cloned | Disowned | Reset | WrongAnswers | FactorLocked)
     }
 }

@@ -11,12 +11,12 @@ use super::views::app_password::{
 };
 use crate::gate::{OfferedHost, ProgramAccess};
 use crate::holders::{NAME_MEMBER, VisitState, checked_name};
+use crate::pages::views::app_password::AppPasswordWording;
 use crate::web::context::RequestContext;
 use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormResponse, FormRoute};
 use crate::web::path::Page;
-use crate::words::app_password::{AppPasswordWording, words};
-use crate::words::refusals::describe;
+use crate::web::refusals::describe;
 use postern_core::engine::Answer;
 use postern_core::model::{AppPassword, Refusal, Secret};
 
@@ -41,7 +41,7 @@ pub fn forms() -> Vec<FormRoute> {
 }
 
 pub fn app_password_page() -> impl IntoView {
-    page(HERE, words().create, SCRIPTS, load)
+    page(HERE, t!("app-password-create"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
@@ -85,7 +85,7 @@ async fn create(context: RequestContext, fields: FormFields) -> Answer<FormRespo
     let password = context.app.gate.create_app_password(&context.visit, &state, access).await?;
     let view = CreatedView { hosts: access.hosts.to_vec(), name, password, account: Page::Account.path() };
     let inside = move || created(view).into_any();
-    let html = render_form_page(&context, CREATE, words().password, CREATED_SCRIPTS, inside);
+    let html = render_form_page(&context, CREATE, t!("app-password-password"), CREATED_SCRIPTS, inside);
     Ok(FormResponse::Html(Secret::new(html)))
 }
 

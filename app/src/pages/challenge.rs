@@ -9,7 +9,7 @@ use crate::web::factor::{ChallengeRequest, FactorCatalog};
 use crate::web::flash::FlashMessage;
 use crate::web::form::FormFields;
 use crate::web::path::Page;
-use crate::words::refusals::{General, describe};
+use crate::web::refusals::{General, describe};
 use postern_core::factor::email_code;
 use postern_core::model::{FactorKind, MailAddress, NextTry, Refusal, Timestamp};
 
@@ -82,8 +82,8 @@ fn current<'c>(page: &'c ChallengePage<'_>) -> Option<&'c Choice> {
 fn choice_view(choice: &Choice, factors: &FactorCatalog, here: Page) -> ChoiceView {
     let label = factors.label(&choice.kind);
     ChoiceView {
+        name: choice.name.clone().filter(|name| *name != label.name),
         label,
-        name: choice.name.clone().filter(|name| name != label.name),
         href: format!("{here}?{WITH}={}", choice.kind),
         is_locked: choice.next == NextTry::Never,
     }
@@ -107,7 +107,7 @@ fn factor(
         has_alternatives,
         trust_days: page.trust_days,
     });
-    Some(Current::Factor { label, name: choice.name.clone().filter(|name| name != label.name), form })
+    Some(Current::Factor { name: choice.name.clone().filter(|name| *name != label.name), label, form })
 }
 
 fn mail(page: &ChallengePage<'_>) -> MailChallenge {

@@ -12,14 +12,13 @@ use super::views::end_sessions::{self, EndSessionsView};
 use super::views::remove_factor::{self, RemoveFactorView};
 use crate::holders::VisitState;
 use crate::letter::CodeForm;
+use crate::pages::views::delete_account::DeleteWording;
 use crate::web::context::{RequestContext, query};
 use crate::web::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::{DELETE_ACCOUNT, EXPORT_ACCOUNT, Page};
+use crate::web::refusals::describe;
 use crate::web::reply::{leave_outcome, outcome_with_name, see_other};
-use crate::words;
-use crate::words::delete_account::DeleteWording;
-use crate::words::refusals::describe;
 use postern_core::assurance;
 use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::email_code::Purpose;
@@ -63,7 +62,7 @@ pub async fn to_removal(context: &RequestContext, factor: FactorId) -> Answer<(O
 }
 
 pub fn remove_factor_page() -> impl IntoView {
-    page(Page::RemoveFactor, words::remove_factor::words().title, remove_factor::SCRIPTS, load_remove)
+    page(Page::RemoveFactor, t!("remove-factor-title"), remove_factor::SCRIPTS, load_remove)
 }
 
 fn removable(state: &VisitState, id: FactorId) -> Option<&FactorRecord> {
@@ -119,7 +118,7 @@ async fn show_on_account_page(context: &RequestContext, outcome: Answer<(Outcome
 }
 
 pub fn end_sessions_page() -> impl IntoView {
-    page(Page::EndSessions, words::end_sessions::words().title, end_sessions::SCRIPTS, load_end)
+    page(Page::EndSessions, t!("end-sessions-title"), end_sessions::SCRIPTS, load_end)
 }
 
 async fn load_end(context: RequestContext) -> Answer<AnyView> {
@@ -135,7 +134,7 @@ async fn end_other_sessions(context: RequestContext, _: FormFields) -> Answer<(O
 }
 
 pub fn change_address_page() -> impl IntoView {
-    page(Page::ChangeAddress, words::change_address::words().title, change_address::SCRIPTS, load_address)
+    page(Page::ChangeAddress, t!("change-address-title"), change_address::SCRIPTS, load_address)
 }
 
 async fn load_address(context: RequestContext) -> Answer<AnyView> {
@@ -146,7 +145,7 @@ async fn load_address(context: RequestContext) -> Answer<AnyView> {
     let stage = if let Some(waiting) = waiting.filter(|_| !is_typed) {
         change_address::Stage::Sent(Sent::new(&waiting, note.as_ref(), state.now))
     } else {
-        let wording = &words::change_address::NewAddressWording;
+        let wording = &change_address::NewAddressWording;
         change_address::Stage::Ask(AddressForm::new(note.as_ref(), state.now, wording))
     };
     let actions =
@@ -182,7 +181,7 @@ async fn address_check(context: RequestContext, fields: FormFields) -> Answer<(O
 }
 
 pub fn delete_account_page() -> impl IntoView {
-    page(Page::DeleteAccount, words::delete_account::words().title, delete_account::SCRIPTS, load_delete)
+    page(Page::DeleteAccount, t!("delete-account-title"), delete_account::SCRIPTS, load_delete)
 }
 
 async fn load_delete(context: RequestContext) -> Answer<AnyView> {

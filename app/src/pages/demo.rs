@@ -10,7 +10,6 @@ use crate::web::context::RequestContext;
 use crate::web::flash::Outcome;
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::Page;
-use crate::words::{outbox as outbox_words, phone as phone_words};
 use postern_core::engine::Answer;
 use postern_core::factor::{hotp, totp};
 use postern_core::model::{FactorId, Refusal, Timestamp};
@@ -28,7 +27,7 @@ pub fn forms() -> Vec<FormRoute> {
 }
 
 pub fn outbox_page() -> impl IntoView {
-    page(Page::Outbox, outbox_words::words().title, outbox::SCRIPTS, load_outbox)
+    page(Page::Outbox, t!("demo-outbox-title"), outbox::SCRIPTS, load_outbox)
 }
 
 async fn load_outbox(context: RequestContext) -> Answer<AnyView> {
@@ -47,7 +46,7 @@ async fn load_outbox(context: RequestContext) -> Answer<AnyView> {
 }
 
 pub fn phone_page() -> impl IntoView {
-    page(Page::Phone, phone_words::words().title, phone::SCRIPTS, load_phone)
+    page(Page::Phone, t!("demo-authenticator-title"), phone::SCRIPTS, load_phone)
 }
 
 async fn load_phone(context: RequestContext) -> Answer<AnyView> {

@@ -14,11 +14,11 @@ use super::parts::{
 use super::views::message::{self as message_view, Message, MessageLinks};
 use crate::holders::VisitState;
 use crate::web::context::{AppState, RequestContext};
+use crate::web::factor::FactorLabel;
 use crate::web::flash::Outcome;
 use crate::web::path::{API_REFERENCE, BEGIN_SESSION, END_SESSION, Page, SIGN_OUT, VAULT_MANIFEST};
 use crate::web::submission::provide_token;
 use crate::web::{refusal_mark, reply};
-use crate::words::{labels, shell};
 use postern_core::engine::{Answer, InternalError, UseCaseError};
 use postern_core::factor::email_code;
 use postern_core::model::{FactorKind, Refusal, Timestamp};
@@ -28,7 +28,7 @@ use postern_core::rules::limits;
 /// process renders the error page.
 pub fn page<F>(
     here: Page,
-    title: &'static str,
+    title: String,
     scripts: &'static [&'static str],
     load: fn(RequestContext) -> F,
 ) -> impl IntoView
@@ -65,7 +65,7 @@ fn elsewhere(error: UseCaseError) -> AnyView {
 pub fn render_form_page(
     context: &RequestContext,
     here: &'static str,
-    title: &'static str,
+    title: String,
     scripts: &[&str],
     inside: impl FnOnce() -> AnyView,
 ) -> String {
@@ -80,7 +80,7 @@ pub fn render_form_page(
 pub fn without_session(
     app: &AppState,
     here: &'static str,
-    title: &'static str,
+    title: String,
     scripts: &[&str],
     inside: impl FnOnce() -> AnyView,
 ) -> String {
@@ -95,16 +95,15 @@ fn document(
     app: &AppState,
     context: Option<&RequestContext>,
     here: &'static str,
-    title: &'static str,
+    title: String,
     scripts: &[&str],
     inside: AnyView,
 ) -> String {
-    let words = shell::words();
     let nav = [
-        (words.walkthrough, app.walkthrough()),
-        (words.vault, Page::Vault),
-        (words.quorum, Page::Quorum),
-        (words.api, Page::Clients),
+        (t!("layout-walkthrough"), app.walkthrough()),
+        (t!("layout-vault"), Page::Vault),
+        (t!("layout-quorum"), Page::Quorum),
+        (t!("layout-api"), Page::Clients),
     ];
     let frame = Frame {
         name: app.portal.backend.name(),
@@ -117,7 +116,7 @@ fn document(
         here,
         nav: nav.map(|(label, page)| Link { label, path: page.path() }).to_vec(),
         person: context.map_or(Person::Unknown { account: Page::Account.path() }, person),
-        footer: vec![Link { label: words.api_reference, path: API_REFERENCE }],
+        footer: vec![Link { label: t!("layout-api-reference"), path: API_REFERENCE }],
         demo: app.demo.then_some(DemoLinks { outbox: Page::Outbox.path(), phone: Page::Phone.path() }),
         version: env!("CARGO_PKG_VERSION"),
     };
@@ -150,7 +149,7 @@ pub fn message(app: &AppState, message: &Message, path: &str) -> String {
 /// `here`.
 pub fn cards(context: &RequestContext, state: &VisitState, here: Page, done: Option<Outcome>) -> Vec<CardView> {
     let factors = context.app.factors.iter().filter_map(|factor| Some((factor.label(), factor.page()?, factor.kind())));
-    let all = iter::once((&labels::words().email_code, Page::EmailCode, email_code::KIND)).chain(factors);
+    let all = iter::once((FactorLabel::email_code(), Page::EmailCode, email_code::KIND)).chain(factors);
     let mut next_is_named = false;
     all.map(|(label, page, kind)| {
         let state = match passed_at(state, &kind) {

@@ -9,11 +9,11 @@ use super::views::email_code_cards::{AddressForm, Sent};
 use crate::factors::email::EmailCode;
 use crate::holders::VisitState;
 use crate::letter::CodeForm;
+use crate::pages::views::email_code_cards::AddressWording;
 use crate::web::context::RequestContext;
 use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::FormRoute;
 use crate::web::path::Page;
-use crate::words::email_code::{AddressWording, words};
 use postern_core::engine::Answer;
 use postern_core::factor::email_code::{KIND, Purpose};
 use postern_core::model::Refusal;
@@ -40,7 +40,7 @@ pub fn forms() -> Vec<FormRoute> {
 }
 
 pub fn email_code_page() -> impl IntoView {
-    page(HERE, words().title, SCRIPTS, load)
+    page(HERE, t!("email-code-title"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {

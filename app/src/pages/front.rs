@@ -8,11 +8,10 @@ use super::views::front::{FrontView, front};
 use super::views::overview::SCRIPTS;
 use crate::web::context::RequestContext;
 use crate::web::path::Page;
-use crate::words::front::words;
 use postern_core::engine::Answer;
 
 pub fn front_page() -> impl IntoView {
-    page(Page::Overview, words().title, SCRIPTS, load)
+    page(Page::Overview, t!("home-title"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {

@@ -6,12 +6,11 @@ use http::StatusCode;
 use super::notice::{Notice, StyledPage, render_notice};
 use crate::gate::{GateRefusal, LOOP_PERIOD, PassCookie, PassState, RETURN_ADDRESS_LIFETIME, ReturnAddress};
 use crate::holders::VisitState;
+use crate::i18n::support_contact;
 use crate::web::context::{AppState, RequestContext};
 use crate::web::flash::EchoedFields;
 use crate::web::path::Page;
 use crate::web::reply::{INTENT, Intent, RefusedForm};
-use crate::words::gate::words;
-use crate::words::recovery;
 use postern_core::assurance;
 use postern_core::engine::{Answer, InternalError, UseCaseError};
 use postern_core::model::{Grade, Refusal, Timestamp};
@@ -78,7 +77,7 @@ pub async fn open_application(context: &RequestContext, ticket: Option<&str>, ha
     };
     // Not a redirect: after a form, `form-action` forbids those to other origins.
     let host = target.host();
-    let (heading, text, link) = (words().opening.to_owned(), (words().opens)(host), (words().open)(host));
+    let (heading, text, link) = (t!("gate-opening"), t!("gate-opens", host = host), t!("gate-open", host = host));
     let page = render_notice(app, &Notice { heading, text, link, href, refreshes: true });
     Ok(GatePage::Notice { status: StatusCode::OK, page, pass })
 }
@@ -131,30 +130,46 @@ pub fn gate_refusal(app: &AppState, refusal: GateRefusal, host: &str) -> StyledP
 fn explain(app: &AppState, refusal: GateRefusal, host: &str) -> Notice {
     let support = app.support.as_deref();
     let (heading, text) = match refusal {
-        GateRefusal::Unmatched(Unmatched::AmbiguousPath) => {
-            (words().no_rule.to_owned(), words().ambiguous_path.to_owned())
-        }
-        GateRefusal::Session(_) => ((words().not_allowed)(host), (words().ask_for_access)(host, support)),
-        _ => (words().no_rule.to_owned(), (words().no_rule_text)(host, support)),
+        GateRefusal::Unmatched(Unmatched::AmbiguousPath) => (t!("gate-no-rule"), t!("gate-ambiguous-path")),
+        GateRefusal::Session(_) => (
+            t!("gate-not-allowed", host = host),
+            t!("gate-ask-for-access", host = host, contact = support_contact(support)),
+        ),
+        _ => (
+            t!("gate-no-rule"),
+            match support {
+                Some(contact) => t!("gate-no-rule-text", host = host, contact = contact),
+                None => t!("gate-no-rule-text", "no-contact", host = host),
+            },
+        ),
     };
-    Notice { heading, text, link: words().account.to_owned(), href: of_portal(app, Page::Account), refreshes: false }
+    Notice { heading, text, link: t!("gate-account"), href: of_portal(app, Page::Account), refreshes: false }
 }
 
 fn add_factor(app: &AppState, state: &VisitState, needed: Grade, host: &str) -> Notice {
-    let words = words();
     let (heading, text, link, page) = if needed.min(assurance::required_grade(state.holder())) == Grade::Key {
-        let message = &recovery::words().approved_key_needed;
-        ((words.needs_key)(host), format!("{} {}", message.title, message.text), words.account, Page::Account)
+        let message = message!("recovery-approved-key-needed");
+        (
+            t!("gate-needs-key", host = host),
+            format!("{} {}", message.title, message.text),
+            t!("gate-account"),
+            Page::Account,
+        )
     } else if needed == Grade::Key {
-        ((words.needs_key)(host), (words.add_key_first)(host), words.add_key, Page::SecurityKeys)
+        (
+            t!("gate-needs-key", host = host),
+            t!("gate-add-key-first", host = host),
+            t!("gate-add-key"),
+            Page::SecurityKeys,
+        )
     } else {
-        ((words.needs_factor)(host), (words.add_factor)(host), words.account, Page::Account)
+        (t!("gate-needs-factor", host = host), t!("gate-add-factor", host = host), t!("gate-account"), Page::Account)
     };
     Notice { heading, text, link: link.to_owned(), href: of_portal(app, page), refreshes: false }
 }
 
 fn expired(app: &AppState) -> Notice {
-    let [heading, text, link] = [words().expired, words().expired_text, words().home].map(str::to_owned);
+    let [heading, text, link] = [t!("gate-expired"), t!("gate-expired-text"), t!("gate-home")];
     Notice { heading, text, link, href: of_portal(app, Page::Overview), refreshes: false }
 }
 
@@ -162,13 +177,13 @@ fn expired(app: &AppState) -> Notice {
 fn lost(target: &Target, state: PassState, has_pass: bool) -> Notice {
     let host = target.host();
     let text = match state {
-        _ if !target.is_https() => (words().without_https)(host),
-        PassState::Several | PassState::Invalid => words().other_cookie.to_owned(),
-        _ if has_pass => (words().cookie_not_passed_on)(host),
-        _ => words().cookie_refused.to_owned(),
+        _ if !target.is_https() => t!("gate-without-https", host = host),
+        PassState::Several | PassState::Invalid => t!("gate-other-cookie"),
+        _ if has_pass => t!("gate-cookie-not-verified-on", host = host),
+        _ => t!("gate-cookie-refused"),
     };
-    let link = words().try_again.to_owned();
-    Notice { heading: (words().lost)(host), text, link, href: target.to_string(), refreshes: false }
+    let link = t!("gate-try-again");
+    Notice { heading: t!("gate-cookie-missing", host = host), text, link, href: target.to_string(), refreshes: false }
 }
 
 fn of_portal(app: &AppState, page: Page) -> String {

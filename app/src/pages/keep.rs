@@ -12,7 +12,6 @@ use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::Page;
 use crate::web::reply::see_other;
-use crate::words::keep::words;
 use postern_core::engine::Answer;
 use postern_core::factor::email_code;
 use postern_core::model::{FactorId, Refusal};
@@ -26,7 +25,7 @@ pub fn forms() -> Vec<FormRoute> {
 }
 
 pub fn keep_page() -> impl IntoView {
-    page(HERE, words().title, SCRIPTS, load)
+    page(HERE, t!("save-account-title"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {

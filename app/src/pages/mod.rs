@@ -1,11 +1,11 @@
 //! The pages of the portal. [`parts`] contains components and [`views`] whole pages as functions of plain structs;
-//! neither loads anything, and both take all texts from [`crate::words`]. The other modules load the data of a page and
+//! neither loads anything, and both take all texts from [`crate::i18n`]. The other modules load the data of a page and
 //! handle its forms, one module for each page.
 
 #![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
 
-mod account;
-mod activity;
+pub(crate) mod account;
+pub mod activity;
 mod app_password;
 mod challenge;
 mod clients;
@@ -46,7 +46,7 @@ pub use overview::walkthrough_page;
 pub use recovery::recovery_page;
 pub use sign_in::{SIGN_IN_KEY_OPTIONS, sign_in_page};
 pub use step_up::step_up_page;
-pub use vault::{offline_vault_page, vault_page};
+pub use vault::{offline_vault_page, vault_manifest_names, vault_page};
 
 use crate::web::factor::FactorCatalog;
 use crate::web::form::FormRoute;

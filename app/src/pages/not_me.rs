@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 
-use super::activity::account_event_of;
+use super::activity::AccountEvent;
 use super::document::page;
 use super::views::not_me::{NotMeView, SCRIPTS, Stage, not_me};
 use crate::account::TicketDetails;
@@ -13,7 +13,6 @@ use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::{Page, REPORT_CHANGE, RESTORE_ADDRESS};
 use crate::web::reply::redirect_with_outcome;
-use crate::words::not_me::words;
 use postern_core::engine::{Answer, UseCaseError};
 use postern_core::figures;
 use postern_core::model::Refusal;
@@ -31,7 +30,7 @@ pub fn forms() -> Vec<FormRoute> {
 const REPORT: &str = "/not-me/report";
 
 pub fn not_me_page() -> impl IntoView {
-    page(HERE, words().title, SCRIPTS, load)
+    page(HERE, t!("report-title"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
@@ -39,7 +38,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
     let (ticket, stage) = if let Some(ticket) = query("ticket") {
         let stage = match portal.reports.preview(visit, &ticket).await {
             Ok(TicketDetails { what, at, network, effects }) => {
-                Stage::Ask { what: account_event_of(what, words().a_factor), at, from: network, effects }
+                Stage::Ask { what: AccountEvent::new(what, t!("report-unnamed-factor")), at, from: network, effects }
             }
             Err(UseCaseError::Refused(refusal)) => dead_link(&refusal),
             Err(error) => return Err(error),

@@ -4,9 +4,8 @@ use askama::Template;
 use data_encoding::BASE64;
 use sha2::{Digest, Sha256};
 
+use crate::i18n;
 use crate::web::context::AppState;
-use crate::words::language;
-use crate::words::message::words;
 
 /// What the page says, and its only link.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,7 +36,7 @@ pub struct StyledPage {
 }
 
 pub fn render_notice(app: &AppState, notice: &Notice) -> StyledPage {
-    let page = Document { language: language::current().tag(), portal: app.portal.backend.name(), notice };
+    let page = Document { language: i18n::current().tag(), portal: app.portal.backend.name(), notice };
     let html = page.render().unwrap_or_default();
     // The text between the tags of the template's only style element.
     let style = html.split("style>").nth(1).and_then(|inside| inside.strip_suffix("</")).unwrap_or_default();
@@ -48,9 +47,9 @@ pub fn render_notice(app: &AppState, notice: &Notice) -> StyledPage {
 /// Renders the page for a request that names another host than the portal's, such as one from a misconfigured proxy.
 pub fn other_host(app: &AppState) -> StyledPage {
     let notice = Notice {
-        heading: words().other_host.to_owned(),
-        text: (words().answers_at)(&app.origin),
-        link: (words().go_to)(&app.origin),
+        heading: t!("error-other-host"),
+        text: t!("error-answers-at", origin = &app.origin),
+        link: t!("error-go-to", origin = &app.origin),
         href: format!("{}/", app.origin),
         refreshes: false,
     };

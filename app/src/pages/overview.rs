@@ -7,11 +7,10 @@ use super::session::START_OVER;
 use super::views::overview::{OverviewView, SCRIPTS, overview};
 use crate::web::context::RequestContext;
 use crate::web::path::Page;
-use crate::words::overview::words;
 use postern_core::engine::Answer;
 
 pub fn walkthrough_page() -> impl IntoView {
-    page(Page::Walkthrough, words().title, SCRIPTS, load)
+    page(Page::Walkthrough, t!("walkthrough-title"), SCRIPTS, load)
 }
 
 pub async fn load(context: RequestContext) -> Answer<AnyView> {

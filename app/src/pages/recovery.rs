@@ -10,8 +10,6 @@ use crate::web::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::{Page, RECOVER};
 use crate::web::reply::{leave_outcome, outcome_with_name};
-use crate::words::recovery::words;
-use crate::words::{challenge, message, not_me};
 use postern_core::engine::{Answer, UseCaseError};
 use postern_core::model::Refusal;
 
@@ -29,23 +27,23 @@ pub fn forms() -> Vec<FormRoute> {
 }
 
 pub fn recovery_page() -> impl IntoView {
-    page(Page::Recover, words().title, &[], load)
+    page(Page::Recover, t!("recovery-title"), &[], load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
     let ticket = query("ticket").unwrap_or_default();
     let content = match context.portal().sign_in.read_recovery_link(&ticket).await {
         Ok(address) => view! {
-            <Heading title=words().title lede=(words().lede)(&address.masked()) />
+            <Heading title=t!("recovery-title") lede=t!("recovery-intro", address = address.masked()) />
             <Card>
-                <ul class="points">{words().consequences.map(|text| view! { <li>{text}</li> }).collect_view()}</ul>
-                <OneButton once=true action=RECOVER label=challenge::words().email_send hidden=vec![("ticket", ticket)] />
+                <ul class="points">{[t!("recovery-have-factor-ready"), t!("recovery-ends-sessions"), t!("recovery-single-use")].map(|text| view! { <li>{text}</li> }).collect_view()}</ul>
+                <OneButton once=true action=RECOVER label=t!("challenge-email-send") hidden=vec![("ticket", ticket)] />
             </Card>
         }
         .into_any(),
         Err(UseCaseError::Refused(_)) => view! {
-            <Heading title=not_me::words().expired.heading lede=words().link_invalid />
-            {context.app.support.as_deref().map(|contact| view! { <p class="quiet">{message::support(contact)}</p> })}
+            <Heading title=t!("report-expired") lede=t!("recovery-link-invalid") />
+            {context.app.support.as_deref().map(|contact| view! { <p class="quiet">{t!("error-support", contact = contact)}</p> })}
         }
         .into_any(),
         Err(error) => return Err(error),

@@ -6,7 +6,6 @@ use super::document::without_session;
 use super::parts::{Heading, Plain};
 use super::views::reference::{self as views, ReferenceView, SCRIPTS};
 use crate::web::context::AppState;
-use crate::words::reference::words;
 use postern_core::model::Secret;
 
 /// The paths of the reference for people and of the OpenAPI document for programs.
@@ -27,13 +26,13 @@ impl Reference {
         let inside = || {
             view! {
                 <Plain class="api-reference">
-                    <Heading title=words().title lede=words().lede />
-                    <p><a href=DOCUMENT>{words().document}</a></p>
+                    <Heading title=t!("api-reference-title") lede=t!("api-reference-intro") />
+                    <p><a href=DOCUMENT>{t!("api-reference-document")}</a></p>
                     <div lang="en" class="reference-text" inner_html=content></div>
                 </Plain>
             }
             .into_any()
         };
-        Secret::new(without_session(app, DOCS, words().title, SCRIPTS, inside))
+        Secret::new(without_session(app, DOCS, t!("api-reference-title"), SCRIPTS, inside))
     }
 }

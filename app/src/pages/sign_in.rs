@@ -9,6 +9,7 @@ use super::parts::{NoteView, TRUST_FIELD};
 use super::views::email_code_cards::{Actions, AddressForm, Sent};
 use super::views::sign_in::{SCRIPTS, SignInView, Stage, sign_in};
 use crate::letter::CodeForm;
+use crate::pages::views::sign_in::SignInWording;
 use crate::sign_in::SignInOutcome;
 use crate::web::context::{RequestContext, query};
 use crate::web::factor::{FactorCatalog, SoleChallengeRequest};
@@ -16,8 +17,6 @@ use crate::web::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::{Page, SIGN_OUT};
 use crate::web::reply::{leave_outcome, see_other};
-use crate::words::recovery;
-use crate::words::sign_in::{SignInWording, words};
 use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AssertionAnswer;
@@ -72,7 +71,7 @@ async fn on(context: &RequestContext, done: Outcome) -> Answer<(Outcome, Page)> 
 }
 
 pub fn sign_in_page() -> impl IntoView {
-    page(HERE, words().title, SCRIPTS, load)
+    page(HERE, t!("sign-in-title"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
@@ -118,9 +117,9 @@ async fn stage(context: &RequestContext, note: Option<&FlashMessage>) -> Answer<
     }
     let form = AddressForm::new(note, now, &SignInWording);
     let done = match note.and_then(FlashMessage::done) {
-        Some(Outcome::SignedOut) => Some(words().signed_out.clone()),
-        Some(Outcome::AccountDeleted) => Some(words().account_deleted.clone()),
-        Some(Outcome::AddressRestored) => Some(recovery::words().address_restored.clone()),
+        Some(Outcome::SignedOut) => Some(message!("sign-in-signed-out")),
+        Some(Outcome::AccountDeleted) => Some(message!("sign-in-account-deleted")),
+        Some(Outcome::AddressRestored) => Some(message!("recovery-address-restored")),
         _ => None,
     };
     let form = AddressForm { note: form.note.or_else(|| done.map(NoteView::done)), ..form };

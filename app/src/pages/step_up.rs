@@ -9,13 +9,13 @@ use super::views::step_up::{SCRIPTS, Stage, StepUpView, step_up};
 use super::{account, app_password, confirmations, recovery};
 use crate::holders::VisitState;
 use crate::letter::CodeForm;
+use crate::pages::views::step_up::PendingAction;
 use crate::web::context::{RequestContext, query};
 use crate::web::factor::FactorCatalog;
 use crate::web::flash::{FlashContent, FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::{EXPORT_ACCOUNT, KEEP_RECOVERY_CODES, NEW_RECOVERY_CODES, Page};
 use crate::web::reply::{INTENT, Intent, RefusedForm, resume_after_step_up};
-use crate::words::step_up::{PendingAction, words};
 use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::email_code::{self, Purpose};
 use postern_core::factor::security_key;
@@ -45,7 +45,7 @@ pub fn forms(factors: &FactorCatalog) -> Vec<FormRoute> {
 }
 
 pub fn step_up_page() -> impl IntoView {
-    page(HERE, words().title, SCRIPTS, load)
+    page(HERE, t!("step-up-title"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {

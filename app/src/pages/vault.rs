@@ -6,11 +6,10 @@ use super::document::{page, without_session};
 use super::views::vault::{self, SCRIPTS, VaultView};
 use crate::web::context::{AppState, RequestContext};
 use crate::web::path::Page;
-use crate::words::vault::words;
 use postern_core::engine::Answer;
 
 pub fn vault_page() -> impl IntoView {
-    page(Page::Vault, words().title, SCRIPTS, load)
+    page(Page::Vault, t!("vault-title"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
@@ -19,7 +18,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
 
 /// Renders the page for a browser that stores it, without anything of a session.
 pub fn offline_vault_page(app: &AppState) -> String {
-    without_session(app, Page::Vault.path(), words().title, SCRIPTS, || view(app))
+    without_session(app, Page::Vault.path(), t!("vault-title"), SCRIPTS, || view(app))
 }
 
 fn view(app: &AppState) -> AnyView {
@@ -30,4 +29,9 @@ fn view(app: &AppState) -> AnyView {
         unused_days: app.vaults.unused_days(),
     };
     vault::vault(view).into_any()
+}
+
+/// Returns `name` and `short_name` of the web app manifest.
+pub fn vault_manifest_names(portal: &str) -> (String, String) {
+    (t!("layout-title", page = t!("vault-title"), portal = portal), t!("vault-title"))
 }

@@ -3,17 +3,18 @@
 use super::cards::{account_session, walk};
 use super::{at, document, label};
 use crate::factors::webauthn::PasskeyDetails;
+use crate::i18n::Message;
+use crate::pages::account::outcome;
+use crate::pages::activity::AccountEvent;
 use crate::pages::parts::{FactorCardState, NoteView};
 use crate::pages::views::account::{
     self as view, AccountView, Actions, AddLink, AppPasswordRow, AppPasswordsView, ApplicationLink, BadName, CodesView,
     EventView, FactorView, RequiredView, SessionRow, TrustedRow,
 };
 use crate::web::flash::Outcome;
-use crate::words::account::{outcome, words};
-use crate::words::activity::AccountEvent as Event;
-use crate::words::refusals::{General, describe};
+use crate::web::refusals::{General, describe};
 use postern_core::factor::{hotp, security_key, totp};
-use postern_core::model::{FactorKind, LastUse, Refusal, Timestamp};
+use postern_core::model::{EventKind, FactorKind, LastUse, Refusal, Timestamp};
 
 const ACTIONS: Actions = Actions {
     rename: "/forms/account/rename",
@@ -69,32 +70,32 @@ fn events() -> Vec<EventView> {
     let named = |name: &str| name.to_owned();
     let app = || named("Ada\u{2019}s phone");
     [
-        Event::SignedIn { with: Some(app()) },
-        Event::FactorsReset,
-        Event::FactorAdded { name: named("The blue key") },
-        Event::CodesMade,
-        Event::Unblocked,
-        Event::Confirmed { with: app() },
-        Event::FactorRenamed { name: app() },
-        Event::FactorRemoved { name: named("The old phone") },
-        Event::KeyCloned { name: named("The blue key") },
-        Event::AddressChanged,
-        Event::SessionsEnded,
-        Event::SessionsEnded,
-        Event::Exported,
-        Event::NotMe,
-        Event::KeyApproved,
-        Event::RecoveryLinkIssued,
-        Event::RecoveryLinkRedeemed,
-        Event::AddressReleased,
-        Event::AddressRestored,
-        Event::WrongAnswers { name: app() },
-        Event::FactorLocked { name: app() },
-        Event::SignedOut,
-        Event::SignedIn { with: None },
-        Event::AppPasswordCreated,
-        Event::AppPasswordRemoved,
-        Event::AccountMade,
+        AccountEvent::new(EventKind::SignedIn, app()),
+        AccountEvent::new(EventKind::Reset, ""),
+        AccountEvent::new(EventKind::Enrolled, named("The blue key")),
+        AccountEvent::new(EventKind::CodesRenewed, ""),
+        AccountEvent::new(EventKind::Unblocked, ""),
+        AccountEvent::new(EventKind::Passed, app()),
+        AccountEvent::new(EventKind::Renamed, app()),
+        AccountEvent::new(EventKind::Removed, named("The old phone")),
+        AccountEvent::new(EventKind::Cloned, named("The blue key")),
+        AccountEvent::new(EventKind::AddressChanged, ""),
+        AccountEvent::new(EventKind::SessionsEnded, ""),
+        AccountEvent::new(EventKind::SessionsEnded, ""),
+        AccountEvent::new(EventKind::Exported, ""),
+        AccountEvent::new(EventKind::Disowned, ""),
+        AccountEvent::new(EventKind::KeyApproved, ""),
+        AccountEvent::new(EventKind::RecoveryLinkIssued, ""),
+        AccountEvent::new(EventKind::RecoveryLinkRedeemed, ""),
+        AccountEvent::new(EventKind::AddressReleased, ""),
+        AccountEvent::new(EventKind::AddressRestored, ""),
+        AccountEvent::new(EventKind::WrongAnswers, app()),
+        AccountEvent::new(EventKind::FactorLocked, app()),
+        AccountEvent::new(EventKind::SignedOut, ""),
+        AccountEvent::new(EventKind::SignedIn, ""),
+        AccountEvent::new(EventKind::AppPasswordCreated, ""),
+        AccountEvent::new(EventKind::AppPasswordRemoved, ""),
+        AccountEvent::new(EventKind::AccountMade, ""),
     ]
     .into_iter()
     .zip(0..)
@@ -196,7 +197,12 @@ pub fn accounts(pages: &mut Vec<(String, String)>) {
     let done = |done, name: &str| outcome(done, name).map(NoteView::done);
     let noted = |it| AccountView { note: done(it, ""), ..usual() };
     let refused = |refusal| AccountView { note: Some(describe(&refusal, at(), &General)), ..usual() };
-    let used = |left| Some(NoteView::wait((words().recovery_used)(left)));
+    let used = |left: usize| {
+        Some(NoteView::wait(Message::new(
+            t!("account-recovery-used"),
+            t!("account-recovery-used", "text", count = left),
+        )))
+    };
     let few = |left| AccountView { codes: Some(CodesView { left, of: 10, made: before(39_000_000) }), ..usual() };
     let application = Some(ApplicationLink { host: "wiki.example.org".to_owned(), path: "/gate" });
     let bad = BadName { factor: "t1".to_owned(), typed: "x".repeat(50) };

@@ -5,19 +5,17 @@ use super::{at, document, label};
 use crate::account::RestoreRequirement;
 use crate::factors::recovery::{self, RecoveryCodesView};
 use crate::holders::ReportEffects;
-use crate::pages::views::change_address::{self, ChangeAddressView};
-use crate::pages::views::delete_account::{self, DeleteAccountView};
+use crate::pages::activity::AccountEvent;
+use crate::pages::views::change_address::{self, ChangeAddressView, NewAddressWording};
+use crate::pages::views::delete_account::{self, DeleteAccountView, DeleteWording};
 use crate::pages::views::email_code_cards::Actions;
 use crate::pages::views::end_sessions::{self, EndSessionsView};
 use crate::pages::views::keep::{self, KeepRefusal, KeepView, KeptState, KeptView};
 use crate::pages::views::not_me::{self, NotMeView};
 use crate::pages::views::remove_factor::{self, RemoveFactorView};
-use crate::words::activity::AccountEvent;
-use crate::words::change_address::NewAddressWording;
-use crate::words::delete_account::DeleteWording;
-use crate::words::refusals::describe;
+use crate::web::refusals::describe;
 use postern_core::factor::{hotp, security_key, totp};
-use postern_core::model::{FactorKind, Refusal, Secret, Timestamp};
+use postern_core::model::{EventKind, FactorKind, Refusal, Secret, Timestamp};
 
 const SUPPORT: &str = "the front desk, extension 12";
 
@@ -182,8 +180,8 @@ pub fn not_mes(pages: &mut Vec<(String, String)>) {
         effects: effects(true),
     };
     for (name, stage, restore) in [
-        ("ask", ask(AccountEvent::FactorRemoved { name: "Ada\u{2019}s phone".to_owned() }), None),
-        ("ask-address", ask(AccountEvent::AddressChanged), Some(RestoreRequirement::Operator)),
+        ("ask", ask(AccountEvent::new(EventKind::Removed, "Ada\u{2019}s phone")), None),
+        ("ask-address", ask(AccountEvent::new(EventKind::AddressChanged, "")), Some(RestoreRequirement::Operator)),
         ("done", not_me::Stage::Done(effects(false)), Some(RestoreRequirement::OlderFactor)),
         ("done-alone", not_me::Stage::Done(effects(true)), None),
         ("used", not_me::Stage::Used, Some(RestoreRequirement::Link)),

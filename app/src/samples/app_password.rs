@@ -1,9 +1,10 @@
 //! Samples of the pages that create an app password and show it.
 
 use super::{at, document};
-use crate::pages::views::app_password::{CreatedView, NewAppPasswordView, created, new_app_password};
-use crate::words::app_password::AppPasswordWording;
-use crate::words::refusals::describe;
+use crate::pages::views::app_password::{
+    AppPasswordWording, CreatedView, NewAppPasswordView, created, new_app_password,
+};
+use crate::web::refusals::describe;
 use postern_core::model::{Refusal, Secret};
 
 pub fn app_passwords(pages: &mut Vec<(String, String)>) {

@@ -7,8 +7,8 @@ use super::{at, document, label};
 use crate::pages::parts::{
     AccountSession, Beside, CardView, FactorCardState, Link, SessionView, VisitorSession, next_step,
 };
+use crate::pages::views::email_code_cards::AddressWording;
 use crate::pages::views::{email_code, overview};
-use crate::words::email_code::AddressWording;
 use postern_core::factor::{email_code as email_rule, hotp, security_key, totp};
 use postern_core::model::Refusal;
 

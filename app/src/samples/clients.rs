@@ -3,14 +3,13 @@
 use super::sign_in::{NOT_AN_ADDRESS, address_form, sent, void, wrong_code};
 use super::{at, document};
 use crate::clients::ClientRefusal;
+use crate::i18n::Message;
 use crate::pages::parts::NoteView;
 use crate::pages::views::clients::{
     self as view, Actions, BySecretView, ClientsView, DisableStage, DisableView, KeyField, KeyRow, KeyState, OwnView,
     RotateView, RotatedView, SecretView, Stage, Typed,
 };
-use crate::pages::views::email_code_cards::{self, SentActions};
-use crate::words::clients::words;
-use crate::words::email_code::AddressWording;
+use crate::pages::views::email_code_cards::{self, AddressWording, SentActions};
 use postern_core::model::{Refusal, Secret, SendLimit, Timestamp};
 
 const KEY: &str = "3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2";
@@ -102,12 +101,19 @@ pub fn clients(pages: &mut Vec<(String, String)>) {
     for (name, note, stage) in [
         ("ask", None, ask("", None)),
         ("ask-bad", None, ask("ada@", Some(NOT_AN_ADDRESS))),
-        ("ask-disabled", Some(NoteView::done(words().key_disabled.clone())), ask("", None)),
+        ("ask-disabled", Some(NoteView::done(message!("clients-key-disabled"))), ask("", None)),
         ("sent", None, Stage::Sent(sent(None))),
         ("sent-wrong", None, Stage::Sent(sent(Some(wrong_code())))),
         ("has-account", None, there()),
-        ("none", Some(NoteView::done(words().address_verified.clone())), none()),
-        ("key-sent", Some(NoteView::done((words().key_sent)("a\u{2026}@example.org"))), key_sent),
+        ("none", Some(NoteView::done(message!("clients-address-verified"))), none()),
+        (
+            "key-sent",
+            Some(NoteView::done(Message::new(
+                t!("clients-key-sent"),
+                t!("clients-key-sent", "text", address = "a\u{2026}@example.org"),
+            ))),
+            key_sent,
+        ),
         ("some", None, some()),
         ("account", None, account),
         ("by-gateway", None, by_gateway),
@@ -118,8 +124,8 @@ pub fn clients(pages: &mut Vec<(String, String)>) {
         ("already-activated", of_key(ClientRefusal::AlreadyActivated), typed(KEY, rows())),
         ("too-many-keys", of_key(ClientRefusal::TooManyApiKeys), some()),
         ("too-many-refusals", of_key(ClientRefusal::TooManyRefusals { until: in_secs(500) }), some()),
-        ("disabled", Some(NoteView::done(words().key_disabled.clone())), some()),
-        ("key-gone", Some(NoteView::info(words().key_gone.clone())), some()),
+        ("disabled", Some(NoteView::done(message!("clients-key-disabled"))), some()),
+        ("key-gone", Some(NoteView::info(message!("clients-key-gone"))), some()),
     ] {
         let page = ClientsView { actions: ACTIONS, note, stage };
         pages.push((format!("clients-{name}"), document("API keys", "/clients", move || view::clients(page))));
@@ -171,7 +177,7 @@ fn disables(pages: &mut Vec<(String, String)>) {
     let prove = || DisableStage::Prove { address: "ada@example.org".to_owned(), send: "/forms/clients/disable/send" };
     for (name, note, stage) in [
         ("confirm", None, confirm()),
-        ("confirmed", Some(NoteView::done(words().confirmed.clone())), confirm()),
+        ("confirmed", Some(NoteView::done(message!("clients-confirmed"))), confirm()),
         ("suspended", Some(refused(Refusal::Suspended, Typed::Key)), confirm()),
         ("prove", None, prove()),
         ("prove-late", Some(refused(ClientRefusal::AddressNotProved, Typed::Key)), prove()),

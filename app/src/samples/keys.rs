@@ -4,9 +4,12 @@ use leptos::prelude::*;
 
 use super::cards::{next_of, session, walk};
 use super::{at, document};
-use crate::factors::webauthn::{self as view, Actions, BadName, KeyView, KeyWording, SecurityKeysView, words};
+use crate::factors::webauthn::{
+    self as view, Actions, BadName, KeyView, KeyWording, SecurityKeysView, verified_message,
+};
+use crate::i18n::Message;
 use crate::pages::parts::{Beside, FactorCardState, NoteView};
-use crate::words::refusals::describe;
+use crate::web::refusals::describe;
 use postern_core::model::{FactorId, Refusal};
 
 const ACTIONS: Actions = Actions {
@@ -41,9 +44,17 @@ pub fn security_keys(pages: &mut Vec<(String, String)>) {
         ("empty", vec![], None, None),
         ("empty-name", vec![], bad_name(), Some(bad(None))),
         ("empty-already", vec![], refused(Refusal::AlreadyEnrolled), None),
-        ("registered", vec![key(1, false)], Some(NoteView::done((words().registered)("Security key 1"))), None),
-        ("passed", one(), Some(NoteView::done((words().passed)("Security key 1", true))), None),
-        ("two", two(), Some(NoteView::done(words().removed.clone())), None),
+        (
+            "registered",
+            vec![key(1, false)],
+            Some(NoteView::done(Message::new(
+                t!("webauthn-registered", key = "Security key 1"),
+                t!("webauthn-registered", "text"),
+            ))),
+            None,
+        ),
+        ("passed", one(), Some(NoteView::done(verified_message("Security key 1", true))), None),
+        ("two", two(), Some(NoteView::done(message!("webauthn-removed"))), None),
         ("cloned", two(), refused(Refusal::Cloned { factor: FactorId::from([1; 16]) }), None),
         ("throttled", one(), refused(Refusal::Throttled { until: wait }), None),
         ("rename", two(), bad_name(), Some(bad(Some("k2")))),

@@ -20,10 +20,9 @@ use crate::factors::FactorModules;
 use crate::pages::parts::{self, DemoLinks, Frame, Link, Person};
 use crate::pages::views::{front, message, outbox, phone};
 use crate::web::context::{Assets, Script};
+use crate::web::factor::FactorLabel;
 use crate::web::refusal_mark;
 use crate::web::submission::provide_sample_token;
-use crate::words::labels::FactorLabel;
-use crate::words::shell;
 use postern_core::model::{FactorKind, Timestamp};
 
 const LETTER: &str = "Your code is\n\n    482 913\n\nIt proves your mail address to Postern and lasts 5 minutes.\nType it here: http://localhost:3000/email-code\n\nWas it not you? Then do nothing: without the code, nobody gets in.\n";
@@ -54,7 +53,7 @@ pub fn all() -> Vec<(String, String)> {
 }
 
 /// Returns the label of a kind of factor.
-fn label(kind: &FactorKind) -> &'static FactorLabel {
+fn label(kind: &FactorKind) -> FactorLabel {
     FactorModules::built_in(1).catalog().label(kind)
 }
 
@@ -62,7 +61,7 @@ fn at() -> Timestamp {
     Timestamp::from_secs(1_790_000_000)
 }
 
-fn document<V, P>(title: &'static str, here: &'static str, page: P) -> String
+fn document<V, P>(title: impl Into<String>, here: &'static str, page: P) -> String
 where
     V: IntoView + 'static,
     P: FnOnce() -> V + Send + 'static,
@@ -85,8 +84,8 @@ where
         .to_vec(),
     };
     let frame = Frame {
-        name: shell::NAME,
-        title,
+        name: "Postern",
+        title: title.into(),
         assets: &assets,
         social_card: format!("http://localhost:3000{}", assets.social_card),
         scripts: assets.scripts.iter().collect(),
@@ -94,10 +93,10 @@ where
         home: "/",
         here,
         nav: vec![
-            Link { label: shell::words().walkthrough, path: "/" },
-            Link { label: shell::words().vault, path: "/vault" },
-            Link { label: shell::words().quorum, path: "/quorum" },
-            Link { label: shell::words().api, path: "/clients" },
+            Link { label: t!("layout-walkthrough"), path: "/" },
+            Link { label: t!("layout-vault"), path: "/vault" },
+            Link { label: t!("layout-quorum"), path: "/quorum" },
+            Link { label: t!("layout-api"), path: "/clients" },
         ],
         // Only signed-in users can open the pages below `/account`.
         person: if here.starts_with("/account") {
@@ -105,7 +104,7 @@ where
         } else {
             Person::Visitor { sign_in: "/sign-in" }
         },
-        footer: vec![Link { label: shell::words().api_reference, path: "/api/docs" }],
+        footer: vec![Link { label: t!("layout-api-reference"), path: "/api/docs" }],
         demo: Some(DemoLinks { outbox: "/outbox", phone: "/phone" }),
         version: "0.1.0",
     };

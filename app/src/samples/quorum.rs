@@ -7,7 +7,6 @@ use crate::pages::views::quorum::{
     SessionView, ShareView, SharesView,
 };
 use crate::quorum::{Drill, DrillCustodian, NewCustodian, Progress, QuorumRefusal, Redeal, SecretFlaw, ShareFlaw};
-use crate::words::quorum::words;
 use postern_core::model::{Secret, Timestamp};
 
 const LINE: &str = "K7QV3MZP$2$AVfqmk3Yc0rT1mXcJ9mUuVZ1gAwUC8mHq0o4yTqHk1q9sV2xX0d7bNf1Ae5gPiK6tYxEwq3Zl0VvT9yHkXo2cWm8sJ4bRd7uNf1Ae5gPiK6tYxEw";
@@ -141,7 +140,7 @@ fn drills(pages: &mut Vec<(String, String)>) {
     ];
     for (name, note) in [
         ("drill", None),
-        ("drill-answered", Some(NoteView::done(words().drill_done.clone()))),
+        ("drill-answered", Some(NoteView::done(message!("quorum-drill-done")))),
         ("drill-refused", Some(QuorumNote::refused(&QuorumRefusal::WrongSignature, at()).view)),
     ] {
         let drill = Drill {
@@ -194,7 +193,7 @@ fn sessions(pages: &mut Vec<(String, String)>) {
         end: "/quorum/a1/end".to_owned(),
     };
     let of = |refusal: QuorumRefusal| Some(QuorumNote::refused(&refusal, at()).view);
-    let joined = || Some(NoteView::done(words().joined.clone()));
+    let joined = || Some(NoteView::done(message!("quorum-joined")));
     let code = || Some(CodeView { digits: secret("59040513"), left_secs: 17, period_secs: 60 });
     let dropped = || {
         vec![
@@ -221,7 +220,7 @@ fn sessions(pages: &mut Vec<(String, String)>) {
         ("redeal-ready", redeal(3), None, replacing),
         ("agree", progress(1, 0, vec![]), None, custodian("")),
         ("agree-joined", progress(2, 1, vec![]), joined(), custodian("")),
-        ("agree-waits", progress(1, 2, vec![]), Some(NoteView::done(words().waits.clone())), custodian("")),
+        ("agree-waits", progress(1, 2, vec![]), Some(NoteView::done(message!("quorum-waits"))), custodian("")),
         ("agree-bad", progress(1, 0, vec![]), of(QuorumRefusal::InvalidShare(ShareFlaw::Damaged)), custodian(LINE)),
         ("agree-twice", progress(2, 0, vec![]), of(QuorumRefusal::DuplicateShare(2)), custodian(LINE)),
         ("agree-complete", progress(3, 0, vec![]), joined(), custodian("")),

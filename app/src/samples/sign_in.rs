@@ -12,16 +12,14 @@ use crate::holders::Choice;
 use crate::pages::parts::NoteView;
 use crate::pages::views::challenge::{ChallengeView, ChoiceView, Current, MailChallenge, MailStage};
 use crate::pages::views::email_code_cards::{Actions, AddressForm, Sent};
-use crate::pages::views::sign_in::{self as view, SignInView, Stage};
-use crate::pages::views::step_up::{self, StepUpView};
+use crate::pages::views::sign_in::{self as view, SignInView, SignInWording, Stage};
+use crate::pages::views::step_up::{self, PendingAction, StepUpView};
 use crate::web::factor::{ChallengeForm, ChallengeRequest, SoleChallengeRequest};
 use crate::web::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
 use crate::web::path::Page;
+use crate::web::refusals::{General, Wording, describe};
 use crate::web::reply::RefusedForm;
 use crate::web::submission::provide_sample_token;
-use crate::words::refusals::{General, Wording, describe};
-use crate::words::sign_in::{SignInWording, words};
-use crate::words::step_up::PendingAction;
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
 use postern_core::model::{AddressError, FactorId, FactorKind, KeyFlaw, NextTry, Refusal, SendLimit};
 
@@ -239,8 +237,8 @@ pub fn sign_ins(pages: &mut Vec<(String, String)>) {
         ("unverified-passkey", ask("", Some(Refusal::BadAssertion(KeyFlaw::Unverified)))),
         ("ask-bad", ask("ada@", Some(NOT_AN_ADDRESS))),
         ("ask-wait", ask("ada@example.org", Some(too_many_sends()))),
-        ("signed-out", done(words().signed_out.clone())),
-        ("deleted", done(words().account_deleted.clone())),
+        ("signed-out", done(message!("sign-in-signed-out"))),
+        ("deleted", done(message!("sign-in-account-deleted"))),
         ("ran-out", ask("", Some(Refusal::NoSignIn))),
         ("busy", ask("", Some(Refusal::AddressTaken))),
         ("sent", Stage::Sent(sent(None))),

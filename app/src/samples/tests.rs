@@ -1,7 +1,7 @@
 //! Tests of rules that hold on every page in every state.
 
+use crate::i18n::write_in;
 use crate::samples;
-use crate::words::language::write_in;
 use postern_core::model::Language;
 
 fn count(html: &str, what: &str) -> usize {

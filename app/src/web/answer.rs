@@ -1,7 +1,7 @@
 //! The state of a form after the last answer: which note it shows, and whether another answer is accepted now.
 
-use crate::words::note::NoteView;
-use crate::words::refusals::{Wording, describe};
+use crate::web::note::NoteView;
+use crate::web::refusals::{Wording, describe};
 use postern_core::model::{NextTry, Refusal, Timestamp};
 
 /// The state of a form that takes answers to a factor.
@@ -54,7 +54,7 @@ fn in_force(refusal: Option<&Refusal>, next: NextTry) -> Option<Refusal> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::words::refusals::General;
+    use crate::web::refusals::General;
     use std::time::Duration;
 
     fn state(refusal: Option<&Refusal>, next: NextTry) -> AnswerState {

@@ -8,14 +8,14 @@ use leptos::prelude::AnyView;
 use super::answer::AnswerState;
 use super::path::Page;
 use crate::holders::{Choice, FactorMethod};
-use crate::words::labels::{self, FactorLabel};
-use crate::words::note::NoteView;
+use crate::web::note::NoteView;
+use crate::web::refusals::Wording;
 use postern_core::factor::email_code;
 use postern_core::model::{FactorKind, Refusal, Timestamp};
 
 /// The words and forms of a kind of factor.
 pub trait FactorDisplay: FactorMethod {
-    fn label(&self) -> &'static FactorLabel;
+    fn label(&self) -> FactorLabel;
 
     /// Returns the page on which a person adds and verifies such a factor, if there is one.
     fn page(&self) -> Option<Page> {
@@ -70,7 +70,7 @@ pub struct ChallengeRequest<'a> {
 
 impl ChallengeRequest<'_> {
     /// Returns the state of the form, which follows from the last answer and the throttle.
-    pub fn state(&self, wording: &dyn crate::words::refusals::Wording) -> AnswerState {
+    pub fn state(&self, wording: &dyn Wording) -> AnswerState {
         AnswerState::new(self.refusal, self.choice.next, self.now, wording)
     }
 }
@@ -101,11 +101,52 @@ impl FactorCatalog {
     }
 
     /// Returns the words for a kind, including the email code and kinds that only a newer version knows.
-    pub fn label(&self, kind: &FactorKind) -> &'static FactorLabel {
+    pub fn label(&self, kind: &FactorKind) -> FactorLabel {
         match self.of(kind) {
             Some(factor) => factor.label(),
-            None if *kind == email_code::KIND => &labels::words().email_code,
-            None => &labels::words().unknown,
+            None if *kind == email_code::KIND => FactorLabel::email_code(),
+            None => FactorLabel {
+                name: t!("factor-unknown-name"),
+                technical: t!("factor-unknown-technical"),
+                summary: String::new(),
+                requirement: t!("factor-unknown-requirement"),
+                set_up: String::new(),
+                continue_to: String::new(),
+                after_removal: String::new(),
+            },
+        }
+    }
+}
+
+/// The texts for one kind of factor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FactorLabel {
+    /// `Authenticator app`
+    pub name: String,
+    /// The technical name: `TOTP`.
+    pub technical: String,
+    /// A sentence that describes the factor.
+    pub summary: String,
+    /// What using it takes, without a full stop: `a code from your phone`.
+    pub requirement: String,
+    /// On the button that begins to add one: `Set up an authenticator app`.
+    pub set_up: String,
+    /// On the button that leads to its page.
+    pub continue_to: String,
+    /// What remains to be done on the phone or the key, once the factor is removed here.
+    pub after_removal: String,
+}
+
+impl FactorLabel {
+    pub fn email_code() -> Self {
+        Self {
+            name: t!("factor-email-code-name"),
+            technical: t!("factor-email-code-technical"),
+            summary: t!("factor-email-code-summary"),
+            requirement: t!("factor-email-code-requirement"),
+            set_up: t!("factor-email-code-set-up"),
+            continue_to: t!("factor-email-code-continue"),
+            after_removal: String::new(),
         }
     }
 }

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::clients::ClientRefusal;
 use postern_core::model::Refusal;
 
-pub use crate::words::outcome::Outcome;
+pub use super::outcome::Outcome;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct FlashMessage {

@@ -2,12 +2,12 @@
 
 use data_encoding::HEXLOWER;
 use postern_app::letter::{self, LetterSender};
-use postern_app::words::language;
 use postern_core::model::{Language, MailAddress, Timestamp};
 use postern_core::port::{DeliveryError, Entropy, Mailer};
 
 use super::{Carrier, Smtp, SmtpError};
 use crate::config::{Config, Mail};
+use postern_app::i18n;
 
 /// Error returned when the mail server cannot be reached or refuses the email.
 #[derive(Debug, thiserror::Error)]
@@ -34,7 +34,7 @@ pub async fn send_test_email(
     entropy: &dyn Entropy,
 ) -> Result<(), MailError> {
     let sender = LetterSender { portal: &config.portal_name, origin: config.public_origin.as_str() };
-    let email = language::write_in(language, || letter::test(sender, to, now));
+    let email = i18n::write_in(language, || letter::test(sender, to, now));
     let mut id = [0; 16];
     entropy.fill(&mut id);
     Ok(smtp(config)?.deliver(&email, &HEXLOWER.encode(&id)).await?)

@@ -9,11 +9,12 @@ use http::{Method, StatusCode, Uri};
 use postern_app::session::{CurrentSession, browser, cookies};
 use postern_app::web::context::AppState;
 use postern_app::web::path::QUERIES;
-use postern_app::words::language::{self, Locale};
 use postern_core::model::Language;
 use serde::Deserialize;
 
 use super::outcome;
+use postern_app::i18n;
+use postern_app::i18n::Locale;
 
 /// The maximum length of the address that the form redirects to, in bytes.
 const MAX_ADDRESS: usize = 2_000;
@@ -22,7 +23,7 @@ pub async fn layer(State(app): State<AppState>, request: Request, next: Next) ->
     let language = browser::language(request.headers(), app.is_https());
     let can_be_opened_again = matches!(*request.method(), Method::GET | Method::HEAD);
     let page = can_be_opened_again.then(|| address(request.uri())).flatten();
-    language::scope(Locale { language, page }, next.run(request)).await
+    i18n::scope(Locale { language, page }, next.run(request)).await
 }
 
 /// The form of the language menu.

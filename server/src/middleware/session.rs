@@ -13,12 +13,13 @@ use postern_app::pages::views::message::Message;
 use postern_app::session::{CurrentSession, SessionStatus, Sessions, cookies};
 use postern_app::web::context::{AppState, LoadedState};
 use postern_app::web::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS};
-use postern_app::words::language::{self, Locale};
 use postern_core::engine::{Answer, UseCaseError};
 use postern_core::model::Network;
 
 use super::audience::Audience;
 use super::outcome;
+use postern_app::i18n;
+use postern_app::i18n::Locale;
 
 /// The forms that a link authorises, whatever has become of the session since their page was loaded.
 const LINK_FORMS: [&str; 3] = [REPORT_CHANGE, RESTORE_ADDRESS, RECOVER];
@@ -82,7 +83,7 @@ pub async fn require(
         request.extensions_mut().insert(LoadedState(state));
     }
     match language {
-        Some(language) => language::scope(Locale { language, page: language::page() }, next.run(request)).await,
+        Some(language) => i18n::scope(Locale { language, page: i18n::page() }, next.run(request)).await,
         None => next.run(request).await,
     }
 }

@@ -5,17 +5,15 @@ pub mod api;
 mod page;
 mod service;
 mod view;
-pub mod words;
 
 use leptos::prelude::*;
 
 use super::FactorModule;
 use super::oath::challenge::code;
 use crate::holders::FactorMethod;
-use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay};
+use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, FactorLabel};
 use crate::web::form::FormRoute;
 use crate::web::path::Page;
-use crate::words::labels::FactorLabel;
 use postern_core::factor::hotp::Hotp;
 
 pub use service::HotpService;
@@ -27,8 +25,16 @@ pub use page::{PAIR, content};
 impl FactorMethod for Hotp {}
 
 impl FactorDisplay for Hotp {
-    fn label(&self) -> &'static FactorLabel {
-        &words::words().label
+    fn label(&self) -> FactorLabel {
+        FactorLabel {
+            name: t!("hotp-label-name"),
+            technical: t!("hotp-label-technical"),
+            summary: t!("hotp-label-summary"),
+            requirement: t!("hotp-label-requirement"),
+            set_up: t!("hotp-label-set-up"),
+            continue_to: t!("hotp-label-continue"),
+            after_removal: t!("hotp-label-after-removal"),
+        }
     }
 
     fn page(&self) -> Option<Page> {
@@ -36,7 +42,7 @@ impl FactorDisplay for Hotp {
     }
 
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
-        code(request, words::words().challenge, &words::words().wrong_challenge)
+        code(request, t!("hotp-challenge"), message!("hotp-wrong-challenge"))
     }
 }
 

@@ -4,12 +4,12 @@ use leptos::prelude::*;
 
 use super::service::HotpStatus;
 use super::view::resync;
-use super::words::{outcome, words};
+use crate::factors::oath::messages::{CodeSettings, CodeWording};
 use crate::factors::oath::page::{self, PageState, after_code};
 use crate::factors::oath::view::{
     self, Actions, Confirmed, Enrolment, Listed, SCRIPTS, SettingForm, setting_form, stage,
 };
-use crate::factors::oath::words::{CodeSettings, CodeWording};
+use crate::i18n::Message;
 use crate::pages::document;
 use crate::pages::parts::{Fact, TextField};
 use crate::web::answer::AnswerState;
@@ -17,7 +17,6 @@ use crate::web::context::RequestContext;
 use crate::web::flash::Outcome;
 use crate::web::form::{FormFields, FormResponse, FormRoute};
 use crate::web::path::Page;
-use crate::words::Message;
 use postern_core::engine::Answer;
 use postern_core::factor::hotp::{INITIAL_COUNT, KIND, RESYNC_THRESHOLD, Setting};
 use postern_core::factor::oath::Algorithm;
@@ -48,7 +47,7 @@ pub fn forms() -> Vec<FormRoute> {
 }
 
 pub fn view() -> impl IntoView {
-    document::page(HERE, words().label.name, SCRIPTS, |context| {
+    document::page(HERE, t!("hotp-label-name"), SCRIPTS, |context| {
         page::load(context, HERE, KIND, |context, state, page| Ok(content(&context.portal().hotp.status(state)?, page)))
     })
 }
@@ -61,10 +60,10 @@ struct Forms {
 }
 
 impl Forms {
-    fn of(page: &PageState, setting: Setting, wrong: &'static Message) -> Self {
+    fn of(page: &PageState, setting: Setting, wrong: Message) -> Self {
         let was_pair = page.typed(PAIR).is_some();
-        let idle = AnswerState::new(None, page.next, page.now, &wording(setting, wrong));
-        let answer = page.answer(&wording(setting, if was_pair { &words().not_in_a_row } else { wrong }));
+        let idle = AnswerState::new(None, page.next, page.now, &wording(setting, wrong.clone()));
+        let answer = page.answer(&wording(setting, if was_pair { message!("hotp-not-in-a-row") } else { wrong }));
         let (one, pair) = if was_pair { (idle, answer) } else { (answer, idle) };
         Self { one, pair, was_pair }
     }
@@ -78,12 +77,12 @@ impl Forms {
 pub fn content(status: &HotpStatus, page: &PageState) -> AnyView {
     match status {
         HotpStatus::None => {
-            let note = page.note(&wording(Setting::default(), &words().wrong), outcome);
-            stage(words().label.set_up, words().choose_lede, note, choose(page))
+            let note = page.note(&wording(Setting::default(), message!("hotp-wrong")), outcome);
+            stage(t!("hotp-label-set-up"), t!("hotp-choose-intro"), note, choose(page))
         }
         HotpStatus::Waiting(enrolment) => {
             let setting = enrolment.setting;
-            let forms = Forms::of(page, setting, &words().wrong_first);
+            let forms = Forms::of(page, setting, message!("hotp-wrong-first"));
             let hint = match page.refusal() {
                 Some(Refusal::Wrong { hint, .. }) => hint.as_ref(),
                 _ => None,
@@ -96,9 +95,14 @@ pub fn content(status: &HotpStatus, page: &PageState) -> AnyView {
                 Enrolment {
                     provisioning: &enrolment.provisioning,
                     expires_in_secs: page.now.secs_until(enrolment.lapses_at),
-                    setting: (words().scan_setting)(setting.algorithm.name(), setting.digits, setting.initial_count),
+                    setting: t!(
+                        "hotp-scan-setting",
+                        algorithm = setting.algorithm.name(),
+                        digits = setting.digits,
+                        counter = setting.initial_count.to_string()
+                    ),
                     digits: setting.digits,
-                    hint: words().next_code.into_any(),
+                    hint: t!("hotp-next-code").into_any(),
                     // Always shown, because the note is gone when the user returns to the page with two new codes.
                     more: Some(resync(RESYNC_FORM, &forms.pair, catches_up, catches_up)),
                     needs_new_setting: counts_from_zero || matches!(hint, Some(Hint::Setting { .. })),
@@ -106,10 +110,10 @@ pub fn content(status: &HotpStatus, page: &PageState) -> AnyView {
                 &forms.one,
                 ACTIONS,
             );
-            stage(words().scan_heading, words().scan_lede, forms.note(), card)
+            stage(t!("hotp-scan-heading"), t!("hotp-scan-intro"), forms.note(), card)
         }
         HotpStatus::Enrolled { record, setting } => {
-            let forms = Forms::of(page, *setting, &words().wrong);
+            let forms = Forms::of(page, *setting, message!("hotp-wrong"));
             // A wrong code may mean that the token is out of sync. The refusal does not tell, as hints are given during
             // enrolment only.
             let may_be_ahead = matches!(page.refusal(), Some(Refusal::Wrong { .. }));
@@ -118,21 +122,26 @@ pub fn content(status: &HotpStatus, page: &PageState) -> AnyView {
                 Confirmed {
                     list: vec![Listed {
                         record,
-                        setting: (words().setting)(setting.algorithm.name(), setting.digits, setting.resync_threshold),
-                        facts: Some(view! { <Fact name=words().counter_next>{counter}</Fact> }.into_any()),
+                        setting: t!(
+                            "hotp-setting",
+                            algorithm = setting.algorithm.name(),
+                            digits = setting.digits,
+                            look_ahead = setting.resync_threshold
+                        ),
+                        facts: Some(view! { <Fact name=t!("hotp-counter-next")>{counter}</Fact> }.into_any()),
                     }],
                     digits: Some(setting.digits),
-                    hint: words().next_code.into_any(),
+                    hint: t!("hotp-next-code").into_any(),
                     more: Some(resync(RESYNC_FORM, &forms.pair, may_be_ahead || forms.was_pair, forms.was_pair)),
-                    remove: words().remove_now,
+                    remove: t!("hotp-remove-now"),
                     bad_name: page.typed("name").map(str::to_owned),
-                    next: page.next_step,
+                    next: page.next_step.clone(),
                 },
                 &forms.one,
                 ACTIONS,
             );
             let note = forms.note().or_else(|| page.outcome(outcome));
-            stage(words().confirmed_heading, words().confirmed_lede, note, card)
+            stage(t!("hotp-confirmed-heading"), t!("hotp-confirmed-intro"), note, card)
         }
     }
 }
@@ -151,28 +160,28 @@ fn choose(page: &PageState) -> AnyView {
         || look_ahead != default.resync_threshold.to_string();
     let fields = view! {
         <TextField
-            label=words().counter
+            label=t!("hotp-counter")
             name="counter"
             value=counter
             inputmode="numeric"
             maxlength=20
-            hint=words().counter_hint
+            hint=t!("hotp-counter-hint")
             refused=refused(INITIAL_COUNT)
         />
         <TextField
-            label=words().look_ahead
+            label=t!("hotp-check-spam-ahead")
             name="look_ahead"
             value=look_ahead
             inputmode="numeric"
             maxlength=4
-            hint=words().look_ahead_hint
+            hint=t!("hotp-check-spam-ahead-hint")
             refused=refused(RESYNC_THRESHOLD)
         />
     };
     setting_form(SettingForm {
         action: ACTIONS.begin,
-        summary: words().advanced,
-        warning: words().advanced_warning,
+        summary: t!("hotp-advanced"),
+        warning: t!("hotp-advanced-warning"),
         is_open: is_chosen || matches!(page.refusal(), Some(Refusal::BadSetting(_))),
         algorithm,
         digits,
@@ -180,9 +189,9 @@ fn choose(page: &PageState) -> AnyView {
     })
 }
 
-fn wording(setting: Setting, wrong: &'static Message) -> CodeWording {
+fn wording(setting: Setting, wrong: Message) -> CodeWording {
     let settings = CodeSettings { algorithm: setting.algorithm.name(), digits: setting.digits, period: None };
-    CodeWording { bad_setting: &words().bad_setting, ..CodeWording::new(settings, wrong) }
+    CodeWording { bad_setting: message!("hotp-bad-setting"), ..CodeWording::new(settings, wrong) }
 }
 
 async fn begin(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
@@ -205,4 +214,16 @@ async fn resynchronize(context: RequestContext, fields: FormFields) -> Answer<Fo
     let (code, next) = (fields.code("code")?, fields.code("next_code")?);
     let passed = context.portal().hotp.resync(&context.visit, &code, &next).await?;
     after_code(&context, HERE, passed, Outcome::FactorInStep).await
+}
+
+/// Returns the message after a successful form.
+fn outcome(outcome: Outcome) -> Option<Message> {
+    Some(match outcome {
+        Outcome::FactorConfirmed => message!("hotp-confirmed"),
+        Outcome::FactorVerified => message!("hotp-verified"),
+        Outcome::FactorInStep => message!("hotp-in-sync"),
+        Outcome::Renamed => message!("oath-renamed"),
+        Outcome::Removed => message!("hotp-removed"),
+        _ => return None,
+    })
 }

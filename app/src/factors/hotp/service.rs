@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use super::words::words;
 use crate::backend::Backend;
 use crate::factors::oath::{NewSecret, OathEnrolments};
 use crate::holders::{Holders, Passed, VisitState};
@@ -57,7 +56,8 @@ impl HotpService {
         setting: Setting,
         account: Option<&str>,
     ) -> Answer<HotpEnrolment> {
-        let new = NewSecret { kind: KIND, most: 1, name: words().label.name, algorithm: setting.algorithm, account };
+        let new =
+            NewSecret { kind: KIND, most: 1, name: &t!("hotp-label-name"), algorithm: setting.algorithm, account };
         let state = |secret, account| State::new(setting, secret, account).write();
         let record = self.oath.begin(visit, new, state).await?;
         Ok(self.enrolment(&record, &State::read(&record.state)?))

@@ -2,7 +2,6 @@
 
 use leptos::prelude::*;
 
-use super::words::words;
 use crate::factors::oath::view::code_hint;
 use crate::pages::parts::{CodeField, Disclosure, Kind, PostForm, Submit};
 use crate::web::answer::AnswerState;
@@ -10,14 +9,14 @@ use crate::web::answer::AnswerState;
 /// `answer` is the state after the last two codes. `is_first` focuses this form instead of the field for one code.
 pub fn resync(action: &'static str, answer: &AnswerState, is_open: bool, is_first: bool) -> AnyView {
     let refused = answer.is_marked;
-    let hint = code_hint(answer, Some(words().resync_try.into_any()));
+    let hint = code_hint(answer, Some(t!("hotp-resync-try").into_any()));
     view! {
-        <Disclosure summary=words().resync open=is_open>
-            <p class="quiet">{words().resync_text}</p>
+        <Disclosure summary=t!("hotp-resync") open=is_open>
+            <p class="quiet">{t!("hotp-resync-text")}</p>
             <PostForm once=true action=action class="stack">
-                <CodeField label=words().resync_first id="first-code" refused=refused autofocus=is_first />
-                <CodeField label=words().resync_second id="next-code" name="next_code" refused=refused hint=hint>
-                    <Submit label=words().resync_now kind=Kind::Outlined />
+                <CodeField label=t!("hotp-resync-first") id="first-code" refused=refused autofocus=is_first />
+                <CodeField label=t!("hotp-resync-second") id="next-code" name="next_code" refused=refused hint=hint>
+                    <Submit label=t!("hotp-resync-now") kind=Kind::Outlined />
                 </CodeField>
             </PostForm>
         </Disclosure>

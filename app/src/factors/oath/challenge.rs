@@ -2,24 +2,23 @@
 
 use leptos::prelude::*;
 
+use super::messages::{CodeSettings, CodeWording};
 use super::view::code_hint;
-use super::words::{CodeSettings, CodeWording};
+use crate::i18n::Message;
 use crate::pages::parts::{CodeField, Note, PostForm, Submit, TrustBrowser};
 use crate::web::factor::{ChallengeForm, ChallengeRequest};
-use crate::words::Message;
-use crate::words::challenge;
 
 /// Renders the challenge for a code. `wrong` is the message after a wrong code.
-pub fn code(request: ChallengeRequest<'_>, label: &'static str, wrong: &'static Message) -> ChallengeForm {
+pub fn code(request: ChallengeRequest<'_>, label: String, wrong: Message) -> ChallengeForm {
     // A challenge reveals only the number of digits of a confirmed factor.
     let digits = request.choice.digits;
     let settings = CodeSettings { algorithm: "", digits: digits.unwrap_or(6), period: None };
     let answer = request.state(&CodeWording::new(settings, wrong));
-    let hint = code_hint(&answer, Some(challenge::words().code_hint.into_any()));
+    let hint = code_hint(&answer, Some(t!("challenge-code-hint").into_any()));
     let form = view! {
         <PostForm once=true action=request.action>
             <CodeField label=label digits=digits refused=answer.is_marked autofocus=true hint=hint>
-                <Submit label=challenge::words().confirm />
+                <Submit label=t!("challenge-confirm") />
             </CodeField>
             <TrustBrowser days=request.trust_days />
         </PostForm>

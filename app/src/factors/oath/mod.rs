@@ -2,10 +2,10 @@
 
 pub(crate) mod api;
 pub mod challenge;
+pub mod messages;
 pub mod page;
 mod service;
 pub mod view;
-pub mod words;
 
 pub use service::NewSecret;
 pub use service::OathEnrolments;

@@ -6,6 +6,7 @@ use super::service::only;
 use super::view::Actions;
 use crate::factors::recovery::after_setup;
 use crate::holders::{Passed, VisitState};
+use crate::i18n::Message;
 use crate::pages::confirmations::to_removal;
 use crate::pages::document::{beside, next_step};
 use crate::pages::parts::{Link, NoteView};
@@ -14,8 +15,7 @@ use crate::web::context::RequestContext;
 use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::{FormResponse, FormRoute};
 use crate::web::path::Page;
-use crate::words::Message;
-use crate::words::refusals::{Wording, describe};
+use crate::web::refusals::{Wording, describe};
 use postern_core::engine::Answer;
 use postern_core::model::{FactorKind, NextTry, Refusal, Timestamp};
 

@@ -2,7 +2,6 @@
 
 use leptos::prelude::*;
 
-use super::words::words;
 use crate::pages::parts::{
     ButtonLink, Card, CodeField, Countdown, Disclosure, Enlarge, Fact, Facts, Heading, KeyBox, Kind, Link, Moment,
     Note, NoteView, OneButton, PostForm, QrCode, Submit, TextField,
@@ -28,7 +27,7 @@ pub struct Actions {
 }
 
 /// Renders the heading, the note and the card of a page.
-pub fn stage(title: &'static str, lede: impl Into<String>, note: Option<NoteView>, card: AnyView) -> AnyView {
+pub fn stage(title: String, lede: impl Into<String>, note: Option<NoteView>, card: AnyView) -> AnyView {
     view! {
         <Heading title=title lede=lede.into() />
         {note.map(|note| view! { <Note note=note /> })}
@@ -40,8 +39,8 @@ pub fn stage(title: &'static str, lede: impl Into<String>, note: Option<NoteView
 /// The form that creates a secret, with the settings in a disclosure.
 pub struct SettingForm {
     pub action: &'static str,
-    pub summary: &'static str,
-    pub warning: &'static str,
+    pub summary: String,
+    pub warning: String,
     /// Whether the disclosure is open, because a setting was refused or changed.
     pub is_open: bool,
     pub algorithm: Algorithm,
@@ -57,17 +56,17 @@ pub fn setting_form(form: SettingForm) -> AnyView {
     view! {
         <Card>
             <PostForm action=action class="stack">
-                <Submit label=words().show />
-                <p class="quiet">{words().apps}</p>
+                <Submit label=t!("oath-show") />
+                <p class="quiet">{t!("oath-apps")}</p>
                 <Disclosure summary=summary open=is_open>
                     <p class="quiet">{warning}</p>
                     <div class="settings">
                         <fieldset>
-                            <legend>{words().algorithm}</legend>
+                            <legend>{t!("oath-algorithm")}</legend>
                             <div class="choices">{algorithms}</div>
                         </fieldset>
                         <fieldset>
-                            <legend>{words().digits}</legend>
+                            <legend>{t!("oath-digits")}</legend>
                             <div class="choices">{lengths}</div>
                         </fieldset>
                         {more}
@@ -91,9 +90,9 @@ fn choice(name: &'static str, value: String, checked: bool) -> impl IntoView {
 /// Renders the hint below a code field: the time to wait, or the attempts left and `of_kind`.
 pub fn code_hint(answer: &AnswerState, of_kind: Option<AnyView>) -> AnyView {
     if let Some(secs) = answer.wait_secs {
-        return view! { <Countdown words=words().try_in secs=secs /> }.into_any();
+        return view! { <Countdown text=countdown!("oath-try-in") secs=secs /> }.into_any();
     }
-    let left = answer.attempts_left.map(|left| view! { <strong>{(words().tries_left)(left)}</strong>" " });
+    let left = answer.attempts_left.map(|left| view! { <strong>{t!("oath-attempts-left", count = left)}</strong>" " });
     view! {
         {left}
         {of_kind}
@@ -127,29 +126,29 @@ pub fn enrolment(enrolment: Enrolment<'_>, answer: &AnswerState, actions: Action
             <div class="scan-card">
                 <div class="scan-side">
                     <PostForm once=true action=actions.check>
-                        <CodeField label=words().code digits=digits refused=refused autofocus=tried hint=hint>
-                            <Submit label=words().confirm />
+                        <CodeField label=t!("oath-code") digits=digits refused=refused autofocus=tried hint=hint>
+                            <Submit label=t!("oath-confirm") />
                         </CodeField>
                     </PostForm>
-                    <p><ButtonLink label=words().open_in_app href=uri.clone() kind=Kind::Outlined /></p>
+                    <p><ButtonLink label=t!("oath-open-in-app") href=uri.clone() kind=Kind::Outlined /></p>
                     <KeyBox
                         key=key
-                        label=words().no_camera
-                        copy=words().copy
-                        copied=words().copied
-                        not_copied=words().not_copied
+                        label=t!("oath-no-camera")
+                        copy=t!("oath-copy")
+                        copied=t!("oath-copied")
+                        not_copied=t!("oath-not-copied")
                     />
                     <p class="quiet small">{setting}</p>
                 </div>
                 <Enlarge>
-                    <QrCode text=uri label=words().qr />
+                    <QrCode text=uri label=t!("oath-qr") />
                 </Enlarge>
             </div>
             {more}
-            <Disclosure summary=words().over_again open=needs_new_setting>
-                <p class="quiet"><Countdown words=words().key_lasts secs=expires_in_secs /></p>
-                <p class="quiet">{words().over_again_text}</p>
-                <OneButton action=actions.start_over label=words().start_over kind=Kind::Outlined />
+            <Disclosure summary=t!("oath-restart") open=needs_new_setting>
+                <p class="quiet"><Countdown text=countdown!("oath-key-expires") secs=expires_in_secs /></p>
+                <p class="quiet">{t!("oath-restart-text")}</p>
+                <OneButton action=actions.start_over label=t!("oath-start-over") kind=Kind::Outlined />
             </Disclosure>
         </Card>
     }
@@ -175,7 +174,7 @@ pub struct Confirmed<'a> {
     /// Content above the disclosures for renaming and removing the factor.
     pub more: Option<AnyView>,
     /// The label of the button that removes the factor.
-    pub remove: &'static str,
+    pub remove: String,
     /// A name that was refused.
     pub bad_name: Option<String>,
     /// The link to the next step.
@@ -190,7 +189,7 @@ pub fn confirmed(confirmed: Confirmed<'_>, answer: &AnswerState, actions: Action
     let change = match &list[..] {
         [only] => change(&only.record.name, bad_name, remove, actions),
         // The account page lists each with its own forms.
-        _ => view! { <p><ButtonLink label=words().change href=Page::Account.path() kind=Kind::Outlined /></p> }
+        _ => view! { <p><ButtonLink label=t!("oath-change") href=Page::Account.path() kind=Kind::Outlined /></p> }
             .into_any(),
     };
     let facts = list.into_iter().map(facts).collect_view();
@@ -198,8 +197,8 @@ pub fn confirmed(confirmed: Confirmed<'_>, answer: &AnswerState, actions: Action
         {next.map(go_on)}
         <Card>
             <PostForm once=true action=actions.check>
-                <CodeField label=words().code digits=digits refused=refused autofocus=tried hint=hint>
-                    <Submit label=words().verify kind=kind />
+                <CodeField label=t!("oath-code") digits=digits refused=refused autofocus=tried hint=hint>
+                    <Submit label=t!("oath-verify") kind=kind />
                 </CodeField>
             </PostForm>
             {facts}
@@ -216,31 +215,31 @@ fn facts(factor: Listed<'_>) -> AnyView {
     let (name, added) = (record.name.clone(), record.confirmed_at.unwrap_or(record.added_at));
     view! {
         <Facts>
-            <Fact name=words().name>{name}</Fact>
-            <Fact name=words().setting>{setting}</Fact>
+            <Fact name=t!("oath-name")>{name}</Fact>
+            <Fact name=t!("oath-setting")>{setting}</Fact>
             {facts}
-            <Fact name=words().added>
+            <Fact name=t!("oath-added")>
                 <Moment at=added />
             </Fact>
-            <Fact name=words().last_used>{last_used(used)}</Fact>
+            <Fact name=t!("oath-last-used")>{last_used(used)}</Fact>
         </Facts>
     }
     .into_any()
 }
 
 /// Renders the forms that rename and remove the only factor of its kind.
-fn change(name: &str, bad_name: Option<String>, remove: &'static str, actions: Actions) -> AnyView {
+fn change(name: &str, bad_name: Option<String>, remove: String, actions: Actions) -> AnyView {
     let (bad, typed) = (bad_name.is_some(), bad_name.unwrap_or_else(|| name.to_owned()));
     view! {
-        <Disclosure summary=words().rename open=bad>
+        <Disclosure summary=t!("oath-rename") open=bad>
             <PostForm once=true action=actions.rename>
-                <TextField label=words().new_name name="name" value=typed maxlength=40 refused=bad autofocus=bad>
-                    <Submit label=words().save_name kind=Kind::Outlined />
+                <TextField label=t!("oath-new-name") name="name" value=typed maxlength=40 refused=bad autofocus=bad>
+                    <Submit label=t!("oath-save-name") kind=Kind::Outlined />
                 </TextField>
             </PostForm>
         </Disclosure>
-        <Disclosure summary=words().remove>
-            <p class="quiet">{words().remove_text}</p>
+        <Disclosure summary=t!("oath-remove")>
+            <p class="quiet">{t!("oath-remove-text")}</p>
             <OneButton once=true action=actions.remove label=remove kind=Kind::Danger />
         </Disclosure>
     }
@@ -250,7 +249,7 @@ fn change(name: &str, bad_name: Option<String>, remove: &'static str, actions: A
 fn last_used(at: Option<Timestamp>) -> AnyView {
     match at {
         Some(at) => view! { <Moment at=at /> }.into_any(),
-        None => words().not_used.into_any(),
+        None => t!("oath-not-used").into_any(),
     }
 }
 

@@ -4,7 +4,6 @@
 mod page;
 mod service;
 mod view;
-pub mod words;
 
 use async_trait::async_trait;
 use leptos::prelude::*;
@@ -12,18 +11,41 @@ use leptos::prelude::*;
 use super::FactorModule;
 use super::oath::view::code_hint;
 use crate::holders::{FactorMethod, Holders, Passed, VerificationRequest};
+use crate::i18n::Message;
 use crate::pages::parts::{Note, PostForm, Submit, TextField};
-use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay};
+use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, FactorLabel};
 use crate::web::form::FormRoute;
-use crate::words::challenge;
-use crate::words::labels::FactorLabel;
+use crate::web::note::NoteText;
+use crate::web::refusals::Wording;
 use postern_core::engine::Answer;
 use postern_core::factor::recovery_codes::{RecoveryCode, RecoveryCodes};
-use postern_core::model::Refusal;
+use postern_core::model::{Hint, Refusal};
 
 pub use page::after_setup;
 pub use service::NewRecoveryCodes;
 pub use service::RecoveryCodeService;
+
+/// The messages for refused recovery codes.
+pub struct RecoveryWording;
+
+impl Wording for RecoveryWording {
+    fn missing(&self) -> Message {
+        message!("recovery-codes-missing")
+    }
+
+    fn malformed(&self) -> Message {
+        message!("recovery-codes-malformed")
+    }
+
+    fn wrong(&self, _hint: Option<&Hint>) -> Message {
+        message!("recovery-codes-wrong")
+    }
+
+    fn used(&self, _fresh_in_secs: Option<u64>) -> NoteText {
+        message!("recovery-codes-used").into()
+    }
+}
+
 #[cfg(test)]
 pub use view::{RecoveryCodesView, recovery_codes};
 
@@ -36,8 +58,16 @@ impl FactorMethod for RecoveryCodes {
 }
 
 impl FactorDisplay for RecoveryCodes {
-    fn label(&self) -> &'static FactorLabel {
-        &words::words().label
+    fn label(&self) -> FactorLabel {
+        FactorLabel {
+            name: t!("recovery-codes-label-name"),
+            technical: t!("recovery-codes-label-technical"),
+            summary: t!("recovery-codes-label-summary"),
+            requirement: t!("recovery-codes-label-requirement"),
+            set_up: String::new(),
+            continue_to: String::new(),
+            after_removal: String::new(),
+        }
     }
 
     /// Returns `false`, because recovery codes are created on the account page.
@@ -48,22 +78,22 @@ impl FactorDisplay for RecoveryCodes {
     /// Renders the form with an empty field. The entered text is not shown again, because it may be a valid code with a
     /// typo.
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
-        let answer = request.state(&words::RecoveryWording);
+        let answer = request.state(&RecoveryWording);
         let more = (answer.attempts_left.is_some() || answer.wait_secs.is_some())
             .then(|| view! { <p class="hint">{code_hint(&answer, None)}</p> });
         let form = view! {
             <PostForm once=true action=request.action class="stacked-form">
                 <TextField
-                    label=words::words().label.name
+                    label=t!("recovery-codes-label-name")
                     name="code"
                     autocomplete="off"
                     maxlength=64
                     mono=true
-                    hint=words::words().code_hint
+                    hint=t!("recovery-codes-code-hint")
                     refused=answer.is_marked
                     autofocus=true
                 >
-                    <Submit label=challenge::words().confirm />
+                    <Submit label=t!("challenge-confirm") />
                 </TextField>
                 {more}
             </PostForm>

@@ -2,7 +2,6 @@
 //! together with the first second factor.
 
 use super::view::{self, RecoveryCodesView};
-use super::words::words;
 use crate::pages::document::render_form_page;
 use crate::web::context::RequestContext;
 use crate::web::flash::Outcome;
@@ -40,7 +39,7 @@ async fn show_new_codes(context: &RequestContext, added: Option<String>) -> Answ
         account: HERE.path(),
     };
     let inside = move || view::recovery_codes(view).into_any();
-    let html = render_form_page(context, NEW_RECOVERY_CODES, words().title, view::SCRIPTS, inside);
+    let html = render_form_page(context, NEW_RECOVERY_CODES, t!("recovery-codes-title"), view::SCRIPTS, inside);
     Ok(FormResponse::Html(Secret::new(html)))
 }
 

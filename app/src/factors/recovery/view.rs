@@ -2,7 +2,6 @@
 
 use leptos::prelude::*;
 
-use super::words::words;
 use crate::pages::parts::{ButtonLink, Card, Created, Heading, Mark, OneButton, Plain};
 use postern_core::model::{Secret, Timestamp};
 
@@ -31,42 +30,45 @@ pub struct RecoveryCodesView {
 /// The downloaded file contains all elements with `data-line`. The printed sheet also has the logo.
 pub fn recovery_codes(page: RecoveryCodesView) -> impl IntoView {
     let RecoveryCodesView { codes, portal, origin, address, made, added, keep, account } = page;
-    let words = words();
-    let lede = added.map_or_else(|| words.lede.to_owned(), |factor| (words.lede_after_setup)(&factor));
+    let lede = added
+        .map_or_else(|| t!("recovery-codes-intro"), |factor| t!("recovery-codes-intro-after-setup", factor = &factor));
     let items =
         codes.expose().iter().map(|code| view! { <li><code data-line="">{code.clone()}</code></li> }).collect_view();
-    let waits = keep.is_some().then(|| view! { <p><strong>{words.old_ones_work}</strong></p> });
+    let waits = keep.is_some().then(|| view! { <p><strong>{t!("recovery-codes-old-ones-work")}</strong></p> });
     let go_on = match keep {
         Some((action, set)) => {
-            view! { <OneButton once=true action=action label=words.saved hidden=vec![("set", set)] /> }.into_any()
+            view! { <OneButton once=true action=action label=t!("recovery-codes-saved") hidden=vec![("set", set)] /> }
+                .into_any()
         }
-        None => view! { <p class="next-step"><ButtonLink label=words.saved href=account /></p> }.into_any(),
+        None => {
+            view! { <p class="next-step"><ButtonLink label=t!("recovery-codes-saved") href=account /></p> }.into_any()
+        }
     };
     view! {
         <Plain class="codes-page">
-            <Heading title=words.heading lede=lede />
+            <Heading title=t!("recovery-codes-heading") lede=lede />
             {waits}
             <Card class="sheet">
                 <div class="sheet-head">
                     <Mark />
                     <div>
-                        <p class="sheet-title" data-line="">{(words.sheet_title)(&portal)}</p>
-                        <p class="quiet" data-line="">{(words.of_account)(&address)}</p>
+                        <p class="sheet-title" data-line="">{t!("recovery-codes-sheet-title", portal = &portal)}</p>
+                        <p class="quiet" data-line="">{t!("recovery-codes-of-account", address = &address)}</p>
                         <Created origin=origin on=made />
                     </div>
                 </div>
-                <ol class="codes" id="codes" aria-label=words.list>{items}</ol>
-                <p class="sheet-for" data-line="">{words.purpose}</p>
+                <ol class="codes" id="codes" aria-label=t!("recovery-codes-list")>{items}</ol>
+                <p class="sheet-for" data-line="">{t!("recovery-codes-purpose")}</p>
                 <div class="keeping">
-                    <p class="copy" hidden=true data-copy="codes" data-copied=words.copied data-not-copied=words.not_copied>
-                        <button type="button" class="button outlined">{words.copy}</button>
+                    <p class="copy" hidden=true data-copy="codes" data-copied=t!("recovery-codes-copied") data-not-copied=t!("recovery-codes-not-copied")>
+                        <button type="button" class="button outlined">{t!("recovery-codes-copy")}</button>
                         <span class="copy-said" role="status"></span>
                     </p>
-                    <p hidden=true data-download=words.file data-of="page">
-                        <button type="button" class="button outlined">{words.download}</button>
+                    <p hidden=true data-download=t!("recovery-codes-file") data-of="page">
+                        <button type="button" class="button outlined">{t!("recovery-codes-download")}</button>
                     </p>
                     <p hidden=true data-print="">
-                        <button type="button" class="button outlined">{words.print}</button>
+                        <button type="button" class="button outlined">{t!("recovery-codes-print")}</button>
                     </p>
                 </div>
             </Card>

@@ -3,17 +3,15 @@
 pub mod api;
 mod page;
 mod service;
-pub mod words;
 
 use leptos::prelude::*;
 
 use super::FactorModule;
 use super::oath::challenge::code;
 use crate::holders::FactorMethod;
-use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay};
+use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, FactorLabel};
 use crate::web::form::FormRoute;
 use crate::web::path::Page;
-use crate::words::labels::FactorLabel;
 use postern_core::factor::totp::Totp;
 use postern_core::rules::limits;
 
@@ -26,8 +24,16 @@ pub use page::content;
 impl FactorMethod for Totp {}
 
 impl FactorDisplay for Totp {
-    fn label(&self) -> &'static FactorLabel {
-        &words::words().label
+    fn label(&self) -> FactorLabel {
+        FactorLabel {
+            name: t!("totp-label-name"),
+            technical: t!("totp-label-technical"),
+            summary: t!("totp-label-summary"),
+            requirement: t!("totp-label-requirement"),
+            set_up: t!("totp-label-set-up"),
+            continue_to: t!("totp-label-continue"),
+            after_removal: t!("totp-label-after-removal"),
+        }
     }
 
     fn page(&self) -> Option<Page> {
@@ -39,7 +45,7 @@ impl FactorDisplay for Totp {
     }
 
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
-        code(request, words::words().challenge, &words::words().wrong)
+        code(request, t!("totp-challenge"), message!("totp-wrong"))
     }
 }
 

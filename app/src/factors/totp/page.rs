@@ -3,13 +3,12 @@
 use leptos::prelude::*;
 
 use super::service::TotpStatus;
-use super::words::{outcome, words};
-use crate::factors::oath;
+use crate::factors::oath::messages::{CodeSettings, CodeWording};
 use crate::factors::oath::page::{self, PageState, after_code};
 use crate::factors::oath::view::{
     self, Actions, Confirmed, Enrolment, Listed, SCRIPTS, SettingForm, setting_form, stage,
 };
-use crate::factors::oath::words::{CodeSettings, CodeWording};
+use crate::i18n::Message;
 use crate::pages::document;
 use crate::pages::parts::{AtEnd, Countdown, Disclosure, Kind, PostForm, Submit, TextField};
 use crate::web::context::RequestContext;
@@ -42,7 +41,7 @@ pub fn forms() -> Vec<FormRoute> {
 }
 
 pub fn view() -> impl IntoView {
-    document::page(HERE, words().label.name, SCRIPTS, |context| {
+    document::page(HERE, t!("totp-label-name"), SCRIPTS, |context| {
         page::load(context, HERE, KIND, |context, state, page| Ok(content(&context.portal().totp.status(state)?, page)))
     })
 }
@@ -52,7 +51,7 @@ pub fn content(status: &TotpStatus, page: &PageState) -> AnyView {
     match status {
         TotpStatus::None => {
             let note = page.note(&wording(Setting::default()), outcome);
-            stage(words().label.set_up, words().choose_lede, note, choose(page))
+            stage(t!("totp-label-set-up"), t!("totp-choose-intro"), note, choose(page))
         }
         TotpStatus::Waiting(enrolment) => {
             let setting = enrolment.setting;
@@ -73,7 +72,7 @@ pub fn content(status: &TotpStatus, page: &PageState) -> AnyView {
                 &answer,
                 ACTIONS,
             );
-            stage(words().scan_heading, words().scan_lede, note, card)
+            stage(t!("totp-scan-heading"), t!("totp-scan-intro"), note, card)
         }
         TotpStatus::Enrolled(apps) => {
             // Their codes change at the same time, unless an interval was chosen.
@@ -88,16 +87,16 @@ pub fn content(status: &TotpStatus, page: &PageState) -> AnyView {
                     digits: Some(setting.digits).filter(|digits| apps.iter().all(|app| app.setting.digits == *digits)),
                     hint: next_code(step_ends, setting, page),
                     more: (page.is_account && apps.len() < MAX_APPS).then(|| another(apps.len() + 1, page)),
-                    remove: words().remove_now,
+                    remove: t!("totp-remove-now"),
                     bad_name: page.typed("name").map(str::to_owned),
-                    next: page.next_step,
+                    next: page.next_step.clone(),
                 },
                 &answer,
                 ACTIONS,
             );
             let note = answer.note.or_else(|| page.outcome(outcome));
-            let heading = if apps.len() > 1 { words().several_heading } else { words().confirmed_heading };
-            stage(heading, words().confirmed_lede, note, card)
+            let heading = if apps.len() > 1 { t!("totp-several-heading") } else { t!("totp-confirmed-heading") };
+            stage(heading, t!("totp-confirmed-intro"), note, card)
         }
     }
 }
@@ -107,19 +106,19 @@ fn another(number: usize, page: &PageState) -> AnyView {
     let typed = page.typed("app").map(str::to_owned);
     let refused = typed.is_some();
     view! {
-        <Disclosure summary=words().another open=refused>
-            <p class="quiet">{words().another_text}</p>
+        <Disclosure summary=t!("totp-another") open=refused>
+            <p class="quiet">{t!("totp-another-text")}</p>
             <PostForm action=ACTIONS.begin>
                 <TextField
-                    label=words().another_name
+                    label=t!("totp-another-name")
                     name="app"
-                    value=typed.unwrap_or_else(|| format!("{} {number}", words().label.name))
+                    value=typed.unwrap_or_else(|| format!("{} {number}", t!("totp-label-name")))
                     autocomplete="off"
                     maxlength=40
                     refused=refused
                     autofocus=refused
                 >
-                    <Submit label=oath::words::words().show kind=Kind::Outlined />
+                    <Submit label=t!("oath-show") kind=Kind::Outlined />
                 </TextField>
             </PostForm>
         </Disclosure>
@@ -138,19 +137,19 @@ fn choose(page: &PageState) -> AnyView {
         refused || algorithm != default.algorithm || digits != default.digits || period != default.period.to_string();
     let interval = view! {
         <TextField
-            label=words().interval
+            label=t!("totp-interval")
             name="period"
             value=period
             inputmode="numeric"
             maxlength=4
-            hint=words().interval_hint
+            hint=t!("totp-interval-hint")
             refused=refused
         />
     };
     setting_form(SettingForm {
         action: ACTIONS.begin,
-        summary: words().advanced,
-        warning: words().advanced_warning,
+        summary: t!("totp-advanced"),
+        warning: t!("totp-advanced-warning"),
         is_open,
         algorithm,
         digits,
@@ -161,17 +160,17 @@ fn choose(page: &PageState) -> AnyView {
 /// Renders the countdown to the next code, below the code field.
 fn next_code(step_ends: Timestamp, setting: Setting, page: &PageState) -> AnyView {
     let secs = page.now.secs_until(step_ends);
-    view! { <Countdown words=words().next_code secs=secs at_end=AtEnd::Again(setting.period) /> }.into_any()
+    view! { <Countdown text=countdown!("totp-next-code") secs=secs at_end=AtEnd::Again(setting.period) /> }.into_any()
 }
 
 fn in_words(setting: Setting) -> String {
-    (words().setting)(setting.algorithm.name(), setting.digits, setting.period)
+    t!("totp-setting", algorithm = setting.algorithm.name(), digits = setting.digits, period = setting.period)
 }
 
 fn wording(setting: Setting) -> CodeWording {
     let settings =
         CodeSettings { algorithm: setting.algorithm.name(), digits: setting.digits, period: Some(setting.period) };
-    CodeWording { bad_setting: &words().bad_setting, ..CodeWording::new(settings, &words().wrong) }
+    CodeWording { bad_setting: message!("totp-bad-setting"), ..CodeWording::new(settings, message!("totp-wrong")) }
 }
 
 async fn begin(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
@@ -188,4 +187,16 @@ async fn check(context: RequestContext, fields: FormFields) -> Answer<FormRespon
         && matches!(context.portal().totp.status(&*context.state().await?)?, TotpStatus::Waiting(_));
     let again = if is_other { Outcome::OtherAppVerified } else { Outcome::FactorVerified };
     after_code(&context, HERE, passed, again).await
+}
+
+/// Returns the message after a successful form.
+fn outcome(outcome: Outcome) -> Option<Message> {
+    Some(match outcome {
+        Outcome::FactorConfirmed => message!("totp-confirmed"),
+        Outcome::FactorVerified => message!("totp-verified"),
+        Outcome::OtherAppVerified => message!("totp-other-app"),
+        Outcome::Renamed => message!("oath-renamed"),
+        Outcome::Removed => message!("totp-removed"),
+        _ => return None,
+    })
 }

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use super::words::words;
 use crate::backend::Backend;
 use crate::factors::oath::{NewSecret, OathEnrolments};
 use crate::holders::{Holders, Passed, VisitState, checked_name};
@@ -76,7 +75,7 @@ impl TotpService {
         name: Option<&str>,
     ) -> Answer<TotpEnrolment> {
         let most = if visit.is_signed_in() && name.is_some() { limits::MAX_APPS } else { 1 };
-        let name = name.map_or_else(|| Ok(words().label.name.to_owned()), checked_name)?;
+        let name = name.map_or_else(|| Ok(t!("totp-label-name")), checked_name)?;
         let new = NewSecret { kind: KIND, most, name: &name, algorithm: setting.algorithm, account };
         let state = |secret, account| State::new(setting, secret, account).write();
         let record = self.oath.begin(visit, new, state).await?;

@@ -1,13 +1,13 @@
 //! Security keys and passkeys (WebAuthn Level 3). [`postern_core::factor::security_key`] verifies their answers.
 
 pub mod api;
+pub mod messages;
 mod page;
 mod passkey;
 pub(crate) mod schemas;
 mod use_cases;
 mod vault_id;
 mod view;
-pub mod words;
 
 use async_trait::async_trait;
 use leptos::prelude::*;
@@ -15,10 +15,9 @@ use leptos::prelude::*;
 use super::FactorModule;
 use crate::holders::{FactorMethod, Holders, Passed, VerificationRequest};
 use crate::pages::parts::{Kind, Submit, TrustBrowser};
-use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, SoleChallengeRequest};
+use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, FactorLabel, SoleChallengeRequest};
 use crate::web::form::FormRoute;
 use crate::web::path::Page;
-use crate::words::labels::FactorLabel;
 use postern_core::engine::Answer;
 use postern_core::factor::security_key::{AssertionAnswer, SecurityKey};
 use postern_core::model::Refusal;
@@ -28,9 +27,9 @@ use view::{CeremonyForm, NoteTemplates, ScriptNote, WithoutScripts};
 pub use use_cases::{Key, KeyAdded};
 pub use use_cases::{PasskeyDetails, SecurityKeys};
 
+pub use messages::{KeyWording, verified_message};
 #[cfg(test)]
 pub use view::{Actions, BadName, KeyView, SecurityKeysView, security_keys};
-pub use words::{KeyWording, words};
 
 #[async_trait]
 impl FactorMethod for SecurityKey {
@@ -42,8 +41,16 @@ impl FactorMethod for SecurityKey {
 }
 
 impl FactorDisplay for SecurityKey {
-    fn label(&self) -> &'static FactorLabel {
-        &words().label
+    fn label(&self) -> FactorLabel {
+        FactorLabel {
+            name: t!("webauthn-label-name"),
+            technical: t!("webauthn-label-technical"),
+            summary: t!("webauthn-label-summary"),
+            requirement: t!("webauthn-label-requirement"),
+            set_up: t!("webauthn-label-set-up"),
+            continue_to: t!("webauthn-label-continue"),
+            after_removal: t!("webauthn-label-after-removal"),
+        }
     }
 
     fn page(&self) -> Option<Page> {
@@ -55,18 +62,19 @@ impl FactorDisplay for SecurityKey {
     }
 
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
-        let name = request.choice.name.clone().unwrap_or_else(|| words().this_key.to_owned());
+        let name = request.choice.name.clone().unwrap_or_else(|| t!("webauthn-this-key"));
         let note = request.state(&KeyWording::in_challenge(&name)).note;
-        let without = if request.has_alternatives { words().no_scripts_others } else { words().no_scripts_alone };
+        let without =
+            if request.has_alternatives { t!("webauthn-no-scripts-others") } else { t!("webauthn-no-scripts-alone") };
         let above = view! {
             <WithoutScripts text=without />
             <ScriptNote note=note />
             <NoteTemplates origin=request.origin.to_owned() />
         };
         let form = view! {
-            <p>{words().challenge_text}</p>
+            <p>{t!("webauthn-challenge-text")}</p>
             <CeremonyForm action=request.action options=request.key_options ceremony="get">
-                <Submit label=words().challenge />
+                <Submit label=t!("webauthn-challenge") />
                 <TrustBrowser days=request.trust_days />
             </CeremonyForm>
         };
@@ -81,7 +89,7 @@ impl FactorDisplay for SecurityKey {
         };
         let form = view! {
             <CeremonyForm action=request.action options=request.key_options ceremony="get" offered=true>
-                <Submit label=words().passkey kind=Kind::Outlined />
+                <Submit label=t!("webauthn-passkey") kind=Kind::Outlined />
             </CeremonyForm>
         };
         Some(ChallengeForm { above: above.into_any(), form: form.into_any() })

@@ -2,11 +2,12 @@
 
 use leptos::prelude::*;
 
+use super::messages::{self, KeyWording, verified_message};
 use super::use_cases::Key;
 use super::view::{Actions, BadName, KeyView, SCRIPTS, SecurityKeysView, security_keys};
-use super::words::{self, KeyWording, words};
 use crate::factors::recovery::after_setup;
 use crate::holders::checked_name;
+use crate::i18n::Message;
 use crate::pages::confirmations::to_removal;
 use crate::pages::document::{self, beside, next_step};
 use crate::pages::parts::NoteView;
@@ -42,7 +43,7 @@ pub fn forms() -> Vec<FormRoute> {
 }
 
 pub fn view() -> impl IntoView {
-    document::page(HERE, words().label.name, SCRIPTS, load)
+    document::page(HERE, t!("webauthn-label-name"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
@@ -91,18 +92,20 @@ fn note(flash: Option<&FlashMessage>, keys: &[Key], next: NextTry, now: Timestam
     let done = match flash.and_then(FlashMessage::done) {
         Some(Outcome::KeyAdded) => {
             let newest = keys.iter().max_by_key(|key| key.record.added_at);
-            newest.map(|key| (words().registered)(&key.record.name))
+            newest.map(|key| {
+                Message::new(t!("webauthn-registered", key = &key.record.name), t!("webauthn-registered", "text"))
+            })
         }
         Some(Outcome::KeyPassed) => {
             let last = keys.iter().max_by_key(|key| key.record.last_used_at);
-            last.map(|key| (words().passed)(&key.record.name, key.state.verified))
+            last.map(|key| verified_message(&key.record.name, key.state.verified))
         }
-        Some(outcome) => words::outcome(outcome),
+        Some(outcome) => messages::outcome(outcome),
         None => None,
     };
     let name_of = |id: FactorId| {
         let key = keys.iter().find(|key| key.record.id == id);
-        key.map_or_else(|| words().this_key.to_owned(), |key| key.record.name.clone())
+        key.map_or_else(|| t!("webauthn-this-key"), |key| key.record.name.clone())
     };
     let answer = AnswerState::new(flash.and_then(FlashMessage::refusal), next, now, &KeyWording::on_page(name_of));
     done.map(NoteView::done).or(answer.note)

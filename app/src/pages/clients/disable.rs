@@ -16,7 +16,6 @@ use crate::web::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::Page;
 use crate::web::reply::see_other;
-use crate::words::clients::words;
 use postern_core::engine::Answer;
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::ClientId;
@@ -46,7 +45,7 @@ pub fn forms() -> Vec<FormRoute> {
 }
 
 pub fn disable_client_page() -> impl IntoView {
-    page(HERE, words().disable_title, SCRIPTS, load)
+    page(HERE, t!("clients-disable-title"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
@@ -97,7 +96,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
 
 fn said(note: &FlashMessage, state: &VisitState) -> Option<NoteView> {
     match note.done() {
-        Some(Outcome::SteppedUp | Outcome::AddressProved) => Some(NoteView::done(words().confirmed.clone())),
+        Some(Outcome::SteppedUp | Outcome::AddressProved) => Some(NoteView::done(message!("clients-confirmed"))),
         Some(_) => None,
         None => Some(views::refused(&note.client_refusal()?, Typed::Key, state.now)),
     }
@@ -133,7 +132,7 @@ async fn send(context: RequestContext, fields: FormFields) -> clients::Answer<(O
 }
 
 pub fn by_secret_page() -> impl IntoView {
-    page(Page::DisableBySecret, words().by_secret_title, SCRIPTS, load_by_secret)
+    page(Page::DisableBySecret, t!("clients-by-secret-title"), SCRIPTS, load_by_secret)
 }
 
 async fn load_by_secret(context: RequestContext) -> Answer<AnyView> {

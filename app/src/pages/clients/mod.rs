@@ -16,14 +16,14 @@ use super::views::clients::{
 use super::views::email_code_cards::{self, AddressForm, Sent};
 use crate::clients::{self, OwnedClient};
 use crate::holders::VisitState;
+use crate::i18n::Message;
 use crate::letter::CodeForm;
+use crate::pages::views::email_code_cards::AddressWording;
 use crate::web::context::RequestContext;
 use crate::web::flash::{FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::Page;
 use crate::web::reply::see_other;
-use crate::words::clients::words;
-use crate::words::email_code::AddressWording;
 use postern_core::engine::{Answer, InternalError};
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::{Client, ClientOptions, ClientState, MailAddress, Usage};
@@ -77,7 +77,7 @@ const ACTIONS: Actions = Actions {
 };
 
 pub fn clients_page() -> impl IntoView {
-    page(HERE, words().title, SCRIPTS, load)
+    page(HERE, t!("clients-title"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
@@ -184,11 +184,14 @@ fn state(client: &Client) -> KeyState {
 /// Returns the message of the last form. Messages about email codes belong to the stage with their field.
 fn said(note: &FlashMessage, state: &VisitState) -> Option<NoteView> {
     match note.done() {
-        Some(Outcome::AddressProved) => Some(NoteView::done(words().address_verified.clone())),
-        Some(Outcome::ApiKeySent) => Some(NoteView::done((words().key_sent)(&state.address().ok()??.masked()))),
-        Some(Outcome::ApiSecretSaved) => Some(NoteView::done(words().secret_saved.clone())),
-        Some(Outcome::ClientDisabled) => Some(NoteView::done(words().key_disabled.clone())),
-        Some(Outcome::ClientGone) => Some(NoteView::info(words().key_gone.clone())),
+        Some(Outcome::AddressProved) => Some(NoteView::done(message!("clients-address-verified"))),
+        Some(Outcome::ApiKeySent) => Some(NoteView::done(Message::new(
+            t!("clients-key-sent"),
+            t!("clients-key-sent", "text", address = state.address().ok()??.masked()),
+        ))),
+        Some(Outcome::ApiSecretSaved) => Some(NoteView::done(message!("clients-secret-saved"))),
+        Some(Outcome::ClientDisabled) => Some(NoteView::done(message!("clients-key-disabled"))),
+        Some(Outcome::ClientGone) => Some(NoteView::info(message!("clients-key-gone"))),
         Some(_) => None,
         None => Some(refused(&note.client_refusal()?, Typed::Key, state.now)),
     }

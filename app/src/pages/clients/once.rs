@@ -9,7 +9,6 @@ use crate::clients::{Answer, Pair, ShownSecret};
 use crate::web::context::RequestContext;
 use crate::web::form::{FormFields, FormResponse};
 use crate::web::path::Page;
-use crate::words::clients::words;
 use postern_core::model::{ApiKey, Secret};
 
 /// Activates an API key of the session's address, if necessary, and shows a secret for it.
@@ -28,7 +27,7 @@ pub async fn activate(context: RequestContext, fields: FormFields) -> Answer<For
         fingerprint,
     };
     let inside = move || views::secret(view).into_any();
-    let html = render_form_page(&context, ACTIVATE, words().secret_title, SECRET_SCRIPTS, inside);
+    let html = render_form_page(&context, ACTIVATE, t!("clients-secret-title"), SECRET_SCRIPTS, inside);
     Ok(FormResponse::Html(Secret::new(html)))
 }
 
@@ -44,6 +43,6 @@ pub async fn rotate(context: RequestContext, fields: FormFields) -> Answer<FormR
         back: Page::Clients.path(),
     };
     let inside = move || views::rotated(view).into_any();
-    let html = render_form_page(&context, ROTATE, words().rotated_title, SCRIPTS, inside);
+    let html = render_form_page(&context, ROTATE, t!("clients-rotated-title"), SCRIPTS, inside);
     Ok(FormResponse::Html(Secret::new(html)))
 }

@@ -8,11 +8,10 @@ use super::ROTATE;
 use crate::web::context::RequestContext;
 use crate::web::flash::FlashMessage;
 use crate::web::path::Page;
-use crate::words::clients::words;
 use postern_core::engine::Answer;
 
 pub fn rotate_client_page() -> impl IntoView {
-    page(Page::RotateClient, words().rotate_title, SCRIPTS, load)
+    page(Page::RotateClient, t!("clients-rotate-title"), SCRIPTS, load)
 }
 
 async fn load(context: RequestContext) -> Answer<AnyView> {

@@ -8,9 +8,9 @@ pub fn CopyButton(
     /// The id of the element to be copied.
     #[prop(into)]
     of: String,
-    copy: &'static str,
-    copied: &'static str,
-    not_copied: &'static str,
+    #[prop(into)] copy: String,
+    #[prop(into)] copied: String,
+    #[prop(into)] not_copied: String,
 ) -> impl IntoView {
     view! {
         <p class="copy" hidden=true data-copy=of data-copied=copied data-not-copied=not_copied>
@@ -25,10 +25,10 @@ pub fn CopyButton(
 pub fn CopyBox(
     id: &'static str,
     #[prop(into)] text: String,
-    label: &'static str,
-    copy: &'static str,
-    copied: &'static str,
-    not_copied: &'static str,
+    #[prop(into)] label: String,
+    #[prop(into)] copy: String,
+    #[prop(into)] copied: String,
+    #[prop(into)] not_copied: String,
 ) -> impl IntoView {
     let label_id = format!("{id}-label");
     view! {

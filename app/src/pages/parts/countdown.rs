@@ -1,8 +1,7 @@
 //! A sentence with a countdown. It is correct when it is rendered; `public/countdown.js` updates it.
 
+use crate::i18n::{CountdownText, time};
 use leptos::prelude::*;
-
-use crate::words::{Counting, span};
 
 /// What happens at the end of the countdown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -18,7 +17,7 @@ pub enum AtEnd {
 
 #[component]
 pub fn Countdown(
-    words: Counting,
+    text: CountdownText,
     secs: u64,
     #[prop(optional)] at_end: AtEnd,
     /// Shows `41 min` in bold instead of `41 minutes`.
@@ -26,28 +25,28 @@ pub fn Countdown(
     short: bool,
 ) -> impl IntoView {
     if secs == 0 && at_end == AtEnd::Say {
-        return view! { <span>{words.over}</span> }.into_any();
+        return view! { <span>{text.elapsed}</span> }.into_any();
     }
-    let forms = if short { span::words().short } else { span::words().long };
+    let units = if short { time::Units::Short } else { time::Units::Long };
     let again = match at_end {
         AtEnd::Again(period) => Some(period.to_string()),
         AtEnd::Say | AtEnd::Reload => None,
     };
-    let left = span::left(secs, forms);
+    let left = units.format(secs);
     view! {
         <span
             class="countdown"
             data-left=secs.to_string()
-            data-forms=forms.join("|")
-            data-over=words.over
+            data-forms=units.script_patterns()
+            data-over=text.elapsed
             data-again=again
             data-reload=at_end == AtEnd::Reload
         >
-            {words.before}
+            {text.before}
             <span class="left" class:strong=short data-n="">
                 {left}
             </span>
-            {words.after}
+            {text.after}
         </span>
     }
     .into_any()

@@ -3,9 +3,10 @@
 
 use leptos::prelude::*;
 
+use super::embed::embed;
 use super::{Link, Moment};
-use crate::words::labels::{self, FactorLabel};
-use crate::words::overview;
+use crate::i18n::SLOT;
+use crate::web::factor::FactorLabel;
 use postern_core::model::Timestamp;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -30,9 +31,9 @@ impl FactorCardState {
 }
 
 /// A factor in the list of all factors.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct CardView {
-    pub label: &'static FactorLabel,
+    pub label: FactorLabel,
     pub path: &'static str,
     pub state: FactorCardState,
     /// Whether the previous request passed the factor, which animates the picture.
@@ -43,10 +44,10 @@ pub struct CardView {
 /// the next factor.
 pub fn next_step(cards: &[CardView], here: &str, after_all: &'static str) -> Option<Link> {
     if cards.iter().all(|card| card.state.is_passed()) {
-        return Some(Link { label: overview::words().go_on, path: after_all });
+        return Some(Link { label: t!("walkthrough-continue"), path: after_all });
     }
     let next = cards.iter().find(|card| card.state == FactorCardState::Next && card.path != here)?;
-    Some(Link { label: next.label.go_on, path: next.path })
+    Some(Link { label: next.label.continue_to.clone(), path: next.path })
 }
 
 /// The picture alone. The text beside it always states the same.
@@ -68,16 +69,16 @@ pub fn Door(state: FactorCardState, #[prop(optional)] just_passed: bool) -> impl
 pub fn FactorCard(card: CardView) -> impl IntoView {
     let CardView { label, path, state, just_passed } = card;
     let said = match state {
-        FactorCardState::Closed => labels::words().closed.into_any(),
-        FactorCardState::Next => labels::words().next.into_any(),
-        FactorCardState::Passed(at) => view! { {labels::words().passed_at}<Moment at=at /> }.into_any(),
+        FactorCardState::Closed => t!("factor-not-set-up").into_any(),
+        FactorCardState::Next => t!("factor-next").into_any(),
+        FactorCardState::Passed(at) => embed(&t!("factor-verified-at", time = SLOT), view! { <Moment at=at /> }),
     };
     view! {
         <li class=format!("door-card {}", state.class())>
             <Door state=state just_passed=just_passed />
             <div class="door-words">
                 <h2><a href=path>{label.name}</a></h2>
-                <p class="promise">{label.promise}</p>
+                <p class="promise">{label.summary}</p>
                 <p class="state">{said}</p>
             </div>
         </li>

@@ -2,16 +2,14 @@
 
 use leptos::prelude::*;
 
-use crate::words::shell::words;
-
 #[component]
 pub fn Enlarge(children: Children) -> impl IntoView {
     view! {
         <details class="enlarge">
             <summary>
                 {children()}
-                <span class="enlarge-label">{words().enlarge}</span>
-                <span class="shrink-label">{words().shrink}</span>
+                <span class="enlarge-label">{t!("layout-enlarge")}</span>
+                <span class="shrink-label">{t!("layout-shrink")}</span>
             </summary>
         </details>
     }

@@ -4,7 +4,6 @@ use leptos::prelude::*;
 
 use super::address::with_addresses;
 use super::note::REFUSAL_ID;
-use crate::words::shell::words;
 
 /// A field for a code. It accepts more characters than a code has, because pasted codes may contain spaces.
 #[component]
@@ -63,7 +62,7 @@ fn submit_at(digits: u8) -> impl IntoView {
     view! {
         <label class="tick submit-at" hidden=true data-submit-at="">
             <input type="checkbox" />
-            <span>{(words().submit_at)(digits)}</span>
+            <span>{t!("layout-submit-at", digits = digits)}</span>
         </label>
     }
 }

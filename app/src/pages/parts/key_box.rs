@@ -10,9 +10,9 @@ pub fn KeyBox(
     #[prop(into)]
     key: String,
     #[prop(into)] label: String,
-    copy: &'static str,
-    copied: &'static str,
-    not_copied: &'static str,
+    #[prop(into)] copy: String,
+    #[prop(into)] copied: String,
+    #[prop(into)] not_copied: String,
 ) -> impl IntoView {
     let groups = groups_of_four(&key)
         .into_iter()

@@ -3,14 +3,14 @@
 use leptos::prelude::*;
 
 use super::{Disclosure, Kind, OneButton};
-use crate::words::overview::words;
 
 #[component]
 pub fn LeaveSession(
     action: &'static str,
-    label: &'static str,
+    #[prop(into)] label: String,
     /// The label of the button if it deletes something.
-    label_deleting: &'static str,
+    #[prop(into)]
+    label_deleting: String,
     /// Whether the session has factors, which would be deleted.
     deletes: bool,
 ) -> impl IntoView {
@@ -19,7 +19,7 @@ pub fn LeaveSession(
     }
     view! {
         <Disclosure summary=label>
-            <p>{words().deletes}</p>
+            <p>{t!("walkthrough-deletes")}</p>
             <OneButton action=action label=label_deleting kind=Kind::Danger />
         </Disclosure>
     }

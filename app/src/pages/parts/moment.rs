@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use crate::words::when;
+use crate::i18n::time;
 use postern_core::model::Timestamp;
 
 /// A time of day, for recent events.
@@ -14,14 +14,14 @@ pub fn Moment(at: Timestamp) -> impl IntoView {
 /// The time since an event, or the date and time if that is a day or more.
 #[component]
 pub fn When(at: Timestamp, now: Timestamp) -> impl IntoView {
-    match when::ago(at, now) {
+    match time::ago(at, now) {
         Some(ago) => view! { <time datetime=at.rfc3339()>{ago}</time> }.into_any(),
-        None => view! { <time datetime=at.rfc3339() data-local="">{when::day_and_time(at)}</time> }.into_any(),
+        None => view! { <time datetime=at.rfc3339() data-local="">{time::day_and_time(at)}</time> }.into_any(),
     }
 }
 
 /// A date alone.
 #[component]
 pub fn Day(at: Timestamp) -> impl IntoView {
-    view! { <time datetime=at.rfc3339()>{when::day(at)}</time> }
+    view! { <time datetime=at.rfc3339()>{time::day(at)}</time> }
 }

@@ -3,11 +3,11 @@
 use leptos::prelude::*;
 
 use super::Countdown;
+use crate::i18n::{Message, Pause};
+use crate::web::note::NoteText;
 use crate::web::refusal_mark;
-use crate::words::note::NoteText;
-use crate::words::{Message, Pause};
 
-pub use crate::words::note::{NoteKind, NoteView};
+pub use crate::web::note::{NoteKind, NoteView};
 
 /// The id of the note that explains a refusal. Refused fields refer to it.
 pub const REFUSAL_ID: &str = "refusal";
@@ -58,7 +58,7 @@ fn text(text: NoteText) -> AnyView {
         // Screen readers announce the text once instead of every second.
         NoteText::Pause(Pause { title, text, secs }) => view! {
             <p class="note-title">{title}</p>
-            <p aria-live="off"><Countdown words=text secs=secs /></p>
+            <p aria-live="off"><Countdown text=text secs=secs /></p>
         }
         .into_any(),
     }

@@ -13,7 +13,7 @@ const SMALLEST: usize = 240;
 
 /// Draws `text`. Renders nothing if the text is too long for a QR code, which no `otpauth:` URI is.
 #[component]
-pub fn QrCode(#[prop(into)] text: String, label: &'static str) -> impl IntoView {
+pub fn QrCode(#[prop(into)] text: String, #[prop(into)] label: String) -> impl IntoView {
     let Drawing { path, side } = draw(&text)?;
     let width = (side * MODULE + BORDERS).max(SMALLEST).to_string();
     Some(view! {

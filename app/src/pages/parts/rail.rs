@@ -2,15 +2,16 @@
 
 use leptos::prelude::*;
 
+use super::embed::embed;
 use super::{CardView, Door, FactorCardState, Moment, SessionPanel, SessionView};
-use crate::words::labels::words;
+use crate::i18n::SLOT;
 
 #[component]
 pub fn Rail(cards: Vec<CardView>, session: SessionView, here: &'static str) -> impl IntoView {
     let steps = cards.into_iter().map(|card| view! { <Step card=card here=here /> }).collect_view();
     view! {
         <div class="rail">
-            <nav aria-label=words().list>
+            <nav aria-label=t!("factor-list")>
                 <ol class="rail-doors">{steps}</ol>
             </nav>
             <SessionPanel session=session />
@@ -23,8 +24,8 @@ fn Step(card: CardView, here: &'static str) -> impl IntoView {
     let CardView { label, path, state, just_passed } = card;
     let small = match state {
         FactorCardState::Closed => label.technical.into_any(),
-        FactorCardState::Next => view! { {label.technical}" \u{b7} "{words().short_next} }.into_any(),
-        FactorCardState::Passed(at) => view! { {words().short_passed_at}<Moment at=at /> }.into_any(),
+        FactorCardState::Next => view! { {label.technical}" \u{b7} "{t!("factor-short-next")} }.into_any(),
+        FactorCardState::Passed(at) => embed(&t!("factor-short-verified-at", time = SLOT), view! { <Moment at=at /> }),
     };
     let inside = view! {
         <Door state=state just_passed=just_passed />

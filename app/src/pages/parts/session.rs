@@ -2,10 +2,9 @@
 
 use leptos::prelude::*;
 
+use super::embed::embed;
 use super::{Countdown, Kind, LeaveSession, OneButton};
-use crate::words::level::describe;
-use crate::words::overview;
-use crate::words::session::words;
+use crate::i18n::SLOT;
 
 /// The session of a visitor or of an account.
 #[derive(Clone, Debug)]
@@ -42,22 +41,22 @@ pub struct AccountSession {
 pub fn SessionPanel(session: SessionView) -> impl IntoView {
     match session {
         SessionView::Visitor(session) => view! {
-            <section class="session-panel" aria-label=words().label>
-                <p><Countdown words=words().ends secs=session.left_secs short=true /></p>
+            <section class="session-panel" aria-label=t!("session-label")>
+                <p><Countdown text=countdown!("session-ends") secs=session.left_secs short=true /></p>
                 <progress
                     class="bar"
-                    aria-label=words().bar
+                    aria-label=t!("session-bar")
                     max=session.whole_secs.to_string()
                     value=session.left_secs.to_string()
                     data-drain=""
                 ></progress>
-                <p class="level">{describe(session.level)}</p>
+                <p class="level">{level_text(session.level)}</p>
                 {end(session)}
             </section>
         }
         .into_any(),
         SessionView::Account(account) => view! {
-            <section class="session-panel" aria-label=words().account_label>{signed_in(account)}</section>
+            <section class="session-panel" aria-label=t!("session-account-label")>{signed_in(account)}</section>
         }
         .into_any(),
     }
@@ -65,8 +64,8 @@ pub fn SessionPanel(session: SessionView) -> impl IntoView {
 
 fn end(session: VisitorSession) -> impl IntoView {
     let VisitorSession { has_factors, end_action, .. } = session;
-    let deleting = overview::words().end_deleting;
-    view! { <LeaveSession action=end_action label=words().end label_deleting=deleting deletes=has_factors /> }
+    let deleting = t!("walkthrough-end-deleting");
+    view! { <LeaveSession action=end_action label=t!("session-end") label_deleting=deleting deletes=has_factors /> }
 }
 
 /// The session in one line, at the end of the walkthrough. `start_over` is the target of the form that replaces the
@@ -74,14 +73,14 @@ fn end(session: VisitorSession) -> impl IntoView {
 #[component]
 pub fn SessionFoot(session: SessionView, start_over: Option<&'static str>) -> impl IntoView {
     let start_over = start_over.map(|action| {
-        let deleting = overview::words().start_over_deleting;
-        view! { <LeaveSession action=action label=words().start_over label_deleting=deleting deletes=true /> }
+        let deleting = t!("walkthrough-start-over-deleting");
+        view! { <LeaveSession action=action label=t!("session-start-over") label_deleting=deleting deletes=true /> }
     });
     match session {
         SessionView::Visitor(session) => view! {
-            <section class="session-foot" aria-label=words().label>
-                <p><Countdown words=words().ends secs=session.left_secs short=true /></p>
-                <p class="level">{describe(session.level)}</p>
+            <section class="session-foot" aria-label=t!("session-label")>
+                <p><Countdown text=countdown!("session-ends") secs=session.left_secs short=true /></p>
+                <p class="level">{level_text(session.level)}</p>
                 <div class="ways-out">
                     {start_over}
                     {end(session)}
@@ -90,7 +89,7 @@ pub fn SessionFoot(session: SessionView, start_over: Option<&'static str>) -> im
         }
         .into_any(),
         SessionView::Account(account) => view! {
-            <section class="session-foot" aria-label=words().account_label>{signed_in(account)}</section>
+            <section class="session-foot" aria-label=t!("session-account-label")>{signed_in(account)}</section>
         }
         .into_any(),
     }
@@ -99,9 +98,19 @@ pub fn SessionFoot(session: SessionView, start_over: Option<&'static str>) -> im
 fn signed_in(session: AccountSession) -> impl IntoView {
     let AccountSession { address, level, account, sign_out } = session;
     view! {
-        <p class="who">{words().signed_in_as}<a href=account>{address}</a></p>
+        <p class="who">{embed(&t!("session-signed-in-as", address = SLOT), view! { <a href=account>{address}</a> })}</p>
         // During a recovery, the session has no level yet.
-        {(level > 0).then(|| view! { <p class="level">{describe(level)}</p> })}
-        <OneButton action=sign_out label=words().sign_out kind=Kind::Outlined />
+        {(level > 0).then(|| view! { <p class="level">{level_text(level)}</p> })}
+        <OneButton action=sign_out label=t!("session-sign-out") kind=Kind::Outlined />
+    }
+}
+
+/// Describes a level, as in `Level 1 of 3: email only.`
+pub fn level_text(level: u8) -> String {
+    match level {
+        0 => t!("session-level-0"),
+        1 => t!("session-level-1"),
+        2 => t!("session-level-2"),
+        _ => t!("session-level-3"),
     }
 }

@@ -3,16 +3,15 @@
 use askama::Template;
 use leptos::prelude::{AnyView, RenderHtml as _};
 
+use crate::i18n;
 use crate::web::context::{Assets, Script};
 use crate::web::path::CHOOSE_LANGUAGE;
 use crate::web::refusal_mark;
-use crate::words::language;
-use crate::words::shell::{Words, version, words};
 use postern_core::model::Language;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Link {
-    pub label: &'static str,
+    pub label: String,
     pub path: &'static str,
 }
 
@@ -46,7 +45,7 @@ pub struct Frame<'a> {
     /// The name of the portal.
     pub name: &'a str,
     /// The title of the page. The name of the portal is appended.
-    pub title: &'static str,
+    pub title: String,
     pub assets: &'a Assets,
     /// The preview image for messengers, as a full URL.
     pub social_card: String,
@@ -68,7 +67,6 @@ pub struct Frame<'a> {
 #[template(path = "document.html")]
 struct Document<'a> {
     frame: &'a Frame<'a>,
-    words: &'static Words,
     language: Language,
     title: String,
     description: String,
@@ -81,6 +79,8 @@ struct Document<'a> {
     address: Option<String>,
     choose_language: &'static str,
     version: String,
+    /// The demo banner, as HTML.
+    demo: Option<String>,
     page: String,
 }
 
@@ -89,27 +89,37 @@ pub fn document(frame: &Frame<'_>, page: AnyView) -> String {
     // Rendered before the title, which says whether the page shows a refusal.
     // Leptos puts markers between text nodes, which only hydration needs. Escaped text cannot contain them.
     let page = page.to_html().replace("<!>", "");
-    let words = words();
-    let title = if refusal_mark::is_set() { words.title_refused } else { words.title };
+    let title = if refusal_mark::is_set() {
+        t!("layout-title-refused", page = &frame.title, portal = frame.name)
+    } else {
+        t!("layout-title", page = &frame.title, portal = frame.name)
+    };
     let (account, sign_out) = match frame.person {
-        Person::Visitor { sign_in } => (Link { label: words.sign_in, path: sign_in }, None),
-        Person::SignedIn { account, sign_out } => (Link { label: words.account, path: account }, Some(sign_out)),
-        Person::Unknown { account } => (Link { label: words.account, path: account }, None),
+        Person::Visitor { sign_in } => (Link { label: t!("layout-sign-in"), path: sign_in }, None),
+        Person::SignedIn { account, sign_out } => (Link { label: t!("layout-account"), path: account }, Some(sign_out)),
+        Person::Unknown { account } => (Link { label: t!("layout-account"), path: account }, None),
     };
     let document = Document {
         frame,
-        words,
-        language: language::current(),
-        title: title(frame.title, frame.name),
-        description: (words.description)(frame.name),
-        home: (words.home)(frame.name),
+        language: i18n::current(),
+        title,
+        description: t!("layout-description", portal = frame.name),
+        home: t!("layout-home", portal = frame.name),
         account,
         sign_out,
-        address: language::page(),
+        address: i18n::page(),
         choose_language: CHOOSE_LANGUAGE,
-        version: version(frame.version),
+        version: format!("Postern {}", frame.version),
+        demo: frame.demo.map(demo_banner),
         page,
     };
     // Writing to a string cannot fail.
     document.render().unwrap_or_default()
+}
+
+/// Returns the text of the demo banner as HTML. Only translations and constant paths go into it.
+fn demo_banner(links: DemoLinks) -> String {
+    let outbox = format!(r#"<a href="{}">{}</a>"#, links.outbox, t!("layout-demo-text", "outbox"));
+    let authenticator = format!(r#"<a href="{}">{}</a>"#, links.phone, t!("layout-demo-text", "authenticator"));
+    t!("layout-demo-text", outbox = outbox, authenticator = authenticator)
 }

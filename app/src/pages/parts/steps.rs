@@ -4,16 +4,16 @@ use leptos::prelude::*;
 
 use super::{Door, FactorCardState};
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct StepView {
     pub state: FactorCardState,
-    pub name: &'static str,
+    pub name: String,
     /// The description of the state.
-    pub small: &'static str,
+    pub small: String,
 }
 
 #[component]
-pub fn Steps(steps: Vec<StepView>, label: &'static str) -> impl IntoView {
+pub fn Steps(steps: Vec<StepView>, #[prop(into)] label: String) -> impl IntoView {
     let steps = steps
         .into_iter()
         .map(|StepView { state, name, small }| {

@@ -2,8 +2,6 @@
 
 use leptos::prelude::*;
 
-use crate::words::challenge::words;
-
 /// The name of the field.
 pub const TRUST_FIELD: &str = "trust";
 
@@ -18,8 +16,8 @@ pub fn TrustBrowser(
             <label class="tick">
                 <input type="checkbox" name=TRUST_FIELD value="yes" />
                 <span class="tick-words">
-                    <span>{(words().trust_browser)(days)}</span>
-                    <span class="quiet small">{words().trust_meaning}</span>
+                    <span>{t!("challenge-trust-browser", count = days)}</span>
+                    <span class="quiet small">{t!("challenge-trust-meaning")}</span>
                 </span>
             </label>
         }

@@ -9,7 +9,6 @@ use crate::pages::views::quorum::{self as views, ASK_SCRIPTS, AskView, QuorumNot
 use crate::quorum::{NewSession, SessionRequest, UseCaseError};
 use crate::web::context::AppState;
 use crate::web::path::Page;
-use crate::words::quorum::words;
 use postern_core::engine::InternalError;
 use postern_core::model::{Network, Secret};
 
@@ -55,5 +54,5 @@ pub async fn ask(app: &AppState, network: Network, typed: AskForm) -> Result<Ask
 fn form(app: &AppState, typed: AskForm, status: StatusCode, note: Option<QuorumNote>) -> Shown {
     let AskForm { share, why, lasts } = typed;
     let view = AskView { action: HERE, share, why, lasts, reader: reader(app), note };
-    shown(app, status, HERE, words().ask_title, ASK_SCRIPTS, move || views::ask(view).into_any())
+    shown(app, status, HERE, t!("quorum-ask-title"), ASK_SCRIPTS, move || views::ask(view).into_any())
 }

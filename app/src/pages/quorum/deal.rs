@@ -11,7 +11,6 @@ use crate::pages::views::quorum::{
 use crate::quorum::{Deal, Dealt, QuorumRefusal, UseCaseError};
 use crate::web::context::AppState;
 use crate::web::path::Page;
-use crate::words::quorum::words;
 use postern_core::engine::InternalError;
 use postern_core::model::typed_text::{NameError, display_name};
 use postern_core::model::{Network, Secret};
@@ -134,7 +133,7 @@ fn form(
         checked,
         in_browser,
     };
-    shown(app, status, HERE, words().deal_title, DEAL_SCRIPTS, move || views::deal(view).into_any())
+    shown(app, status, HERE, t!("quorum-deal-title"), DEAL_SCRIPTS, move || views::deal(view).into_any())
 }
 
 fn shares(app: &AppState, names: Vec<String>, encrypted: bool, dealt: Dealt) -> Shown {
@@ -145,7 +144,7 @@ fn shares(app: &AppState, names: Vec<String>, encrypted: bool, dealt: Dealt) -> 
     let size = shares.len().to_string();
     let named = |(at, text): (usize, _)| {
         let index = (at + 1).to_string();
-        let name = names.next().filter(|name| !name.is_empty()).unwrap_or_else(|| (words().unnamed)(&index));
+        let name = names.next().filter(|name| !name.is_empty()).unwrap_or_else(|| t!("quorum-unnamed", index = &index));
         ShareView { index, name, text, encrypted }
     };
     let view = SharesView {
@@ -162,5 +161,5 @@ fn shares(app: &AppState, names: Vec<String>, encrypted: bool, dealt: Dealt) -> 
         again: HERE,
     };
     let inside = move || views::shares(view).into_any();
-    shown(app, StatusCode::OK, HERE, words().shares_title, SHARES_SCRIPTS, inside)
+    shown(app, StatusCode::OK, HERE, t!("quorum-shares-title"), SHARES_SCRIPTS, inside)
 }

@@ -10,7 +10,6 @@ use crate::pages::parts::NoteView;
 use crate::pages::views::quorum::{self as views, DRILL_SCRIPTS, DrillView, QuorumNote};
 use crate::quorum::{Answer, Drill, DrillId, NewDrill, QuorumRefusal, UseCaseError};
 use crate::web::context::AppState;
-use crate::words::quorum::words;
 use postern_core::engine::InternalError;
 use postern_core::model::Network;
 
@@ -50,7 +49,14 @@ pub async fn create_drill(app: &AppState, network: Network, typed: DrillForm) ->
         Err(UseCaseError::Refused(refusal)) => {
             let note = QuorumNote::refused(&refusal, app.portal.backend.now()).view;
             let inside = move || views::no_new_drill(note).into_any();
-            Ok(DrillOutcome::Refused(shown(app, status(&refusal), "", words().drill_title, &["countdown.js"], inside)))
+            Ok(DrillOutcome::Refused(shown(
+                app,
+                status(&refusal),
+                "",
+                t!("quorum-drill-title"),
+                &["countdown.js"],
+                inside,
+            )))
         }
         Err(UseCaseError::InternalError(error)) => Err(error),
     }
@@ -109,5 +115,5 @@ fn page(
         drill,
         note,
     };
-    Ok(shown(app, status, "", words().drill_title, DRILL_SCRIPTS, move || views::drill(view).into_any()))
+    Ok(shown(app, status, "", t!("quorum-drill-title"), DRILL_SCRIPTS, move || views::drill(view).into_any()))
 }

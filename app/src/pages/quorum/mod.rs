@@ -16,7 +16,6 @@ use super::views::quorum as views;
 use crate::quorum::QuorumRefusal;
 use crate::web::context::AppState;
 use crate::web::path::Page;
-use crate::words::quorum::words;
 use postern_core::model::Secret;
 
 pub use super::views::quorum::Over;
@@ -53,14 +52,14 @@ pub struct Shown {
 /// Renders the page that explains why there is no session.
 pub fn over_page(app: &AppState, over: Over) -> Shown {
     let status = if matches!(over, Over::Unknown | Over::NoDrill) { StatusCode::NOT_FOUND } else { StatusCode::GONE };
-    shown(app, status, "", words().over_title, &[], move || views::over(over, Page::Quorum.path()).into_any())
+    shown(app, status, "", t!("quorum-ended-title"), &[], move || views::over(over, Page::Quorum.path()).into_any())
 }
 
 fn shown(
     app: &AppState,
     status: StatusCode,
     here: &'static str,
-    title: &'static str,
+    title: String,
     scripts: &[&str],
     inside: impl FnOnce() -> AnyView,
 ) -> Shown {

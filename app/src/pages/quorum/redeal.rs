@@ -11,7 +11,6 @@ use crate::pages::views::quorum::{self as views, QuorumNote, RedealView, SHARES_
 use crate::quorum::{NewCustodian, NewShares, RedealRequest, SessionId, SessionRequest, UseCaseError};
 use crate::web::context::AppState;
 use crate::web::path::Page;
-use crate::words::quorum::words;
 use postern_core::engine::InternalError;
 use postern_core::model::{Network, Secret, Timestamp};
 
@@ -65,7 +64,7 @@ pub async fn redeal(app: &AppState, network: Network, id: &SessionId, private: &
 fn form(app: &AppState, typed: RedealForm, status: StatusCode, note: Option<QuorumNote>) -> Shown {
     let RedealForm { share, names, ages, threshold, why, lasts } = typed;
     let view = RedealView { action: HERE, share, names, ages, threshold, why, lasts, note };
-    shown(app, status, HERE, words().redeal_title, &["countdown.js"], move || views::redeal(view).into_any())
+    shown(app, status, HERE, t!("quorum-redeal-title"), &["countdown.js"], move || views::redeal(view).into_any())
 }
 
 /// Renders the new shares for everybody who has the link. Only their custodians can decrypt them.
@@ -80,7 +79,7 @@ pub(super) fn new_shares(
     let lines = lines.collect::<Vec<_>>().join("\n");
     let share = |(at, (file, custodian)): (usize, (String, NewCustodian))| {
         let index = (at + 1).to_string();
-        let name = if custodian.name.is_empty() { (words().unnamed)(&index) } else { custodian.name };
+        let name = if custodian.name.is_empty() { t!("quorum-unnamed", index = &index) } else { custodian.name };
         ShareView { index, name, text: Secret::new(file), encrypted: true }
     };
     let view = SharesView {
@@ -97,5 +96,5 @@ pub(super) fn new_shares(
         again: Page::Quorum.path(),
     };
     let inside = move || views::shares(view).into_any();
-    shown(app, StatusCode::OK, "", words().shares_title, SHARES_SCRIPTS, inside)
+    shown(app, StatusCode::OK, "", t!("quorum-shares-title"), SHARES_SCRIPTS, inside)
 }

@@ -12,7 +12,6 @@ use crate::quorum::{
     Code, Progress, QuorumRefusal, Redeal, SessionId, ShareStatus, SubmittedShare, UseCaseError, is_armored,
 };
 use crate::web::context::AppState;
-use crate::words::quorum::words;
 use postern_core::engine::InternalError;
 use postern_core::model::{Network, Secret};
 
@@ -65,9 +64,9 @@ impl Flash {
 
     pub(super) fn note(self) -> Option<NoteView> {
         match self {
-            Self::Counted => Some(NoteView::done(words().joined.clone())),
-            Self::Waiting => Some(NoteView::done(words().waits.clone())),
-            Self::Answered => Some(NoteView::done(words().drill_done.clone())),
+            Self::Counted => Some(NoteView::done(message!("quorum-joined"))),
+            Self::Waiting => Some(NoteView::done(message!("quorum-waits"))),
+            Self::Answered => Some(NoteView::done(message!("quorum-drill-done"))),
             Self::Ended => None,
         }
     }
@@ -187,5 +186,5 @@ fn page(
 ) -> Shown {
     let (here, events, now) = (at(SESSION, id), at(EVENTS, id), app.portal.backend.now());
     let view = SessionView { here, events, now, progress, note, role };
-    shown(app, status, "", words().session_title, SESSION_SCRIPTS, move || views::session(view).into_any())
+    shown(app, status, "", t!("quorum-session-title"), SESSION_SCRIPTS, move || views::session(view).into_any())
 }

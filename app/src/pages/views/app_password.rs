@@ -2,10 +2,11 @@
 
 use leptos::prelude::*;
 
+use crate::i18n::Message;
 use crate::pages::parts::{
     ButtonLink, Card, CopyBox, Fact, Facts, Heading, Kind, Note, NoteView, Plain, PostForm, Submit, TextField,
 };
-use crate::words::app_password::words;
+use crate::web::refusals::Wording;
 use postern_core::model::Secret;
 
 /// The scripts of `public/` that the form loads.
@@ -35,35 +36,35 @@ pub struct NewAppPasswordView {
 
 pub fn new_app_password(page: NewAppPasswordView) -> impl IntoView {
     let NewAppPasswordView { note, action, name, is_bad_name, hosts, protected, durations, lasts, back } = page;
-    let note = note.or_else(|| hosts.is_empty().then(|| NoteView::info(words().no_application.clone())));
+    let note = note.or_else(|| hosts.is_empty().then(|| NoteView::info(message!("app-password-no-application"))));
     let form = (!hosts.is_empty()).then(|| {
         view! {
             <Card>
                 <PostForm once=true action=action class="stack">
                     <TextField
-                        label=words().name
+                        label=t!("app-password-name")
                         name="name"
                         value=name
                         autocomplete="off"
                         maxlength=40
-                        hint=words().name_hint
+                        hint=t!("app-password-name-hint")
                         refused=is_bad_name
                         autofocus=is_bad_name
                     />
                     {applications(hosts, protected)}
                     {duration(durations, &lasts)}
                     <div class="actions">
-                        <Submit label=words().create />
-                        <ButtonLink label=words().back href=back kind=Kind::Quiet />
+                        <Submit label=t!("app-password-create") />
+                        <ButtonLink label=t!("app-password-back") href=back kind=Kind::Quiet />
                     </div>
                 </PostForm>
             </Card>
         }
     });
-    let way_back = form.is_none().then(|| view! { <p><a href=back>{words().back}</a></p> });
+    let way_back = form.is_none().then(|| view! { <p><a href=back>{t!("app-password-back")}</a></p> });
     view! {
         <Plain class="act">
-            <Heading title=words().heading lede=words().lede />
+            <Heading title=t!("app-password-heading") lede=t!("app-password-intro") />
             {note.map(|note| view! { <Note note=note /> })}
             {form}
             {way_back}
@@ -85,15 +86,15 @@ fn applications(hosts: Vec<(String, bool)>, protected: Option<bool>) -> AnyView 
             <label class="tick">
                 <input type="checkbox" name="protected" value="1" checked=is_chosen />
                 <span class="tick-words">
-                    <span class="tick-name">{words().protected}</span>
-                    <span class="quiet small">{words().protected_hint}</span>
+                    <span class="tick-name">{t!("app-password-protected")}</span>
+                    <span class="quiet small">{t!("app-password-protected-hint")}</span>
                 </span>
             </label>
         }
     });
     view! {
         <fieldset class="ticks">
-            <legend>{words().applications}</legend>
+            <legend>{t!("app-password-applications")}</legend>
             {hosts.into_iter().map(host).collect_view()}
             {protected}
         </fieldset>
@@ -102,7 +103,7 @@ fn applications(hosts: Vec<(String, bool)>, protected: Option<bool>) -> AnyView 
 }
 
 fn duration(values: [&'static str; 4], chosen: &str) -> AnyView {
-    let choice = |(value, label): (&'static str, &'static str)| {
+    let choice = |(value, label): (&'static str, String)| {
         view! {
             <label class="choice">
                 <input type="radio" name="lasts" value=value checked=value == chosen />
@@ -112,8 +113,8 @@ fn duration(values: [&'static str; 4], chosen: &str) -> AnyView {
     };
     view! {
         <fieldset>
-            <legend>{words().lasts}</legend>
-            <div class="choices">{values.into_iter().zip(words().durations).map(choice).collect_view()}</div>
+            <legend>{t!("app-password-duration")}</legend>
+            <div class="choices">{values.into_iter().zip([t!("app-password-duration-30-days"), t!("app-password-duration-90-days"), t!("app-password-duration-1-year"), t!("app-password-duration-unlimited")]).map(choice).collect_view()}</div>
         </fieldset>
     }
     .into_any()
@@ -131,23 +132,36 @@ pub fn created(page: CreatedView) -> impl IntoView {
     let CreatedView { name, hosts, password, account } = page;
     view! {
         <Plain class="act">
-            <Heading title=(words().created_heading)(&name) lede=words().created_lede />
-            <Note note=NoteView::wait(words().shown_once.clone()) />
+            <Heading title=t!("app-password-created-heading", name = &name) lede=t!("app-password-created-intro") />
+            <Note note=NoteView::wait(message!("app-password-shown-once")) />
             <Card class="secret-sheet">
                 <CopyBox
                     id="app-password"
                     text=password.expose().clone()
-                    label=words().password
-                    copy=words().copy
-                    copied=words().copied
-                    not_copied=words().not_copied
+                    label=t!("app-password-password")
+                    copy=t!("app-password-copy")
+                    copied=t!("app-password-copied")
+                    not_copied=t!("app-password-not-copied")
                 />
                 <Facts>
-                    <Fact name=words().user>{words().any_user}</Fact>
-                    <Fact name=words().opens>{hosts.join(", ")}</Fact>
+                    <Fact name=t!("app-password-user")>{t!("app-password-any-user")}</Fact>
+                    <Fact name=t!("app-password-opens")>{hosts.join(", ")}</Fact>
                 </Facts>
             </Card>
-            <p class="next-step"><ButtonLink label=words().saved href=account /></p>
+            <p class="next-step"><ButtonLink label=t!("app-password-saved") href=account /></p>
         </Plain>
+    }
+}
+
+/// The messages for a refused app password.
+pub struct AppPasswordWording;
+
+impl Wording for AppPasswordWording {
+    fn bad_setting(&self, member: &str) -> Message {
+        match member {
+            "host" => message!("app-password-choose-applications"),
+            "lasts" => message!("app-password-choose-duration"),
+            _ => message!("refusal-bad-name"),
+        }
     }
 }

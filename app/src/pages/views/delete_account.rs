@@ -2,9 +2,9 @@
 
 use leptos::prelude::*;
 
+use crate::i18n::Message;
 use crate::pages::parts::{Card, Heading, Kind, Note, NoteView, OneButton, Plain, PostForm, Submit, TextField};
-use crate::words::delete_account::words;
-use crate::words::recovery;
+use crate::web::refusals::Wording;
 
 /// The page loads no scripts.
 pub const SCRIPTS: &[&str] = &[];
@@ -26,14 +26,21 @@ pub struct DeleteAccountView {
 
 pub fn delete_account(page: DeleteAccountView) -> impl IntoView {
     let DeleteAccountView { address, typed, note, is_reserved, action, export, back } = page;
-    let goes = words().what_goes.map(|what| view! { <li>{what}</li> }).collect_view();
+    let goes = [
+        t!("delete-account-deletes-factors"),
+        t!("delete-account-deletes-sessions"),
+        t!("delete-account-deletes-activity"),
+        t!("delete-account-deletes-address"),
+    ]
+    .map(|what| view! { <li>{what}</li> })
+    .collect_view();
     let release = is_reserved.then(|| {
         view! {
             <label class="tick">
                 <input type="checkbox" name="release" value="yes" />
                 <span class="tick-words">
-                    <span>{recovery::words().release_own}</span>
-                    <span class="quiet small">{recovery::words().release_text}</span>
+                    <span>{t!("recovery-release-own")}</span>
+                    <span class="quiet small">{t!("recovery-release-text")}</span>
                 </span>
             </label>
         }
@@ -41,16 +48,16 @@ pub fn delete_account(page: DeleteAccountView) -> impl IntoView {
     let refused = note.is_some();
     view! {
         <Plain class="act">
-            <Heading title=words().heading lede=words().lede />
+            <Heading title=t!("delete-account-heading") lede=t!("delete-account-intro") />
             {note.map(|note| view! { <Note note=note /> })}
             <Card>
-                <h2>{words().what_goes_title}</h2>
+                <h2>{t!("delete-account-deleted-data-title")}</h2>
                 <ul class="points">{goes}</ul>
-                <OneButton action=export label=words().export_first kind=Kind::Outlined />
+                <OneButton action=export label=t!("delete-account-export-first") kind=Kind::Outlined />
                 <PostForm once=true action=action class="aside">
                     {release}
                     <TextField
-                        label=(words().type_address)(&address)
+                        label=t!("delete-account-type-address", address = &address)
                         name="address"
                         value=typed
                         autocomplete="off"
@@ -58,11 +65,24 @@ pub fn delete_account(page: DeleteAccountView) -> impl IntoView {
                         refused=refused
                         autofocus=refused
                     >
-                        <Submit label=words().delete kind=Kind::Danger />
+                        <Submit label=t!("delete-account-delete") kind=Kind::Danger />
                     </TextField>
                 </PostForm>
             </Card>
-            <p><a href=back>{words().back}</a></p>
+            <p><a href=back>{t!("delete-account-back")}</a></p>
         </Plain>
+    }
+}
+
+/// The messages for a refused deletion of the account.
+pub struct DeleteWording;
+
+impl Wording for DeleteWording {
+    fn missing(&self) -> Message {
+        message!("delete-account-missing")
+    }
+
+    fn not_confirmed(&self) -> Message {
+        message!("delete-account-other-address")
     }
 }

@@ -6,7 +6,6 @@ use super::email_code_cards::{AddressForm, AskCard, Sent, SentCard};
 use crate::pages::parts::{
     Address, ButtonLink, Card, Fact, Facts, Heading, Kind, Link, Moment, Note, NoteView, OneButton,
 };
-use crate::words::email_code::words;
 use postern_core::model::Timestamp;
 
 pub use super::email_code_cards::Actions;
@@ -41,16 +40,16 @@ pub fn email_code(page: EmailCodeView) -> AnyView {
     match stage {
         Stage::Ask(form) => ask(form, actions).into_any(),
         Stage::Sent(sent) => view! {
-            <Heading title=words().sent_heading lede=words().sent_to.join(&sent.address) />
+            <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
             {sent.note.clone().map(|note| view! { <Note note=note /> })}
             <SentCard sent=sent actions=actions />
         }
         .into_any(),
         Stage::Proved { address, at, just_now, stale } => {
             let note = if just_now {
-                Some(NoteView::done(words().proved.clone()))
+                Some(NoteView::done(message!("email-code-verified")))
             } else {
-                stale.then(|| NoteView::info(words().no_code_waits.clone()))
+                stale.then(|| NoteView::info(message!("email-code-already-used")))
             };
             proved(address, at, note, next, actions).into_any()
         }
@@ -59,9 +58,9 @@ pub fn email_code(page: EmailCodeView) -> AnyView {
 
 fn ask(form: AddressForm, actions: Actions) -> impl IntoView {
     view! {
-        <Heading title=words().ask_heading lede=words().ask_lede />
+        <Heading title=t!("email-code-ask-heading") lede=t!("email-code-ask-intro") />
         {form.note.clone().map(|note| view! { <Note note=note /> })}
-        <AskCard send=actions.send form=form hint=words().address_hint />
+        <AskCard send=actions.send form=form hint=t!("email-code-address-hint") />
     }
 }
 
@@ -73,21 +72,21 @@ fn proved(
     actions: Actions,
 ) -> impl IntoView {
     view! {
-        <Heading title=words().proved_heading lede=words().proved_lede />
+        <Heading title=t!("email-code-verified-heading") lede=t!("email-code-verified-intro") />
         {note.map(|note| view! { <Note note=note /> })}
         <Card>
             <Facts>
-                <Fact name=words().proved_address>
+                <Fact name=t!("email-code-verified-address")>
                     <Address address=address />
                 </Fact>
-                <Fact name=words().proved_at>
+                <Fact name=t!("email-code-verified-at")>
                     <Moment at=at />
                 </Fact>
             </Facts>
             <div class="actions">
                 {next.map(|next| view! { <ButtonLink label=next.label href=next.path /> })}
-                <OneButton once=true action=actions.resend label=words().again kind=Kind::Outlined />
-                <OneButton action=actions.another label=words().another kind=Kind::Quiet />
+                <OneButton once=true action=actions.resend label=t!("email-code-again") kind=Kind::Outlined />
+                <OneButton action=actions.another label=t!("email-code-another") kind=Kind::Quiet />
             </div>
         </Card>
     }

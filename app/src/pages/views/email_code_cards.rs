@@ -3,12 +3,11 @@
 use leptos::prelude::*;
 
 use crate::factors::email::EmailCode;
+use crate::i18n::Message;
 use crate::pages::parts::{Card, CodeField, Countdown, Kind, NoteView, OneButton, PostForm, Submit, TextField};
 use crate::web::flash::{FlashMessage, Outcome};
-use crate::words::email_code::{CodeWording, words};
-use crate::words::refusals::{Wording, describe};
-use crate::words::sign_in;
-use postern_core::model::{NextTry, Refusal, Timestamp};
+use crate::web::refusals::{Wording, describe};
+use postern_core::model::{Hint, NextTry, Refusal, Timestamp};
 
 /// The targets of the forms. Fields: `address` (send), `code` (check); the others have none.
 #[derive(Clone, Copy, Debug)]
@@ -93,7 +92,7 @@ impl Sent {
             tries_left: if let NextTry::Left(left) = code.next { left } else { 0 },
             expires_in_secs: now.secs_until(code.ends),
             resend_in_secs: now.secs_until(code.resend_at),
-            note: note.or_else(|| fresh.then(|| NoteView::info(words().fresh.clone()))),
+            note: note.or_else(|| fresh.then(|| NoteView::info(message!("email-code-new-code")))),
             is_marked: refusal.is_some_and(Refusal::is_about_input),
             is_void: matches!(refusal, Some(Refusal::NoCodeAsked | Refusal::CodeVoid { .. })),
         }
@@ -105,8 +104,8 @@ impl Sent {
 pub fn AskCard(
     send: &'static str,
     form: AddressForm,
-    #[prop(default = words().address)] label: &'static str,
-    hint: &'static str,
+    #[prop(default = t!("email-code-address"))] label: String,
+    #[prop(into)] hint: String,
     #[prop(default = "email")] autocomplete: &'static str,
 ) -> impl IntoView {
     let AddressForm { typed, is_marked, .. } = form;
@@ -123,7 +122,7 @@ pub fn AskCard(
                     refused=is_marked
                     autofocus=true
                 >
-                    <Submit label=words().send />
+                    <Submit label=t!("email-code-send") />
                 </TextField>
             </PostForm>
         </Card>
@@ -137,25 +136,25 @@ pub fn SentCard(sent: Sent, #[prop(into)] actions: SentActions) -> impl IntoView
 }
 
 fn live_code(sent: Sent, actions: SentActions) -> impl IntoView {
-    let tries_left = (words().tries_left)(sent.tries_left);
+    let tries_left = t!("email-code-attempts-left", count = sent.tries_left);
     let tries = if sent.is_marked { view! { <strong>{tries_left}</strong> }.into_any() } else { tries_left.into_any() };
     let hint = view! {
-        {words().spaces}
+        {t!("email-code-spaces")}
         " "
         {tries}
         " "
-        <Countdown words=words().expires secs=sent.expires_in_secs />
+        <Countdown text=countdown!("email-code-expires") secs=sent.expires_in_secs />
     };
     view! {
         <Card>
             <PostForm once=true action=actions.check>
-                <CodeField label=words().code digits=sent.digits refused=sent.is_marked autofocus=true hint=hint.into_any()>
-                    <Submit label=words().confirm />
+                <CodeField label=t!("email-code-code") digits=sent.digits refused=sent.is_marked autofocus=true hint=hint.into_any()>
+                    <Submit label=t!("email-code-confirm") />
                 </CodeField>
             </PostForm>
             <div class="aside">
-                <h2>{words().nothing_came}</h2>
-                <p class="quiet">{words().look}" "<Countdown words=words().resend_in secs=sent.resend_in_secs /></p>
+                <h2>{t!("email-code-not-received")}</h2>
+                <p class="quiet">{t!("email-code-check-spam")}" "<Countdown text=countdown!("email-code-resend-in") secs=sent.resend_in_secs /></p>
                 {again(Kind::Outlined, actions)}
             </div>
         </Card>
@@ -167,20 +166,48 @@ fn dead_code(resend_in: u64, actions: SentActions) -> impl IntoView {
     let resend = if resend_in == 0 { Kind::Filled } else { Kind::Outlined };
     view! {
         <Card>
-            <p class="quiet"><Countdown words=words().resend_in secs=resend_in /></p>
+            <p class="quiet"><Countdown text=countdown!("email-code-resend-in") secs=resend_in /></p>
             {again(resend, actions)}
         </Card>
     }
 }
 
 fn again(resend: Kind, actions: SentActions) -> impl IntoView {
-    let another = actions
-        .another
-        .map(|to| view! { <OneButton action=to label=sign_in::words().wrong_address kind=Kind::Quiet /> });
+    let another =
+        actions.another.map(|to| view! { <OneButton action=to label=t!("sign-in-wrong-address") kind=Kind::Quiet /> });
     view! {
         <div class="actions">
-            <OneButton once=true action=actions.resend label=words().resend kind=resend />
+            <OneButton once=true action=actions.resend label=t!("email-code-resend") kind=resend />
             {another}
         </div>
+    }
+}
+
+/// The messages for a refused address.
+pub struct AddressWording;
+
+impl Wording for AddressWording {
+    fn missing(&self) -> Message {
+        message!("email-code-no-address")
+    }
+}
+
+/// The messages for a refused code from an email.
+pub struct CodeWording {
+    /// The number of digits of the code.
+    pub digits: u8,
+}
+
+impl Wording for CodeWording {
+    fn missing(&self) -> Message {
+        message!("email-code-no-code")
+    }
+
+    fn malformed(&self) -> Message {
+        Message::new(t!("email-code-malformed"), t!("email-code-malformed", "text", digits = self.digits))
+    }
+
+    fn wrong(&self, _hint: Option<&Hint>) -> Message {
+        message!("email-code-wrong")
     }
 }

@@ -3,7 +3,6 @@
 use leptos::prelude::*;
 
 use crate::pages::parts::{ButtonLink, Card, Heading, Kind, OneButton, Plain};
-use crate::words::end_sessions::words;
 
 /// The page loads no scripts.
 pub const SCRIPTS: &[&str] = &[];
@@ -21,18 +20,18 @@ pub fn end_sessions(page: EndSessionsView) -> impl IntoView {
     let end = (others > 0).then(|| {
         view! {
             <Card>
-                <p>{words().consequence}</p>
+                <p>{t!("end-sessions-consequence")}</p>
                 <div class="actions">
-                    <OneButton once=true action=action label=words().end />
-                    <ButtonLink label=words().back href=back kind=Kind::Quiet />
+                    <OneButton once=true action=action label=t!("end-sessions-end") />
+                    <ButtonLink label=t!("end-sessions-back") href=back kind=Kind::Quiet />
                 </div>
             </Card>
         }
     });
-    let only_back = (others == 0).then(|| view! { <p><a href=back>{words().back_to_account}</a></p> });
+    let only_back = (others == 0).then(|| view! { <p><a href=back>{t!("end-sessions-back-to-account")}</a></p> });
     view! {
         <Plain class="act">
-            <Heading title=words().heading lede=(words().lede)(others) />
+            <Heading title=t!("end-sessions-heading") lede=t!("end-sessions-intro", count = others) />
             {end}
             {only_back}
         </Plain>

@@ -3,7 +3,6 @@
 use leptos::prelude::*;
 
 use crate::pages::parts::{ButtonLink, Door, FactorCardState, Heading, Kind, Plain};
-use crate::words::front::words;
 
 #[derive(Clone, Debug)]
 pub struct FrontView {
@@ -17,15 +16,15 @@ pub struct FrontView {
 
 pub fn front(page: FrontView) -> impl IntoView {
     let FrontView { portal, is_signed_in, sign_in, account, walkthrough } = page;
-    let (label, href) = if is_signed_in { (words().account, account) } else { (words().sign_in, sign_in) };
-    let lede = (words().lede)(&portal);
+    let (label, href) = if is_signed_in { (t!("home-account"), account) } else { (t!("home-sign-in"), sign_in) };
+    let lede = t!("home-intro", portal = &portal);
     view! {
         <Plain class="front">
             <Door state=FactorCardState::Next />
             <Heading title=portal lede=lede />
             <div class="actions">
                 <ButtonLink label=label href=href />
-                <ButtonLink label=words().walkthrough href=walkthrough kind=Kind::Quiet />
+                <ButtonLink label=t!("home-walkthrough") href=walkthrough kind=Kind::Quiet />
             </div>
         </Plain>
     }

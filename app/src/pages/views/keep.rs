@@ -2,9 +2,10 @@
 
 use leptos::prelude::*;
 
-use crate::pages::parts::{ButtonLink, Card, Heading, Kind, Note, NoteView, Plain, PostForm, Submit, When};
-use crate::words::keep::words;
-use crate::words::labels::FactorLabel;
+use crate::i18n::SLOT;
+use crate::pages::parts::{ButtonLink, Card, Heading, Kind, Note, NoteView, Plain, PostForm, Submit, When, embed};
+use crate::web::factor::FactorLabel;
+use crate::web::refusals::sign_up_closed;
 use postern_core::model::Timestamp;
 
 /// The scripts of `public/` that the page loads.
@@ -29,7 +30,7 @@ pub struct KeepView {
 pub struct KeptView {
     /// Sent in the field `keep`.
     pub id: String,
-    pub label: &'static FactorLabel,
+    pub label: FactorLabel,
     pub name: String,
     pub passed: Option<Timestamp>,
     pub state: KeptState,
@@ -60,11 +61,11 @@ pub enum KeepRefusal {
 impl KeepRefusal {
     fn note(&self) -> NoteView {
         match self {
-            Self::Exists { .. } => NoteView::info(words().exists.clone()),
-            Self::NoneMade { support } => NoteView::info((words().sign_up_closed)(support.as_deref())),
-            Self::NoAddress { .. } => NoteView::info(words().no_address.clone()),
-            Self::AddressStale { .. } => NoteView::wait(words().address_stale.clone()),
-            Self::FactorStale => NoteView::wait(words().factor_stale.clone()),
+            Self::Exists { .. } => NoteView::info(message!("save-account-exists")),
+            Self::NoneMade { support } => NoteView::info(sign_up_closed(support.as_deref())),
+            Self::NoAddress { .. } => NoteView::info(message!("save-account-no-address")),
+            Self::AddressStale { .. } => NoteView::wait(message!("save-account-address-stale")),
+            Self::FactorStale => NoteView::wait(message!("save-account-factor-stale")),
         }
     }
 
@@ -74,11 +75,11 @@ impl KeepRefusal {
     }
 
     /// Returns the label and the target of the link to the next step.
-    fn way_on(&self) -> Option<(&'static str, &'static str)> {
+    fn way_on(&self) -> Option<(String, &'static str)> {
         match self {
-            Self::Exists { sign_in } => Some((words().sign_in, sign_in)),
-            Self::NoAddress { prove } => Some((words().confirm_address, prove)),
-            Self::AddressStale { prove } => Some((words().confirm_address_again, prove)),
+            Self::Exists { sign_in } => Some((t!("save-account-sign-in"), sign_in)),
+            Self::NoAddress { prove } => Some((t!("save-account-confirm-address"), prove)),
+            Self::AddressStale { prove } => Some((t!("save-account-confirm-address-again"), prove)),
             Self::NoneMade { .. } | Self::FactorStale => None,
         }
     }
@@ -90,15 +91,19 @@ pub fn keep(page: KeepView) -> impl IntoView {
         Some(refusal) => view! {
             <div class="actions">
                 {refusal.way_on().map(|(label, href)| view! { <ButtonLink label=label href=href /> })}
-                <ButtonLink label=words().back href=back kind=Kind::Quiet />
+                <ButtonLink label=t!("save-account-back") href=back kind=Kind::Quiet />
             </div>
         }
         .into_any(),
         None => form(factors, now, keep, back),
     };
+    let intro = match &address {
+        Some(address) => t!("save-account-intro", address = address),
+        None => t!("save-account-intro", "no-address"),
+    };
     view! {
         <Plain class="keep">
-            <Heading title=words().heading lede=(words().lede)(address.as_deref()) />
+            <Heading title=t!("save-account-heading") lede=intro />
             {refusal.map(|refusal| view! { <Note note=refusal.note() /> })}
             {inside}
         </Plain>
@@ -107,14 +112,14 @@ pub fn keep(page: KeepView) -> impl IntoView {
 
 fn form(factors: Vec<KeptView>, now: Timestamp, keep: &'static str, back: &'static str) -> AnyView {
     let list = if factors.is_empty() {
-        view! { <p>{words().none}</p> }.into_any()
+        view! { <p>{t!("save-account-none")}</p> }.into_any()
     } else {
         let rows = factors.into_iter().map(|factor| row(factor, now)).collect_view();
         view! {
             <fieldset class="ticks">
-                <legend>{words().factors}</legend>
+                <legend>{t!("save-account-factors")}</legend>
                 {rows}
-                <p class="hint">{words().none_ticked}</p>
+                <p class="hint">{t!("save-account-none-selected")}</p>
             </fieldset>
         }
         .into_any()
@@ -124,8 +129,8 @@ fn form(factors: Vec<KeptView>, now: Timestamp, keep: &'static str, back: &'stat
             <PostForm once=true action=keep class="stack">
                 {list}
                 <div class="actions">
-                    <Submit label=words().keep />
-                    <ButtonLink label=words().back href=back kind=Kind::Quiet />
+                    <Submit label=t!("save-account-keep") />
+                    <ButtonLink label=t!("save-account-back") href=back kind=Kind::Quiet />
                 </div>
             </PostForm>
         </Card>
@@ -135,10 +140,10 @@ fn form(factors: Vec<KeptView>, now: Timestamp, keep: &'static str, back: &'stat
 
 fn row(factor: KeptView, now: Timestamp) -> AnyView {
     let KeptView { id, label, name, passed, state } = factor;
-    let kind = (name != label.name).then(|| view! { {label.name}", " });
+    let kind = (name != label.name).then(|| view! { {label.name.clone()}", " });
     let passed = match passed {
-        Some(at) => view! { {words().confirmed}<When at=at now=now /> }.into_any(),
-        None => words().not_confirmed.into_any(),
+        Some(at) => embed(&t!("save-account-confirmed", time = SLOT), view! { <When at=at now=now /> }),
+        None => t!("save-account-not-confirmed").into_any(),
     };
     let said = view! {
         <span class="tick-words">
@@ -155,12 +160,12 @@ fn row(factor: KeptView, now: Timestamp) -> AnyView {
         }
         .into_any(),
         KeptState::PassFirst { page } => {
-            let described = format!("{}: {}", words().confirm_again, label.name);
+            let described = format!("{}: {}", t!("save-account-confirm-again"), label.name);
             view! {
                 <div class="tick not-yet">
                     <input type="checkbox" disabled=true aria-label=described />
                     {said}
-                    <a href=page>{words().confirm_again}</a>
+                    <a href=page>{t!("save-account-confirm-again")}</a>
                 </div>
             }
             .into_any()

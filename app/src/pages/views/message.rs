@@ -2,10 +2,10 @@
 
 use leptos::prelude::*;
 
-use crate::pages::parts::{ButtonLink, Door, FactorCardState, OneButton, Plain};
+use crate::i18n;
+use crate::i18n::{SLOT, time};
+use crate::pages::parts::{ButtonLink, Door, FactorCardState, OneButton, Plain, embed};
 use crate::web::path::{NEW_RECOVERY_CODES, Page};
-use crate::words::account;
-use crate::words::message::{Explanation, support, words};
 
 /// The page loads no scripts.
 pub const SCRIPTS: &[&str] = &[];
@@ -46,28 +46,27 @@ pub enum Message {
 }
 
 impl Message {
-    fn explanation(&self) -> &'static Explanation {
-        let words = words();
+    fn explanation(&self) -> i18n::Message {
         match self {
-            Self::NotFound => &words.not_found,
-            Self::Refused => &words.refused,
-            Self::Unreadable => &words.unreadable,
-            Self::TooLarge => &words.too_large,
-            Self::AlreadySubmitted => &words.already_submitted,
-            Self::PageTooOld => &words.page_too_old,
-            Self::TimeOver => &words.time_over,
-            Self::SignedOut => &words.signed_out,
-            Self::Ended => &words.ended,
-            Self::TooMany { .. } => &words.too_many,
-            Self::InternalError { .. } => &words.internal_error,
-            Self::Away { .. } => &words.away,
-            Self::Busy { .. } => &words.busy,
+            Self::NotFound => message!("error-not-found"),
+            Self::Refused => message!("error-cross-origin"),
+            Self::Unreadable => message!("error-unreadable"),
+            Self::TooLarge => message!("error-too-large"),
+            Self::AlreadySubmitted => message!("error-already-submitted"),
+            Self::PageTooOld => message!("error-page-too-old"),
+            Self::TimeOver => message!("error-session-expired"),
+            Self::SignedOut => message!("error-signed-out"),
+            Self::Ended => message!("error-ended"),
+            Self::TooMany { .. } => message!("error-rate-limited"),
+            Self::InternalError { .. } => message!("error-internal"),
+            Self::Away { .. } => message!("error-unavailable"),
+            Self::Busy { .. } => message!("error-busy"),
         }
     }
 
     /// Returns the title of the document.
-    pub fn title(&self) -> &'static str {
-        self.explanation().heading
+    pub fn title(&self) -> String {
+        self.explanation().title
     }
 }
 
@@ -85,35 +84,38 @@ pub struct MessageLinks<'a> {
 
 fn way_on(message: &Message, to: MessageLinks<'_>) -> AnyView {
     match message {
-        Message::TimeOver | Message::Ended => view! { <OneButton action=to.begin label=words().begin /> }.into_any(),
+        Message::TimeOver | Message::Ended => {
+            view! { <OneButton action=to.begin label=t!("error-begin") /> }.into_any()
+        }
         Message::SignedOut => {
             let hidden = vec![("sign-in", String::new())];
-            view! { <OneButton action=to.begin label=words().sign_in hidden=hidden /> }.into_any()
+            view! { <OneButton action=to.begin label=t!("error-sign-in") hidden=hidden /> }.into_any()
         }
         Message::TooMany { .. } | Message::Away { .. } | Message::Busy { .. } => {
-            view! { <p><ButtonLink label=words().try_again href=to.again.to_owned() /></p> }.into_any()
+            view! { <p><ButtonLink label=t!("error-try-again") href=to.again.to_owned() /></p> }.into_any()
         }
         // The codes cannot be shown again, but the account page can create new ones.
         Message::AlreadySubmitted if to.again == NEW_RECOVERY_CODES => {
             let href = format!("{}#codes", Page::Account);
-            view! { <p><ButtonLink label=account::words().renew href=href /></p> }.into_any()
+            view! { <p><ButtonLink label=t!("account-renew") href=href /></p> }.into_any()
         }
-        _ => view! { <p><ButtonLink label=words().home href=to.overview /></p> }.into_any(),
+        _ => view! { <p><ButtonLink label=t!("error-home") href=to.overview /></p> }.into_any(),
     }
 }
 
 pub fn message(message: &Message, to: MessageLinks<'_>) -> impl IntoView + use<> {
-    let &Explanation { heading, text } = message.explanation();
+    let i18n::Message { title: heading, text } = message.explanation();
     let more = match message {
         Message::TooMany { wait_secs } | Message::Away { wait_secs } | Message::Busy { wait_secs } => {
-            Some(view! { <p>{(words().wait)(*wait_secs)}</p> }.into_any())
+            Some(view! { <p>{t!("error-wait", duration = time::duration(*wait_secs))}</p> }.into_any())
         }
         Message::InternalError { reference } => {
-            Some(view! { <p>{words().reference}": "<code class="reference">{reference.clone()}</code></p> }.into_any())
+            let reference = view! { <code class="reference">{reference.clone()}</code> };
+            Some(view! { <p>{embed(&t!("error-reference", reference = SLOT), reference)}</p> }.into_any())
         }
         _ => None,
     };
-    let support = to.support.map(|contact| view! { <p class="quiet">{support(contact)}</p> });
+    let support = to.support.map(|contact| view! { <p class="quiet">{t!("error-support", contact = contact)}</p> });
     let on = way_on(message, to);
     view! {
         <Plain class="message">

@@ -4,11 +4,10 @@ use leptos::prelude::*;
 
 use crate::account::RestoreRequirement;
 use crate::holders::ReportEffects;
+use crate::i18n::{Message, time};
+use crate::pages::activity::AccountEvent;
 use crate::pages::parts::{ButtonLink, Card, Door, Fact, FactorCardState, Facts, Heading, Kind, OneButton, Plain};
 use crate::web::path::{Page, REPORT_CHANGE, RESTORE_ADDRESS};
-use crate::words::activity::AccountEvent;
-use crate::words::not_me::{self, DeadLink, words};
-use crate::words::{message, recovery, when};
 use postern_core::model::Timestamp;
 
 /// The scripts of `public/` that the page loads.
@@ -45,25 +44,24 @@ pub fn not_me(page: NotMeView) -> impl IntoView {
     let content = match stage {
         Stage::Ask { what, at, from, effects } => ask(&what, at, from, &effects, ticket, restore),
         Stage::Done(effects) => done(&effects, restore, support.as_deref()),
-        Stage::Used => over(&words().used, restore, support.as_deref()),
-        Stage::Expired => over(&words().expired, None, support.as_deref()),
+        Stage::Used => over(message!("report-used"), t!("report-used", "next"), restore, support.as_deref()),
+        Stage::Expired => over(message!("report-expired"), t!("report-expired", "next"), None, support.as_deref()),
     };
     view! { <Plain class="not-me">{content}</Plain> }
 }
 
 fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
-    let words = recovery::words();
     let content = if requirement == RestoreRequirement::Operator {
-        view! { <p>{words.restore_needs_operator}</p> }.into_any()
+        view! { <p>{t!("recovery-restore-needs-operator")}</p> }.into_any()
     } else {
         view! {
-            <p>{words.restore_text}</p>
-            {(requirement == RestoreRequirement::OlderFactor).then(|| view! { <p>{words.restore_needs_factor}</p> })}
-            <OneButton once=true action=RESTORE_ADDRESS label=words.restore hidden=vec![("ticket", ticket)] />
+            <p>{t!("recovery-restore-text")}</p>
+            {(requirement == RestoreRequirement::OlderFactor).then(|| view! { <p>{t!("recovery-restore-needs-factor")}</p> })}
+            <OneButton once=true action=RESTORE_ADDRESS label=t!("recovery-restore") hidden=vec![("ticket", ticket)] />
         }
         .into_any()
     };
-    view! { <Card><h2>{words.restore_title}</h2>{content}</Card> }.into_any()
+    view! { <Card><h2>{t!("recovery-restore-title")}</h2>{content}</Card> }.into_any()
 }
 
 fn ask(
@@ -75,28 +73,28 @@ fn ask(
     restore: Option<AnyView>,
 ) -> AnyView {
     let what = what.describe();
-    let consequences = std::iter::once(words().ends_sessions.to_owned())
-        .chain((effects.app_passwords > 0).then(|| words().removes_app_passwords.to_owned()))
-        .chain(effects.suspended.iter().map(|name| (words().will_suspend)(name)))
-        .chain(effects.needs_recovery.then(|| words().will_need_recovery.to_owned()));
+    let consequences = std::iter::once(t!("report-ends-sessions"))
+        .chain((effects.app_passwords > 0).then(|| t!("report-removes-app-passwords")))
+        .chain(effects.suspended.iter().map(|name| t!("report-will-suspend", name = name)))
+        .chain(effects.needs_recovery.then(|| t!("report-will-need-recovery")));
     let consequences = consequences.map(|consequence| view! { <li>{consequence}</li> }).collect_view();
     view! {
-        <Heading title=words().heading lede=words().lede />
+        <Heading title=t!("report-heading") lede=t!("report-intro") />
         {restore}
         <Card>
             <Facts>
-                <Fact name=words().what><strong>{what}</strong></Fact>
-                <Fact name=words().at>
-                    <time datetime=at.rfc3339() data-local="">{when::day_and_time(at)}</time>
+                <Fact name=t!("report-what")><strong>{what}</strong></Fact>
+                <Fact name=t!("report-at")>
+                    <time datetime=at.rfc3339() data-local="">{time::day_and_time(at)}</time>
                 </Fact>
-                <Fact name=words().from>{from}</Fact>
+                <Fact name=t!("report-from")>{from}</Fact>
             </Facts>
             <div class="aside">
-                <p>{words().consequence}</p>
+                <p>{t!("report-consequence")}</p>
                 <ul class="points">
                     {consequences}
                 </ul>
-                <OneButton once=true action=REPORT_CHANGE label=words().not_me kind=Kind::Danger hidden=vec![("ticket", ticket)] />
+                <OneButton once=true action=REPORT_CHANGE label=t!("report-not-me") kind=Kind::Danger hidden=vec![("ticket", ticket)] />
             </div>
         </Card>
     }
@@ -104,37 +102,37 @@ fn ask(
 }
 
 fn done(effects: &ReportEffects, restore: Option<AnyView>, support: Option<&str>) -> AnyView {
-    let done = not_me::done(effects.sessions_ended, &effects.suspended, effects.app_passwords);
-    let steps = not_me::steps(effects.needs_recovery, support);
+    let done = crate::letter::report_effects(effects.sessions_ended, &effects.suspended, effects.app_passwords);
+    let steps = crate::letter::report_next_steps(effects.needs_recovery, support);
     let can_sign_in = !effects.needs_recovery && restore.is_none();
     let done = done.into_iter().map(|done| view! { <li>{done}</li> }).collect_view();
     let steps = steps.into_iter().map(|step| view! { <li>{step}</li> }).collect_view();
     view! {
-        <Heading title=words().done_heading lede=words().done_lede />
+        <Heading title=t!("report-done-heading") lede=t!("report-done-intro") />
         {restore}
         <Card>
-            <h2>{words().done_title}</h2>
+            <h2>{t!("report-done-title")}</h2>
             <ul class="points">{done}</ul>
-            <h2>{words().next_title}</h2>
+            <h2>{t!("report-next-title")}</h2>
             <ol class="steps">{steps}</ol>
-            {can_sign_in.then(|| view! { <p><ButtonLink label=words().sign_in href=Page::SignIn.path() /></p> })}
+            {can_sign_in.then(|| view! { <p><ButtonLink label=t!("report-sign-in") href=Page::SignIn.path() /></p> })}
         </Card>
     }
     .into_any()
 }
 
-fn over(link: &DeadLink, restore: Option<AnyView>, support: Option<&str>) -> AnyView {
-    let support = support.map(|contact| view! { <p class="quiet">{message::support(contact)}</p> });
+fn over(reason: Message, next: String, restore: Option<AnyView>, support: Option<&str>) -> AnyView {
+    let support = support.map(|contact| view! { <p class="quiet">{t!("error-support", contact = contact)}</p> });
     let next = restore.unwrap_or_else(|| {
         view! {
-            <p>{link.next}</p>
-            <p><ButtonLink label=words().sign_in href=Page::SignIn.path() /></p>
+            <p>{next}</p>
+            <p><ButtonLink label=t!("report-sign-in") href=Page::SignIn.path() /></p>
         }
         .into_any()
     });
     view! {
         <Door state=FactorCardState::Closed />
-        <Heading title=link.heading lede=link.reason />
+        <Heading title=reason.title lede=reason.text />
         {next}
         {support}
     }

@@ -2,8 +2,8 @@
 
 use leptos::prelude::*;
 
-use crate::pages::parts::{ButtonLink, Card, Heading, Kind, Moment, Plain};
-use crate::words::outbox::words;
+use crate::i18n::SLOT;
+use crate::pages::parts::{ButtonLink, Card, Heading, Kind, Moment, Plain, embed};
 use postern_core::model::Timestamp;
 
 /// The scripts of `public/` that the page loads.
@@ -29,12 +29,16 @@ pub struct OutboxView {
 
 pub fn outbox(page: OutboxView) -> impl IntoView {
     let OutboxView { letters, origin, email_code } = page;
-    let (label, kind) = if letters.is_empty() { (words().go, Kind::Filled) } else { (words().back, Kind::Outlined) };
+    let (label, kind) = if letters.is_empty() {
+        (t!("demo-outbox-go"), Kind::Filled)
+    } else {
+        (t!("demo-outbox-back"), Kind::Outlined)
+    };
     let content = if letters.is_empty() {
         view! {
             <Card class="empty">
-                <h2>{words().empty_heading}</h2>
-                <p class="quiet">{words().empty}</p>
+                <h2>{t!("demo-outbox-empty-heading")}</h2>
+                <p class="quiet">{t!("demo-outbox-empty")}</p>
             </Card>
         }
         .into_any()
@@ -47,7 +51,7 @@ pub fn outbox(page: OutboxView) -> impl IntoView {
     };
     view! {
         <Plain class="outbox">
-            <Heading title=words().title lede=words().lede />
+            <Heading title=t!("demo-outbox-title") lede=t!("demo-outbox-intro") />
             {content}
             <p><ButtonLink label=label href=email_code kind=kind /></p>
         </Plain>
@@ -60,7 +64,7 @@ fn Letter(letter: LetterView, origin: String) -> impl IntoView {
     view! {
         <article class="card letter">
             <h2>{subject}</h2>
-            <p class="quiet">{(words().sent)(&to)}<Moment at=at /></p>
+            <p class="quiet">{embed(&t!("demo-outbox-sent", to = &to, time = SLOT), view! { <Moment at=at /> })}</p>
             <div class="letter-text">{with_links(&text, &origin)}</div>
         </article>
     }

@@ -5,7 +5,6 @@ use leptos::prelude::*;
 use crate::pages::parts::{
     AtEnd, ButtonLink, Countdown, Digits, Heading, Kind, Note, NoteView, OneButton, Plain, TimeRing,
 };
-use crate::words::phone::{by_press, by_time, words};
 
 /// The scripts of `public/` that the page loads.
 pub const SCRIPTS: &[&str] = &["countdown.js"];
@@ -47,8 +46,8 @@ pub enum PhoneNote {
 impl PhoneNote {
     fn view(self) -> NoteView {
         match self {
-            Self::Scanned => NoteView::done(words().scanned.clone()),
-            Self::NothingToScan => NoteView::refused(words().nothing_to_scan.clone()),
+            Self::Scanned => NoteView::done(message!("demo-authenticator-scanned")),
+            Self::NothingToScan => NoteView::refused(message!("demo-authenticator-nothing-to-scan")),
         }
     }
 }
@@ -87,11 +86,11 @@ pub fn phone(page: PhoneView) -> impl IntoView {
             let reload = first_to_end.is_some() && entry.left_secs() == first_to_end;
             view! { <Entry entry=entry actions=actions reload=reload /> }
         });
-        view! { <ul class="entries" aria-label=words().entries>{rows.collect_view()}</ul> }
+        view! { <ul class="entries" aria-label=t!("demo-authenticator-entries")>{rows.collect_view()}</ul> }
     });
     view! {
         <Plain class="phone">
-            <Heading title=words().title lede=words().lede />
+            <Heading title=t!("demo-authenticator-title") lede=t!("demo-authenticator-intro") />
             {note.map(|note| view! { <Note note=note.view() /> })}
             <div class="handset">
                 {rows}
@@ -99,15 +98,15 @@ pub fn phone(page: PhoneView) -> impl IntoView {
                     .then(|| {
                         view! {
                             <div class="empty">
-                                <h2>{words().empty_heading}</h2>
-                                <p class="quiet">{words().empty}</p>
+                                <h2>{t!("demo-authenticator-empty-heading")}</h2>
+                                <p class="quiet">{t!("demo-authenticator-empty")}</p>
                             </div>
                         }
                     })} <Waiting waiting=waiting action=actions.scan />
             </div>
             <div class="actions">
                 {ways}
-                {first_to_end.map(|_| view! { <ButtonLink label=words().refresh href=actions.here kind=Kind::Quiet /> })}
+                {first_to_end.map(|_| view! { <ButtonLink label=t!("demo-authenticator-refresh") href=actions.here kind=Kind::Quiet /> })}
             </div>
         </Plain>
     }
@@ -119,13 +118,13 @@ fn ways_back(waiting: WaitingCodes, entries: &[EntryView], actions: Actions) -> 
     let hotp = waiting.hotp || entries.iter().any(|entry| matches!(entry.moves, EntryMoves::Press { .. }));
     if totp || hotp {
         let back = |label, href| view! { <ButtonLink label=label href=href kind=Kind::Outlined /> };
-        let back_totp = totp.then(|| back(words().back_totp, actions.totp));
-        let back_hotp = hotp.then(|| back(words().back_hotp, actions.hotp));
+        let back_totp = totp.then(|| back(t!("demo-authenticator-back-totp"), actions.totp));
+        let back_hotp = hotp.then(|| back(t!("demo-authenticator-back-hotp"), actions.hotp));
         return view! { {back_totp} {back_hotp} }.into_any();
     }
     view! {
-        <ButtonLink label=words().to_totp href=actions.totp />
-        <ButtonLink label=words().to_hotp href=actions.hotp kind=Kind::Outlined />
+        <ButtonLink label=t!("demo-authenticator-to-totp") href=actions.totp />
+        <ButtonLink label=t!("demo-authenticator-to-hotp") href=actions.hotp kind=Kind::Outlined />
     }
     .into_any()
 }
@@ -134,9 +133,13 @@ fn ways_back(waiting: WaitingCodes, entries: &[EntryView], actions: Actions) -> 
 fn Waiting(waiting: WaitingCodes, action: &'static str) -> impl IntoView {
     let (said, label) = match waiting {
         WaitingCodes { totp: false, hotp: false } => return None,
-        WaitingCodes { totp: true, hotp: false } => (words().waiting, words().scan),
-        WaitingCodes { totp: false, hotp: true } => (words().waiting_hotp, words().scan_hotp),
-        WaitingCodes { totp: true, hotp: true } => (words().waiting_both, words().scan_both),
+        WaitingCodes { totp: true, hotp: false } => (t!("demo-authenticator-waiting"), t!("demo-authenticator-scan")),
+        WaitingCodes { totp: false, hotp: true } => {
+            (t!("demo-authenticator-waiting-hotp"), t!("demo-authenticator-scan-hotp"))
+        }
+        WaitingCodes { totp: true, hotp: true } => {
+            (t!("demo-authenticator-waiting-both"), t!("demo-authenticator-scan-both"))
+        }
     };
     Some(view! {
         <div class="scan">
@@ -154,12 +157,13 @@ fn Entry(entry: EntryView, actions: Actions, reload: bool) -> impl IntoView {
         EntryMoves::Time { .. } => by_time(&account),
         EntryMoves::Press { .. } => by_press(&account),
     };
-    let remove_label = (words().remove_label)(&issuer, &account);
-    let press_label = (words().press_label)(&issuer, &account);
+    let remove_label = t!("demo-authenticator-remove-label", issuer = &issuer, account = &account);
+    let press_label = t!("demo-authenticator-press-label", issuer = &issuer, account = &account);
     let (ring, under, press) = match moves {
         EntryMoves::Time { left_secs, period_secs } => {
             let ring = view! { <TimeRing left=left_secs period=period_secs /> };
-            let changes = view! { <Countdown words=words().changes secs=left_secs at_end=at_end /> };
+            let changes =
+                view! { <Countdown text=countdown!("demo-authenticator-changes") secs=left_secs at_end=at_end /> };
             (Some(ring), changes.into_any(), None)
         }
         EntryMoves::Press { counter } => {
@@ -167,13 +171,13 @@ fn Entry(entry: EntryView, actions: Actions, reload: bool) -> impl IntoView {
             let press = view! {
                 <OneButton
                     action=actions.press
-                    label=words().press
+                    label=t!("demo-authenticator-press")
                     described=press_label
                     kind=Kind::Outlined
                     hidden=hidden
                 />
             };
-            (None, (words().made_from)(counter).into_any(), Some(press))
+            (None, t!("demo-authenticator-created-from", counter = counter.to_string()).into_any(), Some(press))
         }
     };
     view! {
@@ -189,7 +193,7 @@ fn Entry(entry: EntryView, actions: Actions, reload: bool) -> impl IntoView {
                 {press}
                 <OneButton
                     action=actions.remove
-                    label=words().remove
+                    label=t!("demo-authenticator-remove")
                     described=remove_label
                     kind=Kind::Quiet
                     hidden=vec![("entry", id)]
@@ -197,4 +201,13 @@ fn Entry(entry: EntryView, actions: Actions, reload: bool) -> impl IntoView {
             </div>
         </li>
     }
+}
+
+/// Describes an entry with time-based codes, as in `ada@example.org · TOTP`.
+fn by_time(account: &str) -> String {
+    format!("{account} \u{b7} TOTP")
+}
+
+fn by_press(account: &str) -> String {
+    format!("{account} \u{b7} HOTP")
 }

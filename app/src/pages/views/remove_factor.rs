@@ -3,9 +3,7 @@
 use leptos::prelude::*;
 
 use crate::pages::parts::{ButtonLink, Card, Heading, Kind, Note, NoteView, OneButton, Plain};
-use crate::words::labels::FactorLabel;
-use crate::words::recovery;
-use crate::words::remove_factor::words;
+use crate::web::factor::FactorLabel;
 
 /// The page loads no scripts.
 pub const SCRIPTS: &[&str] = &[];
@@ -14,7 +12,7 @@ pub const SCRIPTS: &[&str] = &[];
 pub struct RemoveFactorView {
     /// Sent in the field `factor`.
     pub id: String,
-    pub label: &'static FactorLabel,
+    pub label: FactorLabel,
     pub name: String,
     /// Whether this is the last second factor.
     pub last: bool,
@@ -28,20 +26,21 @@ pub struct RemoveFactorView {
 
 pub fn remove_factor(page: RemoveFactorView) -> impl IntoView {
     let RemoveFactorView { id, label, name, last, last_approved_key, opened_this, action, back } = page;
-    let warning =
-        last.then_some(&words().is_last).or(last_approved_key.then_some(&recovery::words().last_approved_key));
+    let warning = last
+        .then_some(message!("remove-factor-is-last"))
+        .or(last_approved_key.then_some(message!("recovery-last-approved-key")));
     let warning = warning.map(|message| view! { <Note note=NoteView::wait(message.clone()) /> });
     view! {
         <Plain class="act">
-            <Heading title=(words().heading)(&name) />
+            <Heading title=t!("remove-factor-heading", name = &name) />
             {warning}
             <Card>
-                <p>{words().at_once}</p>
-                {opened_this.then(|| view! { <p><strong>{words().opened_this}</strong></p> })}
-                <p class="quiet">{label.after_removal}" "{words().email_follows}</p>
+                <p>{t!("remove-factor-consequence")}</p>
+                {opened_this.then(|| view! { <p><strong>{t!("remove-factor-opened-this")}</strong></p> })}
+                <p class="quiet">{label.after_removal}" "{t!("remove-factor-email-follows")}</p>
                 <div class="actions">
-                    <OneButton once=true action=action label=words().remove kind=Kind::Danger hidden=vec![("factor", id)] />
-                    <ButtonLink label=words().back href=back kind=Kind::Quiet />
+                    <OneButton once=true action=action label=t!("remove-factor-remove") kind=Kind::Danger hidden=vec![("factor", id)] />
+                    <ButtonLink label=t!("remove-factor-back") href=back kind=Kind::Quiet />
                 </div>
             </Card>
         </Plain>

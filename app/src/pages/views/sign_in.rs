@@ -4,12 +4,12 @@ use leptos::prelude::*;
 
 use super::challenge::{self, ChallengeView};
 use super::email_code_cards::{Actions, AddressForm, AskCard, Sent, SentCard};
+use crate::i18n::{Message, support_contact};
 use crate::pages::parts::{
     ButtonLink, Card, FactorCardState, Heading, Kind, Note, NoteView, OneButton, Plain, StepView, Steps,
 };
 use crate::web::factor::ChallengeForm;
-use crate::words::sign_in::words;
-use crate::words::{email_code, keep, recovery};
+use crate::web::refusals::{Wording, sign_up_closed};
 use postern_core::model::Timestamp;
 
 /// The scripts of `public/` that the page loads.
@@ -56,39 +56,39 @@ pub enum Stage {
 
 pub fn sign_in(page: SignInView) -> impl IntoView {
     let SignInView { actions, application, stage } = page;
-    let application = application.map(|host| view! { <p class="quiet">{(words().to_open)(&host)}</p> });
+    let application = application.map(|host| view! { <p class="quiet">{t!("sign-in-to-open", host = &host)}</p> });
     let content = match stage {
         Stage::Ask { form, passkey, creates_account, save } => ask(form, passkey, creates_account, save, actions),
         Stage::Sent(sent) => view! {
             {steps(None)}
-            <Heading title=email_code::words().sent_heading lede=email_code::words().sent_to.join(&sent.address) />
+            <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
             {sent.note.clone().map(|note| view! { <Note note=note /> })}
             <SentCard sent=sent actions=actions />
         }
         .into_any(),
         Stage::Second { address, mail_at, challenge } => view! {
             {steps(Some(mail_at))}
-            <Heading title=words().second_heading lede=(words().second_lede)(&address) />
+            <Heading title=t!("sign-in-second-heading") lede=t!("sign-in-second-intro", address = &address) />
             {challenge::challenge(*challenge)}
             <div class="way-out">
-                <span class="quiet">{words().not_you}</span>
-                <OneButton action=actions.another label=words().start_over kind=Kind::Quiet />
+                <span class="quiet">{t!("sign-in-not-you")}</span>
+                <OneButton action=actions.another label=t!("sign-in-start-over") kind=Kind::Quiet />
             </div>
         }
         .into_any(),
         Stage::NeedsRecovery { support } => view! {
-            <Heading title=recovery::words().link_needed />
+            <Heading title=t!("recovery-link-needed") />
             <Card>
-                <p>{(recovery::words().ask_for_link)(support.as_deref())}</p>
-                <OneButton action=actions.another label=words().other_address kind=Kind::Outlined />
+                <p>{t!("recovery-ask-for-link", contact = support_contact(support.as_deref()))}</p>
+                <OneButton action=actions.another label=t!("sign-in-other-address") kind=Kind::Outlined />
             </Card>
         }
         .into_any(),
         Stage::NoAccount { address, support } => view! {
-            <Heading title=words().no_account_heading lede=(words().no_account_lede)(&address) />
+            <Heading title=t!("sign-in-no-account-heading") lede=t!("sign-in-no-account-intro", address = &address) />
             <Card>
-                <p>{(words().ask_for_invitation)(support.as_deref())}</p>
-                <OneButton action=actions.another label=words().other_address kind=Kind::Outlined />
+                <p>{sign_up_closed(support.as_deref()).text}</p>
+                <OneButton action=actions.another label=t!("sign-in-other-address") kind=Kind::Outlined />
             </Card>
         }
         .into_any(),
@@ -107,21 +107,21 @@ fn ask(
         Some(ChallengeForm { above, form }) => (above, Some(form)),
         None => (form.note.clone().map(|note| view! { <Note note=note /> }).into_any(), None),
     };
-    let creates_account = creates_account.then(|| view! { <p class="quiet">{words().creates_account}</p> });
+    let creates_account = creates_account.then(|| view! { <p class="quiet">{t!("sign-in-creates-account")}</p> });
     let save = save.map(|save| {
         view! {
-            <Note note=NoteView::info(words().not_saved.clone()) />
+            <Note note=NoteView::info(message!("sign-in-not-saved")) />
             <div class="actions">
-                <ButtonLink label=keep::words().heading href=save kind=Kind::Outlined />
+                <ButtonLink label=t!("save-account-heading") href=save kind=Kind::Outlined />
             </div>
         }
     });
     view! {
         {steps(None)}
-        <Heading title=words().heading lede=words().lede />
+        <Heading title=t!("sign-in-heading") lede=t!("sign-in-intro") />
         {note}
         {save}
-        <AskCard send=actions.send form=form hint=words().address_hint autocomplete="username webauthn" />
+        <AskCard send=actions.send form=form hint=t!("sign-in-address-hint") autocomplete="username webauthn" />
         {passkey}
         {creates_account}
     }
@@ -131,14 +131,32 @@ fn ask(
 /// Renders both steps from the start, so that the page does not reveal whether an account has a second factor before
 /// the email code was accepted.
 fn steps(mail_at: Option<Timestamp>) -> AnyView {
-    let words = words();
     let (mail, second) = match mail_at {
-        None => ((FactorCardState::Next, words.step_now), (FactorCardState::Closed, words.step_if_any)),
-        Some(at) => ((FactorCardState::Passed(at), words.step_done), (FactorCardState::Next, words.step_now)),
+        None => ((FactorCardState::Next, t!("sign-in-step-now")), (FactorCardState::Closed, t!("sign-in-step-if-any"))),
+        Some(at) => {
+            ((FactorCardState::Passed(at), t!("sign-in-step-done")), (FactorCardState::Next, t!("sign-in-step-now")))
+        }
     };
     let steps = vec![
-        StepView { state: mail.0, name: words.first_step, small: mail.1 },
-        StepView { state: second.0, name: words.second_step, small: second.1 },
+        StepView { state: mail.0, name: t!("sign-in-first-step"), small: mail.1 },
+        StepView { state: second.0, name: t!("sign-in-second-step"), small: second.1 },
     ];
-    view! { <Steps steps=steps label=words.steps /> }.into_any()
+    view! { <Steps steps=steps label=t!("sign-in-steps") /> }.into_any()
+}
+
+/// The messages for a refused sign-in.
+pub struct SignInWording;
+
+impl Wording for SignInWording {
+    fn missing(&self) -> Message {
+        message!("email-code-no-address")
+    }
+
+    fn address_taken(&self) -> Message {
+        message!("sign-in-address-taken")
+    }
+
+    fn unknown_key(&self) -> Message {
+        message!("sign-in-unknown-passkey")
+    }
 }

@@ -6,7 +6,6 @@ use postern_app::backend::Settings;
 use postern_app::gate::{
     Gate, GateRefusal, GateRequest, GateSettings, Identity, ProgramAccess, ProgramRefusal, RemoteUser, UseCaseError,
 };
-use postern_app::words::notifications::words;
 use postern_core::engine::Answer;
 use postern_core::factor::totp as app;
 use postern_core::model::{AppPasswordId, Grade, Network, Refusal};
@@ -147,7 +146,7 @@ async fn creation_and_removal_need_a_recent_factor_and_are_told() {
     ada.passes_totp(&phone).await.done();
     let told = app.news_of(ada.creates(&["wiki.example.org"])).await;
     let [letter] = told.as_slice() else { panic!("{told:?}") };
-    assert!(letter.subject.expose().ends_with(words().app_password_created.title));
+    assert!(letter.subject.expose().ends_with("An app password was created for your account"));
     let text = letter.text.expose();
     assert!(text.contains("Calendar") && text.contains("/not-me?ticket=") && !text.contains("postern_"), "{text}");
     let id = ada.app_passwords().await[0];
@@ -155,7 +154,7 @@ async fn creation_and_removal_need_a_recent_factor_and_are_told() {
     assert_eq!(app.portal.accounts.remove_app_password(&ada.visit, id).await.refusal(), step_up);
     ada.passes_totp(&phone).await.done();
     let told = app.news_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
-    assert!(told[0].subject.expose().ends_with(words().app_password_removed.title));
+    assert!(told[0].subject.expose().ends_with("An app password of your account was removed"));
     assert!(ada.app_passwords().await.is_empty());
     let told = app.news_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
     assert!(told.is_empty(), "it was removed already");

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use postern_app::words::notifications::words;
 use postern_core::model::Refusal;
 use postern_core::testing::Authenticator;
 
@@ -60,7 +59,7 @@ async fn deletion_is_told_to_every_address_that_could_be_restored() {
     ada.moves_to("new@example.net").await;
     app.portal.accounts.delete(&ada.visit, "new@example.net", true).await.done();
     let letters = app.letters().await;
-    let farewells = letters.iter().filter(|letter| letter.subject.expose().contains(words().deleted.title));
+    let farewells = letters.iter().filter(|letter| letter.subject.expose().contains("Your account was deleted"));
     assert_eq!(farewells.map(|letter| letter.to.to_string()).collect::<Vec<_>>(), ["new@example.net", ADA]);
 }
 

@@ -1,6 +1,5 @@
 //! Letters with news are limited: what happens again and again is told in one letter.
 
-use postern_app::words::notifications::words;
 use postern_core::factor::totp as app;
 use postern_core::model::Letter;
 
@@ -24,7 +23,7 @@ async fn repeated_news_of_a_kind_go_three_times_and_then_in_one_letter_that_coun
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
     let told = app.news_of(renames(&ada, 50)).await;
-    assert_eq!(headed(&told, words().renamed.title).len(), 3);
+    assert_eq!(headed(&told, "A factor of your account was renamed").len(), 3);
     assert_eq!(told.len(), 3);
     let later = app
         .news_of(async {
@@ -32,13 +31,13 @@ async fn repeated_news_of_a_kind_go_three_times_and_then_in_one_letter_that_coun
             app.advance(FRESH);
         })
         .await;
-    assert_eq!(headed(&later, words().exported.title).len(), 1, "another kind is not held back");
-    let digests = headed(&later, words().digest.title);
+    assert_eq!(headed(&later, "The data of your account was exported").len(), 1, "another kind is not held back");
+    let digests = headed(&later, "More changes to your account");
     assert_eq!((digests.len(), later.len()), (1, 2));
     let text = digests[0].text.expose();
     assert_eq!(digests[0].to.to_string(), ADA);
-    let renamed = (words().occurrences)(words().renamed.title, 47);
-    for part in [renamed.as_str(), "ticket=", &ada.visit.network.to_string()] {
+    let renamed = "A factor of your account was renamed: 47 times";
+    for part in [renamed, "ticket=", &ada.visit.network.to_string()] {
         assert!(text.contains(part), "{part} in {text}");
     }
     let link = text.lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
@@ -63,7 +62,7 @@ async fn news_after_a_fault_of_the_store_are_told_wherever_it_failed() {
                 app.advance(FRESH);
             })
             .await;
-        assert!(!headed(&later, words().digest.title).is_empty(), "after {calls} calls");
+        assert!(!headed(&later, "More changes to your account").is_empty(), "after {calls} calls");
     }
 }
 
@@ -81,12 +80,17 @@ async fn digest_tells_of_every_kind_from_every_process_and_the_next_period_has_i
             }
         })
         .await;
-    assert_eq!((headed(&told, words().renamed.title).len(), headed(&told, words().exported.title).len()), (3, 3));
+    assert_eq!(
+        (
+            headed(&told, "A factor of your account was renamed").len(),
+            headed(&told, "The data of your account was exported").len()
+        ),
+        (3, 3)
+    );
     app.advance(FRESH);
     let digest = app.news().await.pop().expect("a letter");
-    for (event, count) in [(&words().renamed, 7), (&words().exported, 1)] {
-        let part = (words().occurrences)(event.title, count);
-        assert!(digest.text.expose().contains(&part), "{part} in {}", digest.text.expose());
+    for part in ["A factor of your account was renamed: 7 times", "The data of your account was exported: once"] {
+        assert!(digest.text.expose().contains(part), "{part} in {}", digest.text.expose());
     }
     ada.passes_totp(&phone).await.done();
     let told = app
@@ -95,9 +99,9 @@ async fn digest_tells_of_every_kind_from_every_process_and_the_next_period_has_i
             app.advance(FRESH);
         })
         .await;
-    let digests = headed(&told, words().digest.title);
+    let digests = headed(&told, "More changes to your account");
     assert_eq!((digests.len(), told.len()), (1, 4));
-    assert!(digests[0].text.expose().contains(&(words().occurrences)(words().renamed.title, 2)));
+    assert!(digests[0].text.expose().contains("A factor of your account was renamed: 2 times"));
 }
 
 #[tokio::test]
@@ -127,6 +131,9 @@ async fn change_of_address_is_told_to_both_however_much_was_told_before() {
         app.portal.accounts.export(&ada.visit).await.done();
     }
     let told = app.news_of(ada.moves_to(BOB)).await;
-    let to: Vec<_> = headed(&told, words().address_changed.title).iter().map(|letter| letter.to.to_string()).collect();
+    let to: Vec<_> = headed(&told, "The email address of your account was changed")
+        .iter()
+        .map(|letter| letter.to.to_string())
+        .collect();
     assert_eq!(to, [ADA, BOB]);
 }

@@ -1,6 +1,5 @@
 //! Owners hear of somebody who reads their mail and guesses at their second factor, and of browsers that are new to them.
 
-use postern_app::words::notifications::words;
 use postern_core::model::{EventKind, NextTry, Refusal};
 
 use crate::accounts::setup::{BOB, HOUR, MINUTE, MOMENT, totp, with_mail, with_totp};
@@ -27,7 +26,11 @@ async fn five_wrong_second_factors_after_a_right_email_code_are_told_once() {
     });
     let told = told.await;
     assert_eq!(told.len(), 1);
-    assert!(told[0].subject.expose().contains(words().wrong_answers.title), "{:?}", told[0].subject.expose());
+    assert!(
+        told[0].subject.expose().contains("Five failed attempts to sign in to your account"),
+        "{:?}",
+        told[0].subject.expose()
+    );
     assert!(told[0].text.expose().contains("ticket="));
     let events = app.portal.accounts.activity(&ada.visit).await.done();
     let warning = events.iter().find(|event| event.what == EventKind::WrongAnswers).expect("it stands in the activity");
@@ -69,7 +72,7 @@ async fn a_factor_that_is_locked_is_told_once() {
     let told = app.news().await.split_off(before);
     let subjects: Vec<_> = told.iter().map(|letter| letter.subject.expose().clone()).collect();
     assert_eq!(subjects.len(), 2, "{subjects:?}");
-    assert!(subjects[1].contains(words().factor_locked.title), "{subjects:?}");
+    assert!(subjects[1].contains("A second factor of your account is locked"), "{subjects:?}");
 }
 
 #[tokio::test]

@@ -2,7 +2,6 @@
 
 use postern_app::backend::Settings;
 use postern_app::holders::SignedIn;
-use postern_app::words::notifications::words;
 use postern_core::engine::Answer;
 use postern_core::factor::{email_code, hotp as token, totp as app};
 use postern_core::model::{FactorId, Refusal};
@@ -141,7 +140,7 @@ async fn kept_in_many_tabs_at_once_it_is_one_account() {
         "{answers:?}"
     );
     let made =
-        app.news().await.iter().filter(|letter| letter.subject.expose().contains(words().account_made.title)).count();
+        app.news().await.iter().filter(|letter| letter.subject.expose().contains("Your account was created")).count();
     assert_eq!(made, 1);
 }
 

@@ -4,9 +4,6 @@ use std::fmt::Debug;
 
 use postern_app::letter::CodeForm;
 use postern_app::web::path::Page;
-use postern_app::words::emails;
-use postern_app::words::language::{self, Locale, write_in};
-use postern_app::words::notifications::words;
 use postern_core::engine::Answer;
 use postern_core::factor::{recovery_codes, security_key, totp as app};
 use postern_core::model::{Language, Letter, Refusal};
@@ -16,6 +13,8 @@ use crate::accounts::setup::{
     BOB, FRESH, MINUTE, on_paper, recovery, totp, with_key, with_mail, with_paper, with_totp,
 };
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, code};
+use postern_app::i18n;
+use postern_app::i18n::Locale;
 
 /// One letter to the owner came of it, and says these things, when it was, and from where.
 async fn tells<T: Debug>(ada: &Visitor, act: impl Future<Output = Answer<T>>, parts: &[&str]) -> Letter {
@@ -48,7 +47,7 @@ async fn a_new_account_is_told() {
     let app = TestApp::open().await;
     let visitor = at_home(app.visitor().await);
     let act = async { Ok::<_, postern_core::engine::UseCaseError>(visitor.signs_in(ADA).await.level().await) };
-    Box::pin(tells(&visitor, act, &[words().account_made.title])).await;
+    Box::pin(tells(&visitor, act, &["Your account was created"])).await;
 }
 
 #[tokio::test]
@@ -58,14 +57,26 @@ async fn a_factor_that_was_added_renamed_or_removed_is_told() {
     let portal = &app.portal;
     let phone = ada.begins_totp().await;
     let right = phone.code(app.now());
-    let letter = tells(&ada, ada.answers_totp(&right), &[words().enrolled.title, "Authenticator app"]).await;
+    let letter =
+        tells(&ada, ada.answers_totp(&right), &["A factor was added to your account", "Authenticator app"]).await;
     assert!(!letter.text.expose().contains(&right));
     let id = ada.factor(&app::KIND).await.expect("an app");
-    tells(&ada, portal.holders.rename_factor(&ada.visit, id, "Old phone"), &[words().renamed.title, "Old phone"]).await;
-    tells(&ada, portal.holders.remove_factor(&ada.visit, id), &[words().removed.title, "Old phone"]).await;
+    tells(
+        &ada,
+        portal.holders.rename_factor(&ada.visit, id, "Old phone"),
+        &["A factor of your account was renamed", "Old phone"],
+    )
+    .await;
+    tells(&ada, portal.holders.remove_factor(&ada.visit, id), &["A factor was removed from your account", "Old phone"])
+        .await;
     let mut token = ada.begins_hotp().await;
-    tells(&ada, ada.answers_hotp(&token.press()), &[words().enrolled.title, "Counter token"]).await;
-    tells(&ada, ada.tries_to_register(&mut Authenticator::new(1)), &[words().enrolled.title, "Security key 1"]).await;
+    tells(&ada, ada.answers_hotp(&token.press()), &["A factor was added to your account", "Counter token"]).await;
+    tells(
+        &ada,
+        ada.tries_to_register(&mut Authenticator::new(1)),
+        &["A factor was added to your account", "Security key 1"],
+    )
+    .await;
 }
 
 #[tokio::test]
@@ -91,14 +102,18 @@ async fn ended_sessions_an_export_and_the_end_are_told() {
     let ada = at_home(with_mail(&app).await);
     let other = with_mail(&app).await;
     let portal = &app.portal;
-    tells(&ada, portal.accounts.end_session(&ada.visit, other.visit.session.handle), &[words().sessions_ended.title])
-        .await;
+    tells(
+        &ada,
+        portal.accounts.end_session(&ada.visit, other.visit.session.handle),
+        &["Sessions of your account were ended"],
+    )
+    .await;
     assert!(app.news_of(portal.accounts.end_session(&ada.visit, other.visit.session.handle)).await.is_empty());
     with_mail(&app).await;
-    tells(&ada, portal.accounts.end_other_sessions(&ada.visit), &[words().sessions_ended.title]).await;
-    tells(&ada, portal.accounts.export(&ada.visit), &[words().exported.title]).await;
+    tells(&ada, portal.accounts.end_other_sessions(&ada.visit), &["Sessions of your account were ended"]).await;
+    tells(&ada, portal.accounts.export(&ada.visit), &["The data of your account was exported"]).await;
     let deletion_notifications =
-        tells(&ada, portal.accounts.delete(&ada.visit, ADA, true), &[words().deleted.title]).await;
+        tells(&ada, portal.accounts.delete(&ada.visit, ADA, true), &["Your account was deleted"]).await;
     assert!(!deletion_notifications.text.expose().contains("ticket="), "there is nothing left to disown");
 }
 
@@ -110,7 +125,7 @@ async fn another_address_is_told_to_both() {
     let to: Vec<_> = told.iter().map(|letter| letter.to.to_string()).collect();
     assert_eq!(to, [ADA, BOB]);
     for letter in &told {
-        says(&ada, letter, &[words().address_changed.title, "ticket="]);
+        says(&ada, letter, &["The email address of your account was changed", "ticket="]);
         assert!(!letter.text.expose().contains(BOB), "the whole address stands in no letter");
     }
     // The link in the letter to the old address works.
@@ -127,7 +142,7 @@ async fn a_sign_in_from_a_new_browser_is_told_and_one_from_a_known_one_is_not() 
     let stranger = at_home(app.visitor().await);
     let told = app.news_of(stranger.signs_in(ADA)).await;
     assert_eq!(told.len(), 1);
-    says(&stranger, &told[0], &[words().signed_in.title, "ticket="]);
+    says(&stranger, &told[0], &["Someone signed in from a new browser", "ticket="]);
     assert!(app.news_of(async { ada.again().await.signs_in(ADA).await }).await.is_empty());
 }
 
@@ -162,7 +177,7 @@ async fn a_recovery_code_that_was_used_is_told_with_how_many_are_left() {
     let mut told = app.news_of(visitor.signs_in_with(ADA, &recovery(&paper[0]))).await;
     told.retain(|letter| letter.subject.expose().contains("recovery code"));
     assert_eq!(told.len(), 1);
-    says(&visitor, &told[0], &[words().recovery_used.title, &(words().recovery_used.text)("9")]);
+    says(&visitor, &told[0], &["A recovery code was used", "You have 9 codes left."]);
     let secret = paper[0].replace('-', "");
     let whole = format!("{}{}", told[0].text.expose(), told[0].html.expose()).replace('-', "");
     assert!(!whole.contains(&secret));
@@ -177,7 +192,7 @@ async fn new_recovery_codes_are_told_without_them() {
     let paper = on_paper(&app.portal.recovery_codes.generate(&ada.visit).await.done());
     let told = app.news().await.split_off(before);
     assert_eq!(told.len(), 1);
-    says(&ada, &told[0], &[words().codes_renewed.title]);
+    says(&ada, &told[0], &["You have new recovery codes"]);
     assert!(paper.iter().all(|code| !told[0].text.expose().contains(&code[..4])));
     assert_eq!(ada.enrolled().await.last(), Some(&recovery_codes::KIND));
 }
@@ -196,7 +211,7 @@ async fn a_key_that_counts_backwards_is_told_at_sign_in_as_well() {
     assert_eq!(visitor.answers_second(&touch).await.refusal(), Refusal::Cloned { factor });
     let told = app.news().await.split_off(before);
     assert_eq!(told.len(), 1);
-    says(&visitor, &told[0], &[words().cloned.title, "Security key 1", "ticket="]);
+    says(&visitor, &told[0], &["A security key of your account may have been copied", "Security key 1", "ticket="]);
 }
 
 #[tokio::test]
@@ -231,7 +246,6 @@ async fn owner_is_written_to_in_the_language_of_the_account_whoever_causes_the_e
     let app = TestApp::open().await;
     let ada = with_mail(&app).await;
     app.portal.accounts.set_language(&ada.visit, Language::German).await.done();
-    let german = write_in(Language::German, words);
     let told = app
         .news_of(async {
             for _ in 0..5 {
@@ -241,12 +255,17 @@ async fn owner_is_written_to_in_the_language_of_the_account_whoever_causes_the_e
             app.advance(FRESH);
         })
         .await;
-    let titles = [german.exported.title, german.exported.title, german.exported.title, german.sessions_ended.title];
+    let titles = [
+        "Die Daten Ihres Kontos wurden exportiert",
+        "Die Daten Ihres Kontos wurden exportiert",
+        "Die Daten Ihres Kontos wurden exportiert",
+        "Sitzungen Ihres Kontos wurden beendet",
+    ];
     assert_eq!(told.len(), 5, "{told:?}");
-    for (letter, title) in told.iter().zip(titles.into_iter().chain([german.digest.title])) {
+    for (letter, title) in told.iter().zip(titles.into_iter().chain(["Weitere Änderungen an Ihrem Konto"])) {
         assert!(letter.subject.expose().ends_with(title), "{}", letter.subject.expose());
     }
-    assert!(told[3].text.expose().contains(german.operator));
+    assert!(told[3].text.expose().contains("einem Betreiber des Portals"));
 }
 
 #[tokio::test]
@@ -254,9 +273,9 @@ async fn code_is_sent_in_the_language_of_the_request() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let locale = Locale { language: Language::German, page: None };
-    language::scope(locale, visitor.asks_to_sign_in(ADA)).await.done();
+    i18n::scope(locale, visitor.asks_to_sign_in(ADA)).await.done();
     let letter = app.letters().await.pop().expect("a letter");
-    assert!(letter.text.expose().contains(write_in(Language::German, emails::words).sign_in.text));
+    assert!(letter.text.expose().contains("Geben Sie diesen Code ein, um sich anzumelden."));
 }
 
 #[test]

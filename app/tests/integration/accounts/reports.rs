@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use postern_app::account::RestoreRequirement;
 use postern_app::holders::ReportEffects;
-use postern_app::words::notifications::words;
 use postern_core::engine::Answer;
 use postern_core::factor::{self, security_key};
 use postern_core::model::{EventKind, Refusal};
@@ -216,7 +215,7 @@ async fn report_is_emailed_and_logged() {
     with_mail(&app).await;
     let told = app.news_of(report_latest(&app)).await;
     assert_eq!(told.len(), 1);
-    assert!(told[0].subject.expose().contains(words().disowned.title));
+    assert!(told[0].subject.expose().contains("Everyone was signed out of your account"));
     let ada = app.visitor().await.signs_in(ADA).await;
     assert!(
         app.portal.accounts.activity(&ada.visit).await.done().iter().any(|event| event.what == EventKind::Disowned)

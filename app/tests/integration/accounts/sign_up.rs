@@ -2,7 +2,6 @@
 
 use postern_app::backend::Settings;
 use postern_app::sign_in::SignInOutcome;
-use postern_app::words::notifications::words;
 use postern_core::model::{EventKind, Refusal};
 use postern_core::rules::sign_up::{AllowListEntry, SignUp};
 
@@ -59,7 +58,7 @@ async fn two_browsers_with_one_new_address_at_once_make_one_account() {
         assert!(one.is_admitted().await);
     }
     assert_eq!(
-        app.news().await.iter().filter(|letter| letter.subject.expose().contains(words().account_made.title)).count(),
+        app.news().await.iter().filter(|letter| letter.subject.expose().contains("Your account was created")).count(),
         1
     );
 }

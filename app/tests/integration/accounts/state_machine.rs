@@ -10,7 +10,6 @@ use postern_app::gate::ProgramAccess;
 use postern_app::holders::{FactorAnswer, SignedIn};
 use postern_app::maintenance::Snapshot;
 use postern_app::sign_in::SignInOutcome;
-use postern_app::words::notifications::words;
 use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::security_key::{self, RegistrationAnswer};
 use postern_core::factor::{self, recovery_codes};
@@ -558,7 +557,7 @@ impl Model {
         let emails = self.app.letters().await;
         for email in &emails[std::mem::replace(&mut self.emails_read, emails.len())..] {
             // A digest arrives after the steps that it is about; `reports.rs` tests its link.
-            let ticket = ticket_of(email).filter(|_| !email.subject.expose().contains(words().digest.title));
+            let ticket = ticket_of(email).filter(|_| !email.subject.expose().contains("More changes to your account"));
             let works_until = Some(email.written_at + HOUR * 24 * 7);
             self.links.extend(ticket.map(|ticket| Link { ticket, step: self.step, works_until }));
         }

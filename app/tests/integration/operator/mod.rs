@@ -12,7 +12,6 @@ use futures::TryStreamExt as _;
 use postern_app::admin::{AccountLine, Reason};
 use postern_app::backend::Settings;
 use postern_app::sign_in::SignInOutcome;
-use postern_app::words::notifications::words;
 use postern_core::factor::totp::Setting;
 use postern_core::model::{Language, NextTry, Refusal, SendLimit};
 use postern_core::rules::sign_up::SignUp;
@@ -81,11 +80,11 @@ async fn why_names_the_factor_that_waits_and_until_when_and_unblocking_ends_the_
     let until = (app.now() + Duration::from_secs(30)).rfc3339();
     assert_eq!(app.why(ADA).await, [Reason::FactorWaits { factor: "totp".to_owned(), until }]);
     assert!(matches!(ada.mistypes(&phone).await, Refusal::Throttled { .. }));
-    assert!(app.letter().await.subject.expose().contains(words().wrong_answers.title));
+    assert!(app.letter().await.subject.expose().contains("Five failed attempts to sign in to your account"));
     app.portal.admin.unblock(&address(ADA)).await.expect("done");
     assert_eq!(app.why(ADA).await, []);
     assert!(matches!(ada.mistypes(&phone).await, Refusal::Wrong { next: NextTry::Left(4), .. }));
-    assert!(app.letter().await.subject.expose().contains(words().unblocked.title));
+    assert!(app.letter().await.subject.expose().contains("An operator unlocked your account"));
     assert!(ada.is_signed_in().await, "sessions go on");
 }
 
@@ -163,8 +162,8 @@ async fn reset_account_needs_a_recovery_link_and_the_email_says_so() {
     app.advance(Duration::from_secs(1));
     app.portal.admin.reset_factors(&address(ADA)).await.expect("done");
     let letter = app.letter().await;
-    assert!(letter.subject.expose().contains(words().reset.title));
-    assert!(letter.text.expose().contains(words().operator));
+    assert!(letter.subject.expose().contains("An operator removed the second factors of your account"));
+    assert!(letter.text.expose().contains("an operator of the portal"));
     assert!(!ada.is_signed_in().await);
     let view = app.portal.admin.account(&address(ADA)).await.expect("an account");
     assert!(view.factors.is_empty() && view.sessions.is_empty());
@@ -181,7 +180,7 @@ async fn ended_sessions_open_nothing_and_factors_stay() {
     ada.pairs_app().await;
     app.portal.admin.end_all_sessions(&address(ADA)).await.expect("done");
     assert!(!ada.is_signed_in().await);
-    assert!(app.letter().await.subject.expose().contains(words().sessions_ended.title));
+    assert!(app.letter().await.subject.expose().contains("Sessions of your account were ended"));
     assert_eq!(app.portal.admin.account(&address(ADA)).await.expect("an account").factors.len(), 1);
 }
 
@@ -191,7 +190,7 @@ async fn deleted_account_leaves_only_a_reservation_of_its_address() {
     let ada = app.account(ADA).await;
     ada.pairs_app().await;
     app.portal.admin.delete_account(&address(ADA)).await.expect("done");
-    assert!(app.letter().await.subject.expose().contains(words().deleted.title));
+    assert!(app.letter().await.subject.expose().contains("Your account was deleted"));
     assert!(accounts(&app).await.is_empty());
     assert!(!ada.is_signed_in().await);
     assert_eq!(app.why(ADA).await, [Reason::AddressReserved]);
@@ -209,7 +208,8 @@ async fn deletion_by_an_operator_is_told_to_every_address_that_could_be_restored
     ada.moves_to("new@example.net").await;
     app.portal.admin.delete_account(&address("new@example.net")).await.expect("done");
     let notifications = app.letters().await;
-    let notifications = notifications.iter().filter(|letter| letter.subject.expose().contains(words().deleted.title));
+    let notifications =
+        notifications.iter().filter(|letter| letter.subject.expose().contains("Your account was deleted"));
     assert_eq!(notifications.map(|letter| letter.to.to_string()).collect::<Vec<_>>(), ["new@example.net", ADA]);
 }
 

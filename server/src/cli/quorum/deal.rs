@@ -2,8 +2,8 @@
 
 use std::path::Path;
 
+use postern_app::pages::views::quorum::file_name;
 use postern_app::quorum::{Deal, Dealt, MAX_SHARES};
-use postern_app::words::quorum::file_name;
 use postern_core::model::Secret;
 use reqwest::Method;
 use serde::Deserialize;

@@ -1,8 +1,5 @@
 //! Steps that journeys to accounts have in common.
 
-use postern_app::factors::recovery::words as recovery_codes;
-use postern_app::words::account;
-use postern_app::words::email_code;
 use serde_json::{Value, json};
 use testkit::app::TestApp;
 use testkit::browser::{Answer, Browser};
@@ -83,7 +80,7 @@ pub async fn ask(app: &TestApp, browser: &mut Browser, address: &str) -> (Answer
     let before = codes_to(app, address).len();
     let page = browser.open("/sign-in").await;
     let page = browser.submit(&page, forms::SEND, &[("address", address)]).await;
-    page.page(200, email_code::words().sent_heading);
+    page.page(200, "Enter the code from the email");
     (page, code_after(app, address, before).await)
 }
 
@@ -187,13 +184,13 @@ pub fn given(answer: &Answer) -> Option<String> {
 pub async fn new_codes(browser: &mut Browser) -> Vec<String> {
     let page = browser.open("/account").await;
     let shown = browser.post(&page, forms::NEW_CODES, &[]).await;
-    shown.page(200, recovery_codes::words().heading);
+    shown.page(200, "Save your recovery codes");
     let codes = shown.texts("#codes code");
     assert_eq!(codes.len(), 10, "{codes:?}");
     if shown.has_form(forms::KEEP_CODES) {
         // They replace others.
         let page = browser.submit(&shown, forms::KEEP_CODES, &[]).await;
-        assert!(page.note().expect("a note").contains(&*account::words().codes_renewed.title), "{}", page.text());
+        assert!(page.note().expect("a note").contains("Your new recovery codes are active."), "{}", page.text());
     }
     codes
 }

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeMap;
 
-use postern_app::words::email_code;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Answer, Browser};
 use testkit::on_each_store;
@@ -78,7 +77,7 @@ on_each_store! {
             for address in two {
                 let (calls, (answer, page)) = store_calls_of(&app, asked(&app, address)).await;
                 assert_eq!((answer.status, answer.location().as_deref()), (303, Some("/sign-in")));
-                page.page(200, email_code::words().sent_heading);
+                page.page(200, "Enter the code from the email");
                 assert!(!calls.is_empty());
                 answers.push((told(&answer, address), told(&page, address)));
                 calls_of_pair.push(calls);

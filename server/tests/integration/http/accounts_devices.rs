@@ -1,7 +1,6 @@
 //! The cookie by which a browser is known again: given at sign-in, worth a letter less, and opening nothing.
 
 use crate::http::accounts::{ADA, GRACE, Owner, ask, enter, factors, forms, is_in, pending, signed_in};
-use postern_app::words::overview;
 use testkit::app::TestApp;
 use testkit::browser::Answer;
 use testkit::on_each_store;
@@ -102,7 +101,7 @@ on_each_store! {
             let mut browser = app.browser();
             browser.set_device_id(forged);
             let page = browser.get("/").await;
-            page.page(200, overview::words().heading);
+            page.page(200, "Four ways to prove it’s you");
             assert!(device_of(&page).is_none(), "{forged:?} is neither replaced nor taken back");
             assert_eq!(browser.get("/account").await.location().as_deref(), Some("/sign-in"), "{forged:?} opens nothing");
             enter(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
@@ -120,7 +119,7 @@ on_each_store! {
         let grace = signed_in(&app, GRACE).await;
         let mut thief = app.browser();
         thief.set_device_id(ada.browser.device().expect("known"));
-        thief.get("/").await.page(200, overview::words().heading);
+        thief.get("/").await.page(200, "Four ways to prove it’s you");
         assert!(!is_in(&thief, thief.session_id()).await);
         app.advance(721);
         let mut waiting = pending(&app, ADA).await;

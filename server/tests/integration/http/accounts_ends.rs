@@ -1,6 +1,5 @@
 //! How an account's session ends: unused, after half a day, from elsewhere, with the account; and what is told then.
 
-use postern_app::words::message;
 use reqwest::Method;
 use serde_json::Value;
 use testkit::app::TestApp;
@@ -18,7 +17,7 @@ async fn assert_signed_out(browser: &mut Browser) {
             assert_eq!(answer.status, 401, "{path}: {answer:?}");
             assert!(answer.cookies().is_empty(), "{path}: {:?}", answer.cookies());
             if method == Method::GET {
-                answer.page(401, message::words().signed_out.heading);
+                answer.page(401, "You are signed out");
                 assert!(!answer.body.contains(ADA));
             }
         }
@@ -32,7 +31,7 @@ async fn assert_signed_out(browser: &mut Browser) {
     }
     for form in [forms::RENAME, forms::NEW_CODES, forms::EXPORT, forms::DELETE, forms::OUT] {
         let answer = browser.post_form(form, &[]).await;
-        answer.page(401, message::words().signed_out.heading);
+        answer.page(401, "You are signed out");
         assert!(answer.cookies().is_empty());
     }
     assert_eq!(browser.cookies, cookies);

@@ -4,7 +4,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use postern_app::words::message;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Answer, Browser};
 use testkit::on_each_store;
@@ -55,7 +54,7 @@ fn led_in(answer: &Answer, broke: bool, what: &str) -> bool {
         assert_eq!(answer.location().as_deref(), Some("/account"), "{what}");
         return true;
     }
-    answer.page(503, message::words().away.heading);
+    answer.page(503, "The service is temporarily unavailable");
     assert!(broke && answer.cookies().is_empty() && answer.location().is_none(), "{what}: {answer:?}");
     false
 }
@@ -145,14 +144,14 @@ async fn redis_killed_in_the_middle_of_a_sign_in_burns_nothing() {
     let mut waiting = pending(&app, ADA).await;
     let totp = owner.next_code(&app);
     app.redis().stop();
-    mailed.post_form(forms::CHECK, &[("code", &code)]).await.page(503, message::words().away.heading);
+    mailed.post_form(forms::CHECK, &[("code", &code)]).await.page(503, "The service is temporarily unavailable");
     for _ in 0..3 {
         let answer = waiting.post_form(forms::TOTP, &[("code", &totp)]).await;
-        answer.page(503, message::words().away.heading);
+        answer.page(503, "The service is temporarily unavailable");
         assert!(answer.cookies().is_empty());
     }
-    waiting.get("/sign-in").await.page(503, message::words().away.heading);
-    owner.browser.get("/account").await.page(503, message::words().away.heading);
+    waiting.get("/sign-in").await.page(503, "The service is temporarily unavailable");
+    owner.browser.get("/account").await.page(503, "The service is temporarily unavailable");
     app.redis().start_again();
     until("the store is back", async || waiting.get("/sign-in").await.status == 200).await;
     assert_eq!(sessions(&mut owner.browser).await, 1, "nothing was opened meanwhile");

@@ -1,6 +1,5 @@
 //! Whatever somebody sends to the account's forms: a clear refusal, nothing changed, and no way elsewhere.
 
-use postern_app::words::message;
 use reqwest::Method;
 use reqwest::header::{CONTENT_TYPE, REFERER};
 use serde_json::{Value, json};
@@ -87,7 +86,7 @@ on_each_store! {
             let [at_once, nested] = [fields.join("=x&"), fields.concat()];
             for browser in [&mut owner.browser, &mut waiting] {
                 let long = format!("{at_once}={}", "1".repeat(1_000_000));
-                send(browser, path, FORM, long).await.page(413, message::words().too_large.heading);
+                send(browser, path, FORM, long).await.page(413, "The form contains too much data");
                 for kind in ["application/json", "text/plain", "multipart/form-data; boundary=x", ""] {
                     let answer = send(browser, path, kind, format!("{at_once}=x")).await;
                     assert_eq!(answer.status, 415, "{path} {kind}");

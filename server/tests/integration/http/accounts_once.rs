@@ -1,9 +1,6 @@
 //! What is shown once: new recovery codes and the export are the answer to the form itself, and stand nowhere else.
 
 use postern::platform::SystemClock;
-use postern_app::factors::recovery::words as recovery_codes;
-use postern_app::words::account;
-use postern_app::words::message;
 use postern_core::port::Clock as _;
 use reqwest::{Method, header};
 use serde_json::{Value, json};
@@ -39,7 +36,7 @@ on_each_store! {
         let mut owner = Owner::of(&app, ADA).await;
         let page = owner.browser.open("/account").await;
         let answer = owner.browser.post(&page, forms::NEW_CODES, &[]).await;
-        answer.page(200, recovery_codes::words().heading);
+        answer.page(200, "Save your recovery codes");
         assert!(answer.location().is_none() && answer.cookies().is_empty());
         assert_eq!(answer.header("cache-control"), Some("no-store"));
         let codes = answer.texts("#codes code");
@@ -66,13 +63,13 @@ on_each_store! {
         let phone = begin_totp(&mut browser).await;
         let page = browser.open("/totp").await;
         let shown = browser.post(&page, CHECK_TOTP, &[("code", &phone.code_at(app.unix_time()))]).await;
-        shown.page(200, recovery_codes::words().heading);
+        shown.page(200, "Save your recovery codes");
         let codes = shown.texts("#codes code");
         assert_eq!(codes.len(), 10, "{codes:?}");
         let page = browser.open("/account").await;
-        let added = (account::words().factor_added)("Authenticator app");
-        assert!(page.note().expect("a note").contains(&*added.title), "{:?}", page.note());
-        assert!(page.text().contains(&(account::words().codes_left)(10, 10)), "{}", page.text());
+        let added = "Authenticator app has been added.";
+        assert!(page.note().expect("a note").contains(added), "{:?}", page.note());
+        assert!(page.text().contains("10 of 10 codes left."), "{}", page.text());
 
         let begun = browser.api_post("/hotp", json!({})).await.expect(201);
         let token = Phone::scan(begun["uri"].as_str().expect("a link"));
@@ -108,7 +105,7 @@ on_each_store! {
         let mut browser = pending(&app, ADA).await;
         let page = browser.open("/sign-in?with=recovery").await;
         let page = browser.submit(&page, forms::RECOVERY, &[("code", &codes[9])]).await;
-        assert!(page.note().expect("a note").contains(&*recovery_codes::words().used.title), "{:?}", page.note());
+        assert!(page.note().expect("a note").contains("That recovery code has already been used."), "{:?}", page.note());
     }
 
     async fn old_codes_open_until_it_is_said_that_the_new_ones_are_saved(backend: Backend) {
@@ -117,7 +114,7 @@ on_each_store! {
         let old = new_codes(&mut owner.browser).await;
         let page = owner.browser.open("/account").await;
         let shown = owner.browser.post(&page, forms::NEW_CODES, &[]).await;
-        shown.page(200, recovery_codes::words().heading);
+        shown.page(200, "Save your recovery codes");
         assert!(shown.has_form(forms::KEEP_CODES) && shown.text().contains("Your old codes still work"), "{}", shown.text());
         app.advance(721);
         let mut browser = pending(&app, ADA).await;
@@ -125,7 +122,7 @@ on_each_store! {
         browser.submit(&page, forms::RECOVERY, &[("code", &old[0])]).await.page(200, "Your account");
         owner.refresh(&app).await;
         let page = owner.browser.submit(&shown, forms::KEEP_CODES, &[]).await;
-        assert!(page.note().expect("a note").contains(&*account::words().codes_renewed.title), "{}", page.text());
+        assert!(page.note().expect("a note").contains("Your new recovery codes are active."), "{}", page.text());
         let late = owner.browser.post_form(forms::KEEP_CODES, &[("set", "x")]).await;
         let page = owner.browser.follow(late).await;
         assert!(page.note().expect("a note").contains("not activated"), "{}", page.text());
@@ -160,10 +157,10 @@ on_each_store! {
         for form in BOTH {
             for (name, value) in [("sec-fetch-site", "cross-site"), ("sec-fetch-site", "same-site"), ("origin", "https://evil.example")] {
                 let request = owner.browser.request(Method::POST, form).header(name, value);
-                owner.browser.send(request).await.page(403, message::words().refused.heading);
+                owner.browser.send(request).await.page(403, "This request did not come from this portal");
             }
             let bare = owner.browser.request(Method::POST, form);
-            owner.browser.send(bare).await.page(403, message::words().refused.heading);
+            owner.browser.send(bare).await.page(403, "This request did not come from this portal");
             for method in [Method::PUT, Method::DELETE, Method::PATCH] {
                 let request = owner.browser.sent_from(owner.browser.request(method.clone(), form), "/account");
                 let answer = owner.browser.send(request).await;
@@ -202,7 +199,7 @@ on_each_store! {
         }
         for form in BOTH {
             let request = owner.browser.request(Method::POST, form).body("x".repeat(1_000_000));
-            owner.browser.send(owner.browser.sent_from(request, "/account")).await.page(413, message::words().too_large.heading);
+            owner.browser.send(owner.browser.sent_from(request, "/account")).await.page(413, "The form contains too much data");
         }
     }
 

@@ -1,6 +1,5 @@
 //! Pages of accounts as they are served: each at every stage with every header, by GET and by HEAD alike.
 
-use postern_app::words::{app_password, change_address, delete_account, keep, message, not_me, sign_in, step_up};
 use reqwest::Method;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Answer, Browser};
@@ -48,11 +47,11 @@ on_each_store! {
         shown(browser, "/account", "Your account").await;
         shown(browser, &format!("/account/remove?factor={id}"), "Remove").await;
         shown(browser, "/account/sessions", "End all other sessions").await;
-        shown(browser, "/account/address", change_address::words().heading).await;
-        shown(browser, "/account/delete", delete_account::words().heading).await;
-        shown(browser, "/account/app-password", app_password::words().heading).await;
-        shown(browser, "/step-up", step_up::words().heading).await;
-        shown(browser, "/not-me", not_me::words().expired.heading).await;
+        shown(browser, "/account/address", "Change your email address").await;
+        shown(browser, "/account/delete", "Delete your account?").await;
+        shown(browser, "/account/app-password", "Create an app password").await;
+        shown(browser, "/step-up", "Confirm it’s you").await;
+        shown(browser, "/not-me", "This link no longer works").await;
         for path in ["/", "/email-code", "/totp", "/hotp", "/security-keys"] {
             shown(browser, path, "").await;
         }
@@ -74,7 +73,7 @@ on_each_store! {
         let mut browser = app.browser();
         browser.get("/").await;
         shown(&mut browser, "/sign-in", "Sign in").await;
-        shown(&mut browser, "/account/keep", keep::words().heading).await;
+        shown(&mut browser, "/account/keep", "Save to an account").await;
         for path in ["/account", "/account/remove", "/account/sessions", "/account/address", "/account/delete", "/account/app-password", "/step-up"] {
             led(&mut browser, path, "/sign-in").await;
         }
@@ -95,30 +94,30 @@ on_each_store! {
         let mut reader = app.browser();
         reader.get("/").await;
         let page = shown(&mut reader, &path, "Was this you?").await;
-        assert!(page.text().contains(not_me::words().will_need_recovery), "{}", page.text());
+        assert!(page.text().contains("You will have no usable second factor. To sign in again, you will need a recovery link from the operator of this portal."), "{}", page.text());
         owner.browser.get("/account").await.page(200, "Your account");
         let done = reader.submit(&page, "/forms/not-me", &[]).await;
-        assert!(done.text().contains(&(not_me::words().sessions_ended)(1)), "{}", done.text());
-        owner.browser.get("/account").await.page(401, message::words().signed_out.heading);
-        shown(&mut reader, &format!("{}x", &path[..path.len() - 4]), not_me::words().expired.heading).await;
-        shown(&mut reader, &path, not_me::words().used.heading).await;
+        assert!(done.text().contains("One session and all sign-ins in progress were ended."), "{}", done.text());
+        owner.browser.get("/account").await.page(401, "You are signed out");
+        shown(&mut reader, &format!("{}x", &path[..path.len() - 4]), "This link no longer works").await;
+        shown(&mut reader, &path, "This link has already been used").await;
         enter(&app, &mut reader, ADA).await.page(200, "You need a recovery link");
     }
 
     async fn sign_in_says_that_it_creates_accounts_only_where_anybody_may_have_one(backend: Backend) {
         let app = TestApp::open(backend).await;
         let page = app.browser().open("/sign-in").await;
-        assert!(page.text().contains(sign_in::words().creates_account), "{}", page.text());
+        assert!(page.text().contains("No account yet? Signing in creates one."), "{}", page.text());
         let closed = TestApp::with(Backend::Embedded, &[("POSTERN_SIGN_UP", "closed")]).await;
         let page = closed.browser().open("/sign-in").await;
-        assert!(!page.text().contains(sign_in::words().creates_account), "{}", page.text());
+        assert!(!page.text().contains("No account yet? Signing in creates one."), "{}", page.text());
     }
 
     async fn whoever_typed_an_address_sees_it_whole_and_can_change_it(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = app.browser();
         let (page, _) = ask(&app, &mut browser, ADA).await;
-        assert!(page.text().contains(ADA) && page.text().contains(sign_in::words().wrong_address), "{}", page.text());
+        assert!(page.text().contains(ADA) && page.text().contains("Wrong address? Change it"), "{}", page.text());
         let page = browser.submit(&page, forms::ANOTHER, &[]).await;
         assert!(page.has_form(forms::SEND) && !page.text().contains(ADA), "{}", page.text());
     }

@@ -1,6 +1,5 @@
 //! A sign-in that waits for its second factor opens nothing and tells nothing: no page, no form, no route for programs.
 
-use postern_app::words::sign_in;
 use reqwest::Method;
 use serde_json::json;
 use testkit::app::TestApp;
@@ -162,7 +161,7 @@ on_each_store! {
         assert!(!browser.get("/sign-in").await.has_form(forms::TOTP));
         let late = browser.post_form(forms::TOTP, &[("code", &code)]).await;
         let page = browser.follow(late).await;
-        assert!(page.note().expect("a note").contains(&*sign_in::words().expired.title), "{:?}", page.note());
+        assert!(page.note().expect("a note").contains("This sign-in has expired."), "{:?}", page.note());
         assert!(!is_in(&browser, browser.session_id()).await);
     }
 

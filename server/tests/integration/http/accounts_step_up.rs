@@ -1,7 +1,6 @@
 //! Ten minutes after the last factor every change asks for one again, and then one press does what was begun, with what
 //! was typed.
 
-use postern_app::words::step_up::{PendingAction, words};
 use postern_core::testing::Authenticator;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -13,6 +12,7 @@ use testkit::phone::Phone;
 use crate::http::accounts::{
     ADA, GRACE, Owner, code_after, codes_to, factor, factors, forms, sessions, signed_in, told,
 };
+use postern_app::pages::views::step_up::PendingAction;
 
 /// One second more than a factor stays fresh.
 const STALE: u64 = 601;
@@ -21,8 +21,8 @@ const STALE: u64 = 601;
 async fn passed(app: &TestApp, owner: &mut Owner, refused: Answer, action: &PendingAction) -> Answer {
     assert_eq!((refused.status, refused.location().as_deref()), (303, Some("/step-up")), "{refused:?}");
     let asked = owner.browser.follow(refused).await;
-    asked.page(200, words().heading);
-    assert!(asked.text().contains(&(words().lede)(action)), "{}", asked.text());
+    asked.page(200, "Confirm it’s you");
+    assert!(asked.text().contains(&action.intro()), "{}", asked.text());
     let code = owner.next_code(app);
     owner.browser.submit(&asked, forms::STEP_UP, &[("code", &code)]).await
 }
@@ -30,8 +30,8 @@ async fn passed(app: &TestApp, owner: &mut Owner, refused: Answer, action: &Pend
 /// As [`passed`], for a form that can be sent again as it was: one press does that, and says what it will do.
 async fn confirmed(app: &TestApp, owner: &mut Owner, refused: Answer, form: &str, action: &PendingAction) -> Answer {
     let page = passed(app, owner, refused, action).await;
-    page.page(200, words().confirmed_heading);
-    assert_eq!(page.texts(&format!("form[action='{form}'] button")), [(words().proceed)(action)]);
+    page.page(200, "Identity confirmed");
+    assert_eq!(page.texts(&format!("form[action='{form}'] button")), [action.submit_label()]);
     assert_eq!((page.note(), page.texts("[aria-invalid]").len()), (None, 0), "nothing looks like an error");
     page
 }
@@ -54,7 +54,7 @@ on_each_store! {
         let action = PendingAction::RenameFactor { name: Some("Blue telephone".to_owned()) };
         let page = confirmed(&app, &mut owner, refused, forms::RENAME, &action).await;
         assert!(!factors(&mut owner.browser).await.iter().any(|factor| factor["name"] == "Blue telephone"));
-        owner.browser.open("/step-up").await.page(200, words().confirmed_heading);
+        owner.browser.open("/step-up").await.page(200, "Identity confirmed");
         owner.browser.submit(&page, forms::RENAME, &[]).await.page(200, "Your account");
         assert!(factors(&mut owner.browser).await.iter().any(|factor| factor["name"] == "Blue telephone"));
     }
@@ -160,7 +160,7 @@ on_each_store! {
         let page = browser.submit(&page, forms::STEP_UP_SEND, &[]).await;
         let code = code_after(&app, ADA, 1).await;
         let back = browser.submit(&page, forms::STEP_UP_CHECK, &[("code", &code)]).await;
-        back.page(200, words().confirmed_heading);
+        back.page(200, "Identity confirmed");
         browser.submit(&back, "/forms/totp/begin", &[]).await.page(200, "");
         browser.api_post("/totp", json!({})).await.expect(201);
     }
@@ -173,13 +173,13 @@ on_each_store! {
         let page = owner.browser.submit(&page, forms::RENAME, &[("name", "Blue telephone")]).await;
         for typed in ["", "12345", &owner.phone.wrong_code_at(app.unix_time())] {
             let page = owner.browser.submit(&page, forms::STEP_UP, &[("code", typed)]).await;
-            page.page(200, words().heading);
-            let lede = (words().lede)(&PendingAction::RenameFactor { name: None });
+            page.page(200, "Confirm it’s you");
+            let lede = PendingAction::RenameFactor { name: None }.intro();
             assert!(page.note().is_some() && page.text().contains(&lede), "{}", page.text());
         }
         let code = owner.next_code(&app);
         let back = owner.browser.submit(&page, forms::STEP_UP, &[("code", &code)]).await;
-        back.page(200, words().confirmed_heading);
+        back.page(200, "Identity confirmed");
         assert!(back.body.contains("Blue telephone"));
     }
 

@@ -1,7 +1,5 @@
 //! Signing in: to an account made on the spot, out again, and back with a second factor. Every rise changes the id.
 
-use postern_app::words::account;
-use postern_app::words::{email_code, message};
 use serde_json::json;
 use testkit::app::TestApp;
 use testkit::on_each_store;
@@ -18,7 +16,7 @@ on_each_store! {
         let mut ids = vec![browser.session_id().to_owned()];
         let page = enter(&app, &mut browser, ADA).await;
         page.page(200, "Your account");
-        assert!(page.note().expect("a note").contains(&*account::words().account_created.title), "{:?}", page.note());
+        assert!(page.note().expect("a note").contains("Your account has been created."), "{:?}", page.note());
         assert!(page.text().contains(ADA) && page.text().contains("Level 1 of 3"), "{}", page.text());
         ids.push(browser.session_id().to_owned());
         told(&app, ADA, "", 2).await;
@@ -53,7 +51,7 @@ on_each_store! {
         for id in &ids {
             let mut late = browser.clone();
             late.set_session_id(id);
-            late.get("/account").await.page(401, message::words().time_over.heading);
+            late.get("/account").await.page(401, "Your session has ended");
             late.api_get("/session").await.problem(401, "no-session");
         }
         assert!(is_in(&browser, &last).await);
@@ -66,7 +64,7 @@ on_each_store! {
         let page = browser.open("/email-code").await;
         let page = browser.submit(&page, crate::http::journey::forms::SEND, &[("address", ADA)]).await;
         let code = crate::http::accounts::code_after(&app, ADA, 0).await;
-        browser.submit(&page, crate::http::journey::forms::CHECK, &[("code", &code)]).await.page(200, email_code::words().proved_heading);
+        browser.submit(&page, crate::http::journey::forms::CHECK, &[("code", &code)]).await.page(200, "Email address confirmed");
         let phone = enrol_totp(&app, &mut browser).await;
         let before = browser.session_id().to_owned();
         let page = browser.open("/account/keep").await;
@@ -74,7 +72,7 @@ on_each_store! {
         assert_eq!(ticked, 1, "the app is ticked");
         let kept = browser.submit(&page, forms::KEEP, &[]).await;
         kept.page(200, "Your account");
-        assert!(kept.note().expect("a note").contains(&*account::words().account_created.title));
+        assert!(kept.note().expect("a note").contains("Your account has been created."));
         assert_ne!(browser.session_id(), before);
         assert!(!is_in(&browser, &before).await);
         assert!(factors(&mut browser).await.iter().any(|factor| factor["kind"] == "totp"));

@@ -1,6 +1,5 @@
 //! `/api/v1/hotp`: every status, every body.
 
-use postern_app::factors::{hotp, oath};
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Answer, Browser};
@@ -132,10 +131,9 @@ on_each_store! {
     async fn a_person_pairs_a_token_loses_step_and_catches_up_by_pages_alone(backend: Backend) {
         let app = TestApp::demo(backend).await;
         let mut browser = visitor(&app).await;
-        let words = hotp::words::words();
         let page = browser.open("/hotp").await;
         let page = browser.submit(&page, forms::BEGIN_HOTP, &[("look_ahead", "11")]).await;
-        assert!(page.note().expect("a note").contains(&*words.bad_setting.title));
+        assert!(page.note().expect("a note").contains("Those settings are not possible."));
         let page = browser.submit(&page, forms::BEGIN_HOTP, &[("counter", "44"), ("look_ahead", "5")]).await;
         let token = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("a link for phones"));
         assert_eq!(token.counter(), 44);
@@ -145,7 +143,7 @@ on_each_store! {
         let shown = |phone: &Answer| phone.texts(".digits").concat().replace(|c: char| !c.is_ascii_digit(), "");
         assert_eq!(shown(&phone), token.code_of(44));
         let page = browser.submit(&page, forms::CHECK_HOTP, &[("code", &shown(&phone))]).await;
-        page.page(200, words.confirmed_heading);
+        page.page(200, "Your counter token is set up");
         assert!(page.text().contains("Next counter 45"), "{}", page.text());
 
         let mut phone = browser.open("/phone").await;
@@ -155,17 +153,17 @@ on_each_store! {
         let first = shown(&phone);
         assert_eq!(first, token.code_of(60));
         let page = browser.submit(&page, forms::CHECK_HOTP, &[("code", &first)]).await;
-        assert!(page.note().expect("a note").contains(&*words.wrong.text), "no word on whether it is ahead");
+        assert!(page.note().expect("a note").contains("Enter the newest code. If you created many codes without entering them, synchronize your token below."), "no word on whether it is ahead");
         phone = browser.submit(&phone, "/forms/phone/press", &[]).await;
         let pair = [("code", first.as_str()), ("next_code", &shown(&phone))];
         let page = browser.submit(&page, forms::RESYNC_HOTP, &pair).await;
-        assert!(page.note().expect("a note").contains(&*words.in_sync.title));
+        assert!(page.note().expect("a note").contains("Your token is synchronized."));
         assert!(page.text().contains("Next counter 62"), "{}", page.text());
         let page = browser.submit(&page, forms::RESYNC_HOTP, &pair).await;
-        assert!(page.note().expect("a note").contains(&*oath::words::words().used_or_skipped.title));
+        assert!(page.note().expect("a note").contains("That code has already been used or skipped."));
         let page = browser.submit(&page, forms::REMOVE_HOTP, &[]).await;
-        assert!(page.note().expect("a note").contains(&*words.removed.title));
-        assert!(page.texts("h1").concat().contains(words.label.set_up), "one may begin anew");
+        assert!(page.note().expect("a note").contains("Counter token removed."));
+        assert!(page.texts("h1").concat().contains("Set up a counter token"), "one may begin anew");
     }
 }
 

@@ -1,6 +1,5 @@
 //! `/api/v1/mfa/api-key`: keys by mail, activated once; who is let in with one, and who is not any more.
 
-use postern_app::words::overview;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::{Backend, TestApp};
@@ -156,7 +155,7 @@ on_each_store! {
     async fn a_browsers_cookie_is_nothing_here(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = app.browser();
-        browser.open("/").await.page(200, overview::words().heading);
+        browser.open("/").await.page(200, "Four ways to prove it’s you");
         let mut service = service(&app).await;
         service.program.cookies.clone_from(&browser.cookies);
         totp_user(&app, &mut service).await;
@@ -210,7 +209,7 @@ async fn no_session_is_begun() {
     // Sessions' keys are those without a colon.
     let mut begun = || app.redis().cli(&["--scan"]).lines().filter(|key| !key.contains(':')).count();
     assert_eq!(begun(), 0);
-    service.program.get("/").await.page(200, overview::words().heading);
+    service.program.get("/").await.page(200, "Four ways to prove it’s you");
     assert_ne!(begun(), 0, "this test looks for what is not there");
 }
 

@@ -1,9 +1,6 @@
 //! `/clients` as a person walks it without scripts: an address proved, a key by mail, its secret shown once, the list,
 //! disabling, and the same for accounts.
 
-use postern_app::words::clients::words;
-use postern_app::words::email_code;
-use postern_app::words::step_up;
 use reqwest::Method;
 use testkit::app::TestApp;
 use testkit::browser::{Answer, Browser};
@@ -64,7 +61,7 @@ pub async fn asked(app: &TestApp, browser: &mut Browser, address: &str) -> Strin
     app.advance(31);
     let page = browser.open("/clients").await;
     let page = browser.submit(&page, forms::ASK, &[]).await;
-    assert!(page.note().expect("a note").contains(&*(words().key_sent)("").title), "{}", page.text());
+    assert!(page.note().expect("a note").contains("We sent you a key."), "{}", page.text());
     loop {
         let letters = app.mail.received().len();
         if let Some(key) = keys_to(app, address).into_iter().nth(before) {
@@ -79,7 +76,7 @@ pub async fn activated(app: &TestApp, browser: &mut Browser, address: &str) -> (
     let key = asked(app, browser, address).await;
     let page = browser.open("/clients").await;
     let shown = browser.post(&page, forms::ACTIVATE, &[("key", &key)]).await;
-    shown.page(200, words().secret_heading);
+    shown.page(200, "Save your API secret");
     (key, shown.texts("#api-secret").concat())
 }
 
@@ -113,7 +110,7 @@ on_each_store! {
         let app = TestApp::with(backend, &[("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2")]).await;
         let mut browser = proved(&app, ADA).await;
         let page = browser.open("/clients").await;
-        assert!(page.text().contains(words().ask_elsewhere) && !page.has_form(forms::ASK), "{}", page.text());
+        assert!(page.text().contains("You can’t request keys on this page. Ask the operator of this portal for one. It will be sent to you by email.") && !page.has_form(forms::ASK), "{}", page.text());
         let letters = app.mail.received().len();
         browser.post_form(forms::ASK, &[]).await;
         app.advance(31);
@@ -130,17 +127,17 @@ on_each_store! {
         let page = browser.open("/").await;
         assert_eq!(page.attribute("nav a[href^='/clients']", "href").as_deref(), Some("/clients"));
         let page = shown(&mut browser, "/clients", "API keys").await;
-        assert!(page.text().contains(words().verify_first) && !page.has_form(forms::ASK), "{}", page.text());
+        assert!(page.text().contains("With an API key, your own service can use this portal to check its users’ second factors. We send keys by email, so confirm your email address first.") && !page.has_form(forms::ASK), "{}", page.text());
         let page = prove(&app, &mut browser, ADA).await;
-        assert!(page.note().expect("a note").contains(&*words().address_verified.title), "{}", page.text());
-        assert!(page.text().contains(words().no_keys) && page.text().contains(ADA), "{}", page.text());
+        assert!(page.note().expect("a note").contains("Email address confirmed."), "{}", page.text());
+        assert!(page.text().contains("You have no active keys.") && page.text().contains(ADA), "{}", page.text());
 
         let key = asked(&app, &mut browser, ADA).await;
         let page = browser.open("/clients").await;
         assert!(!page.body.contains(&key), "a key that waits is in the letter alone");
         let typed = format!(" {} ", key.to_uppercase());
         let answer = browser.post(&page, forms::ACTIVATE, &[("key", &typed)]).await;
-        answer.page(200, words().secret_heading);
+        answer.page(200, "Save your API secret");
         assert!(answer.location().is_none() && answer.cookies().is_empty());
         assert_headers(&answer, forms::ACTIVATE);
         let secret = answer.texts("#api-secret").concat();
@@ -148,7 +145,7 @@ on_each_store! {
         assert_eq!(answer.texts("#api-key").concat(), key);
         let example = answer.texts("pre").concat();
         assert!(example.contains(&format!("x-mfa-apikey: {key}")) && example.contains("x-mfa-apisecret: $API_SECRET"), "{example}");
-        assert!(answer.note().expect("a note").contains(&*words().secret_warning.title));
+        assert!(answer.note().expect("a note").contains("This secret is shown only once."));
         assert!(!holds(&app.stored(), &secret));
 
         call(&app, &key, &secret).await.expect(200);
@@ -162,14 +159,14 @@ on_each_store! {
         }
 
         let page = browser.submit(&page, forms::ACTIVATE, &[("key", &key)]).await;
-        assert!(page.note().expect("a note").contains(&*words().already_activated.title), "{}", page.text());
+        assert!(page.note().expect("a note").contains("This key is already active."), "{}", page.text());
         assert_without(&page, &secret);
         let way = way_to_disable(&mut browser).await;
         let page = shown(&mut browser, &way, "Disable key").await;
-        assert!(page.text().contains(words().disable_what), "{}", page.text());
+        assert!(page.text().contains("Your service will no longer be able to check its users’ second factors with this key. You can’t undo this."), "{}", page.text());
         let page = browser.submit(&page, forms::DISABLE, &[]).await;
         assert_eq!((page.path.as_str(), page.texts(".badge")), ("/clients", vec!["disabled".to_owned()]));
-        assert!(page.note().expect("a note").contains(&*words().key_disabled.title));
+        assert!(page.note().expect("a note").contains("The key was disabled."));
         assert!(page.attribute("a[href^='/clients/disable?client=']", "href").is_none());
         call(&app, &key, &secret).await.problem(401, "no-client");
     }
@@ -182,15 +179,15 @@ on_each_store! {
         let confirm = browser.open(&way).await;
         app.advance(STALE);
         let late = browser.submit(&confirm, forms::DISABLE, &[]).await;
-        late.page(200, words().again_heading);
-        assert!(late.note().expect("a note").contains(&*words().not_verified.title), "{}", late.text());
+        late.page(200, "Confirm your email address again");
+        assert!(late.note().expect("a note").contains("Confirm your email address first."), "{}", late.text());
         call(&app, &key, &secret).await.expect(200);
 
-        let page = shown(&mut browser, &way, words().again_heading).await;
+        let page = shown(&mut browser, &way, "Confirm your email address again").await;
         assert!(!page.has_form(forms::DISABLE));
         let before = codes_to(&app, ADA).len();
         let page = browser.submit(&page, forms::DISABLE_SEND, &[]).await;
-        page.page(200, email_code::words().sent_heading);
+        page.page(200, "Enter the code from the email");
         let code = code_after(&app, ADA, before).await;
         let wrong = browser.submit(&page, forms::DISABLE_CHECK, &[("code", "12")]).await;
         assert!(wrong.note().expect("a note").contains("not a code from the email"), "{}", wrong.text());
@@ -220,12 +217,12 @@ on_each_store! {
         }
         let page = grace.post_form(forms::DISABLE, &[("client", &id)]).await;
         let page = grace.follow(page).await;
-        assert!(page.note().expect("a note").contains(&*words().key_gone.title), "{}", page.text());
+        assert!(page.note().expect("a note").contains("This key no longer exists."), "{}", page.text());
         // The key of another address is no key at all to this one.
         let fresh = asked(&app, &mut ada, ADA).await;
         let page = grace.open("/clients").await;
         let page = grace.submit(&page, forms::ACTIVATE, &[("key", &fresh)]).await;
-        assert!(page.note().expect("a note").contains(&*words().no_such_key.title), "{}", page.text());
+        assert!(page.note().expect("a note").contains("This key isn’t valid for your email address."), "{}", page.text());
         call(&app, &key, &secret).await.expect(200);
     }
 
@@ -237,7 +234,7 @@ on_each_store! {
         owner.browser.submit(&page, crate::http::accounts::forms::DELETE, &[("address", ADA)]).await.page(200, "Sign in");
         app.advance(STALE);
         let page = proved_elsewhere(&app).await.open("/clients").await;
-        page.page(200, words().has_account_heading);
+        page.page(200, "Sign in to manage these keys");
         assert!(!page.body.contains(&key[..8]));
     }
 
@@ -249,7 +246,7 @@ on_each_store! {
         app.advance(STALE);
         let mut outsider = proved_elsewhere(&app).await;
         let page = outsider.open("/clients").await;
-        page.page(200, words().has_account_heading);
+        page.page(200, "Sign in to manage these keys");
         assert!(!page.body.contains(&key[..8]) && !page.has_form(forms::ASK));
         for (form, fields) in [(forms::ASK, vec![]), (forms::ACTIVATE, vec![("key", key.as_str())])] {
             let answer = outsider.post_form(form, &fields).await;
@@ -272,12 +269,12 @@ on_each_store! {
         let way = way_to_disable(&mut owner.browser).await;
         let page = owner.browser.open(&way).await;
         let page = owner.browser.submit(&page, forms::DISABLE, &[]).await;
-        page.page(200, step_up::words().heading);
+        page.page(200, "Confirm it’s you");
         assert!(page.text().contains("disable an API key"), "{}", page.text());
         call(&app, &key, &secret).await.expect(200);
         let code = owner.next_code(&app);
         let page = owner.browser.submit(&page, crate::http::accounts::forms::STEP_UP, &[("code", &code)]).await;
-        page.page(200, step_up::words().confirmed_heading);
+        page.page(200, "Identity confirmed");
         let page = owner.browser.submit(&page, forms::DISABLE, &[]).await;
         assert_eq!(page.texts(".badge"), ["disabled"]);
         call(&app, &key, &secret).await.problem(401, "no-client");
@@ -290,7 +287,7 @@ on_each_store! {
         let page = browser.open("/clients").await;
         let page = browser.submit(&page, forms::ANOTHER, &[]).await;
         let page = browser.submit(&page, forms::SEND, &[("address", GRACE)]).await;
-        page.page(200, email_code::words().sent_heading);
+        page.page(200, "Enter the code from the email");
         let code = code_after(&app, GRACE, 0).await;
         let page = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
         assert!(page.text().contains(GRACE) && !page.body.contains(&key[..8]), "{}", page.text());
@@ -303,7 +300,7 @@ on_each_store! {
         let page = browser.open("/clients").await;
         let page = browser.submit(&page, forms::ASK, &[]).await;
         let note = page.note().expect("a note");
-        assert!(note.contains(words().sent_too_soon_title) && note.contains("30 seconds"), "{note}");
+        assert!(note.contains("We sent you a key a moment ago.") && note.contains("30 seconds"), "{note}");
         assert_eq!(keys_to(&app, ADA).len(), 1);
     }
 
@@ -339,6 +336,6 @@ async fn proved_elsewhere(app: &TestApp) -> Browser {
     let page = browser.open("/email-code").await;
     let page = browser.submit(&page, SEND, &[("address", ADA)]).await;
     let code = code_after(app, ADA, before).await;
-    browser.submit(&page, CHECK, &[("code", &code)]).await.page(200, email_code::words().proved_heading);
+    browser.submit(&page, CHECK, &[("code", &code)]).await.page(200, "Email address confirmed");
     browser
 }

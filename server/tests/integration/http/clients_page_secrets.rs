@@ -1,8 +1,6 @@
 //! The forms that take or show an API secret: rotation, disabling by secret, activation. A secret is in no redirect, no
 //! note, no store and no log, and what does not fit changes nothing.
 
-use postern_app::words::clients::words;
-use postern_app::words::message;
 use reqwest::Method;
 use reqwest::header::CONTENT_TYPE;
 use serde_json::{Value, json};
@@ -52,10 +50,10 @@ on_each_store! {
         let mut stranger = visitor(&app).await;
         let page = shown(&mut stranger, "/clients", "API keys").await;
         assert!(page.attributes("a", "href").iter().any(|href| href == "/clients/rotate"), "no address is needed");
-        shown(&mut stranger, "/clients/rotate", words().rotate_title).await;
+        shown(&mut stranger, "/clients/rotate", "Replace an API key").await;
         let answer = rotate(&mut stranger, &old, &new).await;
-        answer.page(200, words().rotated_heading);
-        assert!(answer.text().contains(&(words().moved)(1, 0)) && answer.text().contains(&(words().moved)(0, 0)), "{}", answer.text());
+        answer.page(200, "Your key was replaced");
+        assert!(answer.text().contains("1 user moved, none left") && answer.text().contains("0 users moved, none left"), "{}", answer.text());
         for (_, secret) in [&old, &new] {
             assert_without(&answer, secret);
             assert!(!holds(&app.stored(), secret));
@@ -65,8 +63,8 @@ on_each_store! {
         ask(&app, &old, &validate, json!({ "code": code })).await.problem(401, "no-client");
         ask(&app, &new, &validate, json!({ "code": code })).await.expect(200);
         let badges = browser.open("/clients").await.texts(".badge");
-        assert_eq!(badges, [words().rotated, "active"]);
-        rotate(&mut stranger, &old, &new).await.page(200, words().rotated_heading);
+        assert_eq!(badges, ["replaced", "active"]);
+        rotate(&mut stranger, &old, &new).await.page(200, "Your key was replaced");
     }
 
     async fn unsaved_secret_can_be_replaced_until_one_is_saved_or_used(backend: Backend) {
@@ -74,19 +72,19 @@ on_each_store! {
         let mut browser = proved(&app, ADA).await;
         let (key, first) = activated(&app, &mut browser, ADA).await;
         let page = browser.open("/clients").await;
-        assert_eq!(page.texts(".badge"), [words().unsaved]);
+        assert_eq!(page.texts(".badge"), ["secret not saved"]);
         let shown = browser.post(&page, forms::ACTIVATE, &[("key", &key)]).await;
-        shown.page(200, words().secret_heading);
+        shown.page(200, "Save your API secret");
         let second = shown.texts("#api-secret").concat();
         assert_ne!(first, second);
 
         let page = browser.submit(&shown, forms::SAVED, &[]).await;
-        assert!(page.note().expect("a note").contains(&*words().secret_saved.title), "{}", page.text());
-        assert_eq!(page.texts(".badge"), [words().active]);
+        assert!(page.note().expect("a note").contains("Your API key is ready."), "{}", page.text());
+        assert_eq!(page.texts(".badge"), ["active"]);
         call(&app, &key, &first).await.problem(401, "no-client");
         call(&app, &key, &second).await.expect(200);
         let page = browser.submit(&page, forms::ACTIVATE, &[("key", &key)]).await;
-        assert!(page.note().expect("a note").contains(&*words().already_activated.title), "{}", page.text());
+        assert!(page.note().expect("a note").contains("This key is already active."), "{}", page.text());
     }
 
     async fn saving_a_secret_after_another_one_was_used_is_refused(backend: Backend) {
@@ -97,7 +95,7 @@ on_each_store! {
         let shown = browser.post(&page, forms::ACTIVATE, &[("key", &key)]).await;
         call(&app, &key, &first).await.expect(200);
         let page = browser.submit(&shown, forms::SAVED, &[]).await;
-        assert!(page.note().expect("a note").contains(&*words().secret_replaced.title), "{}", page.text());
+        assert!(page.note().expect("a note").contains("This secret doesn’t work."), "{}", page.text());
         call(&app, &key, &shown.texts("#api-secret").concat()).await.problem(401, "no-client");
         call(&app, &key, &first).await.expect(200);
     }
@@ -110,10 +108,10 @@ on_each_store! {
         let crossed = (old.0.clone(), new.1.clone());
         let empty = (new.0.clone(), String::new());
         for (from, to, said) in [
-            (&crossed, &new, &*words().wrong_pairs.title),
-            (&old, &crossed, &*words().wrong_pairs.title),
-            (&old, &old, &*words().rotated_elsewhere.title),
-            (&old, &empty, &*words().fields_missing.title),
+            (&crossed, &new, "One of the keys or secrets is wrong."),
+            (&old, &crossed, "One of the keys or secrets is wrong."),
+            (&old, &old, "You can’t replace this key with the other one."),
+            (&old, &empty, "Fill in all fields."),
         ] {
             let answer = rotate(&mut browser, from, to).await;
             assert_eq!((answer.status, answer.location().as_deref()), (303, Some("/clients/rotate")), "{said}");
@@ -140,9 +138,9 @@ on_each_store! {
         let mut browser = proved(&app, ADA).await;
         let (key, secret) = activated(&app, &mut browser, ADA).await;
         let mut stranger = visitor(&app).await;
-        let page = shown(&mut stranger, "/clients/disable-by-secret", words().by_secret_heading).await;
+        let page = shown(&mut stranger, "/clients/disable-by-secret", "Disable a key with its secret").await;
         let wrong = secret.replacen(secret.chars().next().expect("a letter"), if secret.starts_with('A') { "B" } else { "A" }, 1);
-        for (typed, said) in [(wrong.as_str(), &*words().wrong_pair.title), ("", &*words().fields_missing.title), ("not base64", &*words().wrong_pair.title)] {
+        for (typed, said) in [(wrong.as_str(), "The key or the secret is wrong."), ("", "Fill in all fields."), ("not base64", "The key or the secret is wrong.")] {
             let answer = stranger.post(&page, forms::BY_SECRET, &[("key", &key), ("secret", typed)]).await;
             assert_eq!(answer.location().as_deref(), Some("/clients/disable-by-secret"));
             let page = stranger.follow(answer).await;
@@ -155,7 +153,7 @@ on_each_store! {
         assert_eq!(answer.location().as_deref(), Some("/clients"));
         assert_without(&answer, &secret);
         let page = stranger.follow(answer).await;
-        assert!(page.note().expect("a note").contains(&*words().key_disabled.title), "{}", page.text());
+        assert!(page.note().expect("a note").contains("The key was disabled."), "{}", page.text());
         assert_without(&page, &secret);
         assert!(!holds(&app.stored(), &secret));
         call(&app, &key, &secret).await.problem(401, "no-client");
@@ -171,7 +169,7 @@ on_each_store! {
             let page = browser.post_form(forms::BY_SECRET, &[("key", &key), ("secret", &wrong)]).await;
             said = browser.follow(page).await.note().expect("a note");
         }
-        assert!(said.contains(words().too_many_refusals_title), "{said}");
+        assert!(said.contains("Too many failed attempts from your network."), "{said}");
         let answer = browser.post_form(forms::BY_SECRET, &[("key", &key), ("secret", &secret)]).await;
         assert_eq!(answer.location().as_deref(), Some("/clients"));
         call(&app, &key, &secret).await;
@@ -181,11 +179,11 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut browser = proved(&app, ADA).await;
         for (typed, said) in [
-            ("", &*words().no_key_typed.title),
-            ("   ", &*words().no_key_typed.title),
-            ("ab", &*words().no_such_key.title),
-            ("<script>alert(1)</script>", &*words().no_such_key.title),
-            (&"ab".repeat(20), &*words().no_such_key.title),
+            ("", "Enter a key."),
+            ("   ", "Enter a key."),
+            ("ab", "This key isn’t valid for your email address."),
+            ("<script>alert(1)</script>", "This key isn’t valid for your email address."),
+            (&"ab".repeat(20), "This key isn’t valid for your email address."),
         ] {
             let page = browser.open("/clients").await;
             let answer = browser.post(&page, forms::ACTIVATE, &[("key", typed)]).await;
@@ -202,7 +200,7 @@ on_each_store! {
         let mut browser = proved(&app, ADA).await;
         for form in [forms::ACTIVATE, forms::ROTATE] {
             let cross = browser.request(Method::POST, form).header("sec-fetch-site", "cross-site").form(&[("key", "x")]);
-            browser.send(cross).await.page(403, message::words().refused.heading);
+            browser.send(cross).await.page(403, "This request did not come from this portal");
             for method in [Method::PUT, Method::DELETE] {
                 let request = browser.sent_from(browser.request(method.clone(), form), "/clients");
                 assert_eq!(browser.send(request).await.status, 405, "{method} {form}");
@@ -220,7 +218,7 @@ on_each_store! {
                 assert_eq!(answer.status, status, "{form} {kind} {body}: {}", answer.text());
             }
             let large = browser.request(Method::POST, form).header(CONTENT_TYPE, FORM).body("key=".to_owned() + &"x".repeat(1_000_000));
-            browser.send(browser.sent_from(large, "/clients")).await.page(413, message::words().too_large.heading);
+            browser.send(browser.sent_from(large, "/clients")).await.page(413, "The form contains too much data");
             app.browser().post_form(form, &[("key", "x")]).await.page(401, "");
         }
     }

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use futures::future::select_all;
 use postern::config::ConnectionLimits;
-use postern_app::words::message;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::raw;
 use testkit::prometheus::Scrape;
@@ -270,11 +269,11 @@ async fn address_that_is_too_long_is_answered_414() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = app.browser();
     let at = |length: usize| format!("/{}", "x".repeat(length - 1));
-    browser.get(&at(8_000)).await.page(404, message::words().not_found.heading);
+    browser.get(&at(8_000)).await.page(404, "Page not found");
     let answer = browser.get(&at(8_001)).await;
-    answer.page(414, message::words().unreadable.heading);
+    answer.page(414, "We could not read this form");
     browser.get(&format!("/api{}", at(8_000))).await.problem(414, "address-too-long");
-    browser.get(&format!("/totp?{}", at(8_000))).await.page(414, message::words().unreadable.heading);
+    browser.get(&format!("/totp?{}", at(8_000))).await.page(414, "We could not read this form");
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -1,7 +1,6 @@
 //! Emailed links and public pages work whatever cookie the browser has.
 
 use postern_app::letter::CodeForm;
-use postern_app::words::not_me;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
@@ -43,7 +42,7 @@ async fn public_pages_and_report_link_work_with_any_cookie() {
         }
         let mut browser = browser;
         let page = browser.open(&link).await;
-        browser.submit(&page, "/forms/not-me", &[]).await.page(200, not_me::words().done_heading);
+        browser.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
     }
 }
 
@@ -53,7 +52,7 @@ async fn report_succeeds_if_the_session_is_revoked_while_its_page_is_open() {
     let mut victim = signed_in(&app, ADA).await;
     let page = victim.open(&emailed_link(&app, ADA, "account was created").await).await;
     signed_in(&app, ADA).await.post_form(forms::END_OTHERS, &[]).await;
-    victim.submit(&page, "/forms/not-me", &[]).await.page(200, not_me::words().done_heading);
+    victim.submit(&page, "/forms/not-me", &[]).await.page(200, "Everyone has been signed out");
 }
 
 #[tokio::test(flavor = "multi_thread")]

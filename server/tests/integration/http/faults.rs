@@ -5,7 +5,6 @@ use std::io;
 use std::sync::{Arc, Mutex, Once, PoisonError};
 
 use postern::http::arrival;
-use postern_app::words::{message, overview};
 use reqwest::Method;
 use serde_json::json;
 use testkit::browser::{Answer, Browser};
@@ -81,8 +80,8 @@ fn assert_away(answer: &Answer, what: &str) {
     if is_for_programs(answer) {
         answer.problem(503, "store-away");
     } else {
-        assert_eq!(answer.texts("h1"), [message::words().away.heading], "{what}: {answer:?}");
-        answer.page(503, message::words().away.heading);
+        assert_eq!(answer.texts("h1"), ["The service is temporarily unavailable"], "{what}: {answer:?}");
+        answer.page(503, "The service is temporarily unavailable");
     }
     assert_eq!(answer.retry_after(), 5, "{what}");
     assert!(answer.cookies().is_empty() && answer.location().is_none(), "{what}: {answer:?}");
@@ -102,8 +101,8 @@ fn assert_broken(answer: &Answer, what: &str) {
             .trim_matches('.')
             .to_owned()
     } else {
-        assert_eq!(answer.texts("h1"), [message::words().internal_error.heading], "{what}: {answer:?}");
-        answer.page(500, message::words().internal_error.heading);
+        assert_eq!(answer.texts("h1"), ["Something went wrong"], "{what}: {answer:?}");
+        answer.page(500, "Something went wrong");
         answer.texts(".reference").concat()
     };
     assert!(reference.len() == 9 && reference.as_bytes()[4] == b'-', "{what}: {reference:?}: {}", answer.body);
@@ -209,7 +208,7 @@ async fn break_everything(how: Break, assert: fn(&Answer, &str)) {
     let store = Arc::new(FaultyStore::default());
     let wired = Wired::over(store.clone(), true).await;
     let mut visitor = wired.browser().await;
-    visitor.get("/").await.page(200, overview::words().heading);
+    visitor.get("/").await.page(200, "Four ways to prove it’s you");
     begin_totp(&mut visitor).await;
     visitor.post_form(forms::CHECK, &[("code", "1")]).await;
     let client = wired.client().await;
@@ -271,7 +270,7 @@ async fn a_session_outlives_a_store_that_goes_away_while_the_session_gets_a_new_
             let store = Arc::new(FaultyStore::default());
             let wired = Wired::over(store.clone(), true).await;
             let mut browser = wired.browser().await;
-            browser.get("/").await.page(200, overview::words().heading);
+            browser.get("/").await.page(200, "Four ways to prove it’s you");
             let code = begin_totp(&mut browser).await.code_at(wired.now());
             store.break_at(call, how);
             let follow_ups = Errors::follow_ups();
@@ -296,7 +295,7 @@ async fn a_right_code_is_accepted_at_most_once_wherever_the_store_breaks() {
             let store = Arc::new(FaultyStore::default());
             let wired = Wired::over(store.clone(), true).await;
             let mut browser = wired.browser().await;
-            browser.get("/").await.page(200, overview::words().heading);
+            browser.get("/").await.page(200, "Four ways to prove it’s you");
             let code = begin_totp(&mut browser).await.code_at(wired.now());
             store.break_at(call, how);
             let first = verify_totp(&mut browser, &code).await;

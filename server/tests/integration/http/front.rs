@@ -1,6 +1,5 @@
 //! The front page, the navigation that every page has, and what search engines and messengers are told.
 
-use postern_app::words::{front, message, overview, shell};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Answer;
 
@@ -20,26 +19,24 @@ async fn front_page_says_what_the_portal_is_for_and_leads_to_sign_in_and_walkthr
     let mut browser = app.browser();
     let page = browser.get("/").await;
     page.page(200, "Castle");
-    assert!(page.text().contains(&(front::words().lede)("Castle")), "{}", page.text());
-    let expected = [(front::words().sign_in, "/sign-in"), (front::words().walkthrough, "/try")];
+    assert!(page.text().contains("Castle protects your account with a second factor, such as an authenticator app or a security key, so that a stolen password or mailbox is not enough to sign in."), "{}", page.text());
+    let expected = [("Sign in", "/sign-in"), ("Try it without an account", "/try")];
     assert_eq!(links(&page, "main"), expected.map(|(label, path)| (label.to_owned(), path.to_owned())));
-    browser.get("/try").await.page(200, overview::words().heading);
+    browser.get("/try").await.page(200, "Four ways to prove it’s you");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn front_page_is_the_walkthrough_where_the_operator_says_so() {
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", "walkthrough")]).await;
-    app.browser().get("/").await.page(200, overview::words().heading);
+    app.browser().get("/").await.page(200, "Four ways to prove it’s you");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn navigation_is_the_same_on_every_page() {
     let app = usual_portal().await;
     let mut browser = app.browser();
-    let words = shell::words();
-    let expected =
-        [(words.walkthrough, "/try"), (words.vault, "/vault"), (words.quorum, "/quorum"), (words.api, "/clients")]
-            .map(|(label, path)| (label.to_owned(), path.to_owned()));
+    let expected = [("Walkthrough", "/try"), ("Vault", "/vault"), ("Quorum", "/quorum"), ("API", "/clients")]
+        .map(|(label, path)| (label.to_owned(), path.to_owned()));
     for (path, account) in
         [("/", "/sign-in"), ("/totp", "/sign-in"), ("/vault", "/sign-in"), ("/quorum", "/account"), ("/no", "/account")]
     {
@@ -68,8 +65,8 @@ async fn another_host_gets_a_page_that_loads_nothing() {
     let mut browser = app.browser();
     browser.origin = "http://evil.example".to_owned();
     let page = browser.get("/totp").await;
-    page.page(421, message::words().other_host);
-    assert!(page.text().contains(&(message::words().answers_at)(&app.origin)), "{}", page.text());
+    page.page(421, "This portal has a different address");
+    assert!(page.text().contains(&format!("This portal answers at {}.", app.origin)), "{}", page.text());
     assert!(page.texts("link, script, img, form").is_empty(), "{}", page.body);
 }
 

@@ -1,7 +1,6 @@
 //! Applications behind the gate: a browser that is sent to sign in, comes back and is let through, and everything that a
 //! reverse proxy may report.
 
-use postern_app::words::gate::words;
 use postern_core::testing::Authenticator;
 use reqwest::{Method, RequestBuilder};
 use tempfile::NamedTempFile;
@@ -114,7 +113,7 @@ pub fn entrance(answer: &Answer) -> String {
 
 #[track_caller]
 fn assert_leads_to(page: &Answer, address: &str) {
-    page.page(200, words().opening);
+    page.page(200, "You are signed in");
     assert_eq!(page.attribute("main a", "href").as_deref(), Some(address));
     let refresh = page.attribute("meta[http-equiv=refresh]", "content");
     assert_eq!(refresh, Some(format!("0; url={address}")));
@@ -176,7 +175,7 @@ on_each_store! {
         let root = "https://root.example.org/";
         let sent = load(&app, &owner.browser, root).await;
         let page = owner.browser.open(&entrance(&sent)).await;
-        page.page(403, &(words().needs_key)("root.example.org"));
+        page.page(403, "root.example.org needs a security key");
         assert_eq!(page.attribute("main a", "href").as_deref(), Some("https://door.example.org/security-keys"));
 
         let mut browser = owner.again(&app, ADA).await;
@@ -207,10 +206,10 @@ on_each_store! {
         let books = "https://books.example.org/";
         let mut ada = signed_in(&app, ADA).await;
         let sent = load(&app, &ada, books).await;
-        ada.open(&entrance(&sent)).await.page(403, &(words().not_allowed)("books.example.org"));
+        ada.open(&entrance(&sent)).await.page(403, "You do not have access to books.example.org");
         let wiki = load(&app, &ada, "https://wiki.example.org/").await;
         ada.open(&entrance(&wiki)).await;
-        load(&app, &ada, books).await.page(403, &(words().not_allowed)("books.example.org"));
+        load(&app, &ada, books).await.page(403, "You do not have access to books.example.org");
         send(asked(&app, &ada, Family::Original, "GET", books)).await.problem(403, "gate-closed");
         let mut grace = signed_in(&app, GRACE).await;
         let sent = load(&app, &grace, books).await;
@@ -276,7 +275,7 @@ async fn session_that_is_over_is_replaced_before_the_sign_in() {
     assert!(page.has_form(forms::SEND), "{}", page.text());
     assert_leads_to(&enter(&app, &mut browser, ADA).await, address);
     app.advance(3_601);
-    browser.open(&entrance(&sent)).await.page(410, words().expired);
+    browser.open(&entrance(&sent)).await.page(410, "Open the application again");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -302,7 +301,7 @@ async fn programs_are_answered_with_a_problem_and_pages_with_a_way_to_sign_in() 
             assert!(answer.header("location").is_none(), "{answer:?}");
         }
         let unknown = super::gate::asked(&app, &browser, family, "GET", "https://evil.example/");
-        send(unknown.header("accept", "text/html")).await.page(403, words().no_rule);
+        send(unknown.header("accept", "text/html")).await.page(403, "This page is not available");
         let odd = super::gate::asked(&app, &browser, family, "GET", "https://wiki.example.org/public/%2e%2e/x");
         assert_eq!(send(odd.header("accept", "text/html")).await.status, status);
         let unescaped = super::gate::asked(&app, &browser, family, "GET", "https://wiki.example.org/public?q=müller");
@@ -342,9 +341,21 @@ async fn cookie_that_does_not_come_back_is_explained_instead_of_looping() {
     let mut browser = signed_in(&app, ADA).await;
     let none = app.browser();
     for (address, keeps, why) in [
-        ("http://wiki.example.org/", true, (words().without_https)("wiki.example.org")),
-        ("https://wiki.example.org/", true, (words().cookie_not_passed_on)("wiki.example.org")),
-        ("https://wiki.example.org/", false, words().cookie_refused.to_owned()),
+        (
+            "http://wiki.example.org/",
+            true,
+            "You are signed in, but wiki.example.org was opened without https, and browsers send the cookie for the sign-in only over https. Open the address with https. If you did, its reverse proxy reports the wrong scheme.",
+        ),
+        (
+            "https://wiki.example.org/",
+            true,
+            "You are signed in and your browser has the cookie for the sign-in, but it does not arrive. The reverse proxy of wiki.example.org has to pass on the Cookie header when it asks this portal.",
+        ),
+        (
+            "https://wiki.example.org/",
+            false,
+            "You are signed in, but your browser did not keep the cookie for the sign-in. Allow cookies and try again. If they are allowed, browsers accept no cookies for the domain that the operator configured (gate.cookie_domains).",
+        ),
     ] {
         let sent = load(&app, &none, address).await;
         app.advance(1);
@@ -354,7 +365,7 @@ async fn cookie_that_does_not_come_back_is_explained_instead_of_looping() {
         }
         let sent = load(&app, &none, address).await;
         let page = browser.open(&entrance(&sent)).await;
-        page.page(200, &(words().lost)("wiki.example.org"));
+        page.page(200, "wiki.example.org does not recognise you");
         assert!(page.text().contains(&why) && page.attribute("meta[http-equiv=refresh]", "content").is_none());
         assert_eq!(page.attribute("main a", "href").as_deref(), Some(address));
     }

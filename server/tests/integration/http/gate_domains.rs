@@ -1,6 +1,5 @@
 //! Applications below another domain than the portal's, for which the portal cannot set a cookie.
 
-use postern_app::words::gate::words;
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, signed_in};
@@ -27,7 +26,7 @@ on_each_store! {
             app.advance(1);
             let mut code = async || {
                 let page = browser.open(entrance).await;
-                page.page(200, words().opening);
+                page.page(200, "You are signed in");
                 assert_eq!(page.cookies(), [""; 0]);
                 page.attribute("main a", "href").expect("a link")
             };

@@ -1,7 +1,6 @@
 //! Programs behind the gate: an app password from the page that shows it once to the request that is let through, and
 //! what programs and browsers are told without one.
 
-use postern_app::words::app_password;
 use postern_core::testing::Authenticator;
 use reqwest::RequestBuilder;
 use testkit::app::{Backend, TestApp};
@@ -19,7 +18,7 @@ const WIKI: &str = "https://wiki.example.org/dav/";
 /// The app password on the page that shows it.
 #[track_caller]
 fn shown(page: &Answer) -> String {
-    page.page(200, &(app_password::words().created_heading)("Calendar"));
+    page.page(200, "App password for Calendar");
     let password = page.texts("#app-password").concat();
     assert!(password.starts_with("postern_") && password.len() == 72, "{password}");
     password
@@ -49,7 +48,7 @@ on_each_store! {
         let (app, _rules) = open(backend, &[]).await;
         let mut ada = signed_in(&app, ADA).await;
         let page = ada.open("/account").await;
-        assert!(page.text().contains(app_password::words().none), "{}", page.text());
+        assert!(page.text().contains("You have no app passwords."), "{}", page.text());
         let password = shown(&create(&mut ada, "wiki.example.org").await);
         told(&app, ADA, "app password", 1).await;
         let page = ada.open("/account").await;
@@ -76,7 +75,7 @@ on_each_store! {
 
         let page = ada.open("/account").await;
         let page = ada.submit(&page, REMOVE, &[]).await;
-        assert!(page.note().expect("a note").contains(&*app_password::words().removed.title), "{}", page.text());
+        assert!(page.note().expect("a note").contains("The app password has been removed."), "{}", page.text());
         let request = program(&app, Family::Forwarded, "GET", WIKI).basic_auth("ada", Some(&password));
         assert_asks_for_password(&send(request.header("accept", "text/html")).await, "app-password");
     }
@@ -88,7 +87,7 @@ on_each_store! {
         let refused = create(&mut owner.browser, "code.example.org").await;
         let page = owner.browser.follow(refused).await;
         // Rules that need a fresh factor are not for programs.
-        page.page(200, app_password::words().heading);
+        page.page(200, "Create an app password");
         let refused = create(&mut owner.browser, "wiki.example.org").await;
         owner.browser.follow(refused).await.page(200, "Confirm it");
         let page = owner.browser.open("/step-up?with=totp").await;

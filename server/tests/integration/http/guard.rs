@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use postern_app::words::{message, overview};
 use postern_core::testing::MemoryStore;
 use reqwest::Method;
 use reqwest::header::HOST;
@@ -58,7 +57,7 @@ async fn send(browser: &mut Browser, method: &Method, path: &str, sender: Sender
 #[tokio::test]
 async fn every_unsafe_route_refuses_what_comes_from_elsewhere() {
     let mut browser = Wired::over(Arc::new(MemoryStore::default()), true).await.browser().await;
-    browser.get("/").await.page(200, overview::words().heading);
+    browser.get("/").await.page(200, "Four ways to prove it’s you");
     for (method, path) in unsafe_routes().await {
         let neither = (!path.starts_with("/api/")).then_some((None, None));
         for sender in FROM_ELSEWHERE.into_iter().chain(neither) {
@@ -66,19 +65,19 @@ async fn every_unsafe_route_refuses_what_comes_from_elsewhere() {
             if path.starts_with("/api/") {
                 answer.problem(403, "origin");
             } else {
-                answer.page(403, message::words().refused.heading);
+                answer.page(403, "This request did not come from this portal");
             }
             assert!(answer.cookies().is_empty());
         }
     }
-    browser.get("/").await.page(200, overview::words().heading);
+    browser.get("/").await.page(200, "Four ways to prove it’s you");
 }
 
 #[tokio::test]
 async fn every_unsafe_route_takes_what_comes_from_our_own_pages() {
     let store = Arc::new(MemoryStore::default());
     let mut visitor = Wired::over(store.clone(), true).await.browser().await;
-    visitor.get("/").await.page(200, overview::words().heading);
+    visitor.get("/").await.page(200, "Four ways to prove it’s you");
     let before = store.snapshot();
     for (method, path) in unsafe_routes().await {
         let neither = path.starts_with("/api/").then_some((None, None));
@@ -117,7 +116,7 @@ on_each_store! {
             browser.origin = format!("http://{host}");
             for (method, path) in [(Method::GET, "/"), (Method::GET, "/totp"), (Method::POST, "/forms/session/end")] {
                 let answer = send(&mut browser, &method, path, (Some("same-origin"), None)).await;
-                answer.page(421, message::words().other_host);
+                answer.page(421, "This portal has a different address");
                 assert_eq!(answer.attribute("main a", "href").as_deref(), Some("http://localhost:3000/"));
                 assert!(answer.cookies().is_empty() && answer.location().is_none());
             }
@@ -129,7 +128,7 @@ on_each_store! {
         }
         for host in ["LOCALHOST:3000", "localhost.:3000"] {
             browser.origin = format!("http://{host}");
-            browser.get("/").await.page(200, overview::words().heading);
+            browser.get("/").await.page(200, "Four ways to prove it’s you");
         }
     }
 
@@ -173,7 +172,7 @@ on_each_store! {
             }
             browser.origin = format!("http://{host}");
             let answer = send(&mut browser, &Method::POST, "/forms/session/begin", (Some("same-origin"), None)).await;
-            answer.page(421, message::words().other_host);
+            answer.page(421, "This portal has a different address");
             OURS.clone_into(&mut browser.origin);
         }
     }
@@ -182,7 +181,7 @@ on_each_store! {
         let app = TestApp::https(backend).await;
         let mut browser = app.browser();
         "https://127.0.0.1:3000".clone_into(&mut browser.origin);
-        browser.get("/").await.page(421, message::words().other_host);
+        browser.get("/").await.page(421, "This portal has a different address");
     }
 
     async fn a_forwarding_header_from_anybody_buys_no_new_sessions(backend: Backend) {
@@ -196,7 +195,7 @@ on_each_store! {
         for name in ["x-forwarded-for", "forwarded", "x-real-ip"] {
             let value = if name == "forwarded" { "for=203.0.113.200" } else { "203.0.113.200" };
             let request = browser.request(Method::GET, "/").header(name, value);
-            browser.send(request).await.page(429, message::words().too_many.heading);
+            browser.send(request).await.page(429, "Too many requests");
         }
     }
 
@@ -211,6 +210,6 @@ on_each_store! {
             assert_eq!(browser.send(request).await.status, if n < 120 { 200 } else { 429 }, "{n}");
         }
         // The proxy itself has begun none.
-        app.browser().get("/").await.page(200, overview::words().heading);
+        app.browser().get("/").await.page(200, "Four ways to prove it’s you");
     }
 }

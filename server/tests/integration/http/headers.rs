@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use data_encoding::BASE64;
-use postern_app::words::{message, overview};
 use postern_core::testing::MemoryStore;
 use reqwest::{Method, RequestBuilder};
 use sha2::{Digest, Sha256};
@@ -141,7 +140,7 @@ async fn walk(demo: bool) {
     let store = Arc::new(MemoryStore::default());
     let stranger = Wired::over(store.clone(), demo).await.browser().await;
     let mut visitor = stranger.clone();
-    visitor.get("/").await.page(200, overview::words().heading);
+    visitor.get("/").await.page(200, "Four ways to prove it’s you");
     let before = store.snapshot();
     let mut table = table(demo).await;
     // The modules differ in nothing but their names: one stands for all, and `modules.rs` asks for each.
@@ -193,7 +192,7 @@ async fn what_is_no_route_has_every_header_too() {
             if path.starts_with("/api/") {
                 answer.problem(404, "not-found");
             } else {
-                answer.page(404, message::words().not_found.heading);
+                answer.page(404, "Page not found");
             }
             assert_headers(&answer, path);
             assert!(answer.cookies().is_empty(), "{method} {path}");

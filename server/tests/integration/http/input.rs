@@ -1,6 +1,5 @@
 //! Whatever somebody sends: a clear 4xx, nothing changed, and nothing of it given back unescaped.
 
-use postern_app::words::{message, overview};
 use reqwest::Method;
 use reqwest::header::{CONTENT_TYPE, REFERER};
 use serde_json::json;
@@ -152,7 +151,7 @@ on_each_store! {
         for path in [forms::CHECK, forms::CHECK_TOTP] {
             for body in ["code=123456&code=654321", "code=%ff%fe", "%ff=1"] {
                 let answer = send(&mut browser, path, FORM, body).await;
-                answer.page(400, message::words().unreadable.heading);
+                answer.page(400, "We could not read this form");
                 assert!(answer.location().is_none());
             }
             for body in [b"code=\xff\xfe".as_slice(), b"\xff=1", b"code=\xed\xa0\x80"] {
@@ -178,7 +177,7 @@ on_each_store! {
         let (mut browser, before) = owner(&app).await;
         let long = "1".repeat(1_000_000);
         for path in [forms::CHECK, forms::SEND, forms::CHECK_TOTP, forms::RENAME_TOTP] {
-            send(&mut browser, path, FORM, format!("code={long}")).await.page(413, message::words().too_large.heading);
+            send(&mut browser, path, FORM, format!("code={long}")).await.page(413, "The form contains too much data");
         }
         for path in ["/api/v1/otp", "/api/v1/otp/verify", "/api/v1/totp", "/api/v1/totp/verify"] {
             let body = json!({ "otp": long, "email": long, "account": long }).to_string();
@@ -255,7 +254,7 @@ on_each_store! {
         let long = format!("GET /{} HTTP/1.1\r\nHost: localhost:3000\r\nConnection: close\r\n\r\n", "a".repeat(1_000_000));
         let answer = raw(app.address, long.as_bytes()).await;
         assert!(answer.is_empty() || answer.split(' ').nth(1).is_some_and(|status| status.starts_with('4')), "{answer}");
-        browser.get("/").await.page(200, overview::words().heading);
+        browser.get("/").await.page(200, "Four ways to prove it’s you");
     }
 
     async fn no_form_leads_where_a_referer_says(backend: Backend) {

@@ -1,6 +1,5 @@
 //! Steps that many journeys have in common, by either door.
 
-use postern_app::words::overview;
 use serde_json::json;
 use testkit::app::TestApp;
 use testkit::browser::{Answer, Browser};
@@ -59,7 +58,7 @@ pub async fn verify_totp(browser: &mut Browser, code: &str) -> Answer {
 /// A browser that has begun its session by a first page.
 pub async fn visitor(app: &TestApp) -> Browser {
     let mut browser = app.browser();
-    browser.open("/").await.page(200, overview::words().heading);
+    browser.open("/").await.page(200, "Four ways to prove it’s you");
     browser
 }
 

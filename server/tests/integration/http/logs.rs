@@ -2,8 +2,6 @@
 //! nothing that opens a door.
 
 use postern::platform::SystemClock;
-use postern_app::factors::totp;
-use postern_app::words::{email_code, message};
 use postern_core::port::Clock as _;
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -61,7 +59,7 @@ on_each_store! {
         walk.browser.submit(&page, forms::CHECK, &[("code", "271828")]).await;
         walk.browser.api_post("/otp/verify", json!({ "otp": [code] })).await.problem(400, "malformed");
         walk.browser.api_post("/otp/verify", json!({ "otp": format!("{code}x") })).await.problem(400, "not-a-code");
-        walk.browser.submit(&page, forms::CHECK, &[("code", code)]).await.page(200, email_code::words().proved_heading);
+        walk.browser.submit(&page, forms::CHECK, &[("code", code)]).await.page(200, "Email address confirmed");
         walk.note_cookie();
 
         let phone = begin_totp(&mut walk.browser).await;
@@ -75,8 +73,8 @@ on_each_store! {
         walk.note_cookie();
         assert_eq!(verify_totp(&mut walk.browser, &right).await.expect(200)["status"], false);
         let twice = [("code", right.as_str()), ("code", right.as_str())];
-        walk.browser.post_form(forms::CHECK_TOTP, &twice).await.page(400, message::words().unreadable.heading);
-        walk.browser.get(&format!("/totp?code={right}&address={ADDRESS}")).await.page(200, totp::words::words().confirmed_heading);
+        walk.browser.post_form(forms::CHECK_TOTP, &twice).await.page(400, "We could not read this form");
+        walk.browser.get(&format!("/totp?code={right}&address={ADDRESS}")).await.page(200, "Your authenticator app is set up");
 
         let mut stranger = walk.browser.clone();
         stranger.set_session_id("c2Vzc2lvbi1vZi1vdGhlcnM");
@@ -86,7 +84,7 @@ on_each_store! {
         walk.note("malformed-session-cookie");
         assert_eq!(stranger.get("/account").await.status, 401);
         let elsewhere = walk.browser.request(Method::POST, forms::CHECK_TOTP).header("origin", "https://evil.example");
-        stranger.send(elsewhere.form(&[("code", &right)])).await.page(403, message::words().refused.heading);
+        stranger.send(elsewhere.form(&[("code", &right)])).await.page(403, "This request did not come from this portal");
         walk.browser.api(Method::DELETE, "/session", Value::Null).await.expect(204);
 
         let mut keeper = Keeper { program: Browser::program(process.address, &process.origin()), hash: HASH.to_owned() };

@@ -147,7 +147,7 @@ on_each_store! {
         }
         let typed = [("key", crate::http::quorum::KEY), ("size", "3"), ("threshold", "2")];
         let dealt = stranger.post_form("/quorum", &typed).await;
-        dealt.page(200, postern_app::words::quorum::words().shares_heading);
+        dealt.page(200, "Give out these shares now");
         let share = dealt.texts("article code[role=group]")[0].trim().to_owned();
         let why = "<b id=planted>";
         let asked = stranger.post_form("/quorum/ask", &[("share", &share), ("why", why), ("lasts", "600")]).await;

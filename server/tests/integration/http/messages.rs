@@ -1,7 +1,6 @@
 //! Messages of forms: each stays on its page until the next form, whatever happens to the request that shows it; and forms
 //! of tabs that an earlier form has overtaken.
 
-use postern_app::words::{account, not_me, refusals};
 use testkit::app::TestApp;
 use testkit::on_each_store;
 
@@ -43,7 +42,7 @@ on_each_store! {
         browser.submit(&tab, forms::OUT, &[]).await;
         let answer = browser.submit(&tab, forms::EXPORT, &[]).await;
         answer.page(200, "Sign in");
-        assert!(answer.text().contains(refusals::words().session_ended.title.as_ref()), "{}", answer.text());
+        assert!(answer.text().contains("Your session has ended."), "{}", answer.text());
     }
 
     async fn sign_in_of_an_old_tab_is_never_ignored(backend: Backend) {
@@ -59,7 +58,7 @@ on_each_store! {
         let code = code_after(&app, GRACE, 0).await;
         browser.submit(&answer, forms::CHECK, &[("code", &code)]).await.page(200, "Your account");
         let answer = browser.submit(&tab, forms::SEND, &[("address", ADA)]).await;
-        assert!(answer.text().contains(account::words().already_signed_in.title.as_ref()), "{}", answer.text());
+        assert!(answer.text().contains("You are already signed in to this account."), "{}", answer.text());
     }
 
     async fn result_of_a_report_stays_when_its_page_is_loaded_again(backend: Backend) {
@@ -71,8 +70,8 @@ on_each_store! {
         let mut stranger = visitor(&app).await;
         let page = stranger.open(&path.expect("a link")).await;
         let done = stranger.submit(&page, "/forms/not-me", &[]).await;
-        done.page(200, not_me::words().done_heading);
-        stranger.open("/not-me").await.page(200, not_me::words().done_heading);
+        done.page(200, "Everyone has been signed out");
+        stranger.open("/not-me").await.page(200, "Everyone has been signed out");
     }
 
     async fn address_of_a_form_leads_to_its_page(backend: Backend) {

@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
 
-use postern_app::words::{email_code, message};
 use reqwest::Method;
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
@@ -85,7 +84,7 @@ on_each_store! {
         let page = ada.open("/email-code").await;
         let page = ada.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
         let code = app.code_of_email(1).await;
-        ada.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, email_code::words().proved_heading);
+        ada.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Email address confirmed");
         let scrape = Scrape::of(address(&app)).await;
         assert_eq!(scrape.sum(ATTEMPTS, &[("factor", "email"), ("result", "passed")]), 1);
         assert_eq!(scrape.sum("postern_sessions_begun_total", &[("kind", "visitor")]), 1);
@@ -139,7 +138,7 @@ async fn whoever_makes_up_paths_methods_and_names_makes_no_new_series() {
 #[tokio::test(flavor = "multi_thread")]
 async fn the_public_address_serves_no_metrics_and_the_other_nothing_else() {
     let app = measured(Backend::Embedded).await;
-    app.browser().get("/metrics").await.page(404, message::words().not_found.heading);
+    app.browser().get("/metrics").await.page(404, "Page not found");
     let mut aside = Browser::program(address(&app), &app.origin);
     for path in ["/", "/healthz", "/api/v1/session", "/metrics/"] {
         let answer = aside.get(path).await;

@@ -7,30 +7,19 @@ use leptos::prelude::*;
 use postern_app::factors::FactorModule;
 use postern_app::holders::{FactorAnswer, FactorMethod};
 use postern_app::web::context::RequestContext;
-use postern_app::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay};
+use postern_app::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, FactorLabel};
 use postern_app::web::flash::Outcome;
 use postern_app::web::form::{FormFields, FormRoute};
 use postern_app::web::path::Page;
-use postern_app::words::labels::FactorLabel;
-use postern_app::words::refusals::General;
-use postern_app::words::{challenge, step_up};
 use postern_core::factor::{Factor, Submission, Unreadable, Verdict};
 use postern_core::model::{FactorKind, FactorState, Grade, Secret, Timestamp};
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
 
 use crate::http::accounts::{ADA, forms, pending, signed_in};
+use postern_app::web::refusals::General;
 
 const KIND: FactorKind = FactorKind::new("printed-list");
-const LABEL: FactorLabel = FactorLabel {
-    name: "Printed list",
-    technical: "List",
-    promise: "Codes on a sheet.",
-    takes: "the next code of the list",
-    set_up: "Print a list",
-    go_on: "Go on: printed list",
-    after_removal: "Throw the sheet away.",
-};
 const BEGIN: &str = "/forms/printed-list/begin";
 const CHECK: &str = "/forms/printed-list/check";
 
@@ -60,8 +49,16 @@ impl Factor for PrintedList {
 impl FactorMethod for PrintedList {}
 
 impl FactorDisplay for PrintedList {
-    fn label(&self) -> &'static FactorLabel {
-        &LABEL
+    fn label(&self) -> FactorLabel {
+        FactorLabel {
+            name: "Printed list".to_owned(),
+            technical: "List".to_owned(),
+            summary: "Codes on a sheet.".to_owned(),
+            requirement: "the next code of the list".to_owned(),
+            set_up: "Print a list".to_owned(),
+            continue_to: "Go on: printed list".to_owned(),
+            after_removal: "Throw the sheet away.".to_owned(),
+        }
     }
 
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
@@ -117,9 +114,9 @@ async fn kind_of_another_crate_passes_sign_in_step_up_account_page_and_api() {
     app.advance(11 * 60);
     let page = again.open("/account").await;
     let asked = again.submit(&page, forms::NEW_CODES, &[]).await;
-    asked.page(200, step_up::words().heading);
+    asked.page(200, "Confirm it’s you");
     let back = again.submit(&asked, &format!("/forms/step-up/{KIND}"), &[("code", "333333")]).await;
-    back.page(200, step_up::words().confirmed_heading);
+    back.page(200, "Identity confirmed");
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -131,7 +128,7 @@ async fn account_whose_only_factor_is_of_an_unknown_kind_is_told_so_at_sign_in()
     app.restart_without_more_factors().await;
     app.advance(31);
     let page = pending(&app, ADA).await.open("/sign-in").await;
-    let unsupported = (challenge::words().unsupported)(None);
-    assert!(page.note().expect("a note").contains(&*unsupported.title), "{}", page.text());
+    let unsupported = "You can’t use your second factor right now.";
+    assert!(page.note().expect("a note").contains(unsupported), "{}", page.text());
     assert!(page.has_form(forms::ANOTHER), "another address can be used");
 }

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use postern_app::words::message;
 use postern_core::port::WorkError;
 use postern_core::testing::{BusyQueue, MemoryStore};
 use serde_json::json;
@@ -17,10 +16,10 @@ use crate::http::wired::Wired;
 
 /// Every kind of request while the store is away.
 async fn assert_away(browser: &mut Browser, totp: &str, mail: &str) {
-    browser.get("/").await.page(503, message::words().away.heading);
-    browser.get("/totp").await.page(503, message::words().away.heading);
-    browser.post_form(forms::CHECK_TOTP, &[("code", totp)]).await.page(503, message::words().away.heading);
-    browser.post_form(forms::BEGIN, &[]).await.page(503, message::words().away.heading);
+    browser.get("/").await.page(503, "The service is temporarily unavailable");
+    browser.get("/totp").await.page(503, "The service is temporarily unavailable");
+    browser.post_form(forms::CHECK_TOTP, &[("code", totp)]).await.page(503, "The service is temporarily unavailable");
+    browser.post_form(forms::BEGIN, &[]).await.page(503, "The service is temporarily unavailable");
     browser.api_get("/session").await.problem(503, "store-away");
     browser.api_post("/otp", json!({ "email": ADDRESS })).await.problem(503, "store-away");
     browser.api_post("/otp/verify", json!({ "otp": mail })).await.problem(503, "store-away");
@@ -31,7 +30,7 @@ async fn assert_away(browser: &mut Browser, totp: &str, mail: &str) {
     let mut stranger = browser.clone();
     stranger.cookies.clear();
     let page = stranger.get("/").await;
-    page.page(503, message::words().away.heading);
+    page.page(503, "The service is temporarily unavailable");
     assert!(page.cookies().is_empty());
     for path in page.attributes("link[href]", "href") {
         assert_eq!(browser.get(&path).await.status, 200, "the page can still be shown as it should");
@@ -67,7 +66,7 @@ async fn redis_that_accepts_connections_and_answers_nothing_is_told_at_once_too(
     let mut app = TestApp::open(Backend::redis()).await;
     let mut browser = visitor(&app).await;
     app.redis().pause();
-    browser.get("/").await.page(503, message::words().away.heading);
+    browser.get("/").await.page(503, "The service is temporarily unavailable");
     browser.api_get("/session").await.problem(503, "store-away");
     assert_eq!(browser.get("/healthz").await.status, 200);
     app.redis().resume();

@@ -1,7 +1,5 @@
 //! What a browser gets to read: no inline script or style, nothing to hydrate, each note once, the demo in the demo only.
 
-use postern_app::factors::totp;
-use postern_app::words::{email_code, message, shell};
 use serde_json::json;
 use testkit::app::TestApp;
 use testkit::browser::Answer;
@@ -76,7 +74,7 @@ on_each_store! {
     async fn the_demo_walks_through_both_doors_without_a_phone_or_a_mail_server(backend: Backend) {
         let app = TestApp::demo(backend).await;
         let mut browser = visitor(&app).await;
-        assert!(browser.open("/").await.text().contains(shell::words().demo_text[4]), "a banner says so");
+        assert!(browser.open("/").await.text().contains("Nothing leaves this computer."), "a banner says so");
         let page = browser.open("/email-code").await;
         let page = browser.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
         let letter = loop {
@@ -87,14 +85,14 @@ on_each_store! {
             tokio::task::yield_now().await;
         };
         let code = letter.split(' ').find(|word| word.len() == 6 && word.bytes().all(|b| b.is_ascii_digit()));
-        browser.submit(&page, forms::CHECK, &[("code", code.expect("a code"))]).await.page(200, email_code::words().proved_heading);
+        browser.submit(&page, forms::CHECK, &[("code", code.expect("a code"))]).await.page(200, "Email address confirmed");
 
         let page = browser.open("/totp").await;
         let page = browser.submit(&page, forms::BEGIN_TOTP, &[]).await;
         let phone = browser.open("/phone").await;
         let phone = browser.submit(&phone, "/forms/phone/scan", &[]).await;
         let code = phone.texts(".digits").concat();
-        browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await.page(200, totp::words::words().confirmed_heading);
+        browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await.page(200, "Your authenticator app is set up");
         assert_eq!(browser.api_get("/session").await.expect(200)["level"], 2);
 
         // Another browser sees nothing of it.
@@ -107,10 +105,10 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         for path in ["/outbox", "/phone"] {
-            browser.get(path).await.page(404, message::words().not_found.heading);
+            browser.get(path).await.page(404, "Page not found");
         }
         for path in ["/forms/phone/scan", "/forms/phone/forget"] {
-            browser.post_form(path, &[]).await.page(404, message::words().not_found.heading);
+            browser.post_form(path, &[]).await.page(404, "Page not found");
         }
         for path in ["/", "/email-code", "/totp"] {
             let page = browser.open(path).await;

@@ -1,7 +1,5 @@
 //! One engine behind two doors: what is begun on a page is finished by API, and the reverse.
 
-use postern_app::factors::{oath, totp};
-use postern_app::words::email_code;
 use reqwest::Method;
 use serde_json::json;
 use testkit::app::TestApp;
@@ -16,7 +14,7 @@ on_each_store! {
         let mut browser = visitor(&app).await;
         let page = browser.open("/email-code").await;
         let page = browser.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
-        page.page(200, email_code::words().sent_heading);
+        page.page(200, "Enter the code from the email");
         assert!(page.text().contains(ADDRESS), "{}", page.text());
         let code = app.code_of_email(1).await;
         let page = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
@@ -28,15 +26,15 @@ on_each_store! {
         let shown = page.texts("#key").concat().replace(' ', "");
         assert_eq!(shown, phone.secret(), "the key shown is the key in the link");
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &phone.code_at(app.unix_time()))]).await;
-        page.page(200, totp::words::words().confirmed_heading);
+        page.page(200, "Your authenticator app is set up");
         assert_eq!(level(&mut browser).await, 2);
 
         app.advance(30);
         let code = phone.code_at(app.unix_time());
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await;
-        assert!(page.note().expect("a note").contains(&*totp::words::words().verified.title));
+        assert!(page.note().expect("a note").contains("Code accepted."));
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await;
-        assert!(page.note().expect("a note").contains(oath::words::words().used));
+        assert!(page.note().expect("a note").contains("That code has already been used."));
     }
 
     async fn another_address_makes_the_code_before_worthless_by_either_door(backend: Backend) {
@@ -63,17 +61,17 @@ on_each_store! {
         let code = app.code_of_email(1).await;
         assert_eq!(browser.api_post("/otp/verify", json!({ "otp": code })).await.expect(200)["status"], true);
         let page = browser.open("/email-code").await;
-        page.page(200, email_code::words().proved_heading);
+        page.page(200, "Email address confirmed");
 
         let page = browser.open("/totp").await;
         let page = browser.submit(&page, forms::BEGIN_TOTP, &[]).await;
         let phone = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("a link for phones"));
         let code = phone.code_at(app.unix_time());
         assert_eq!(verify_totp(&mut browser, &code).await.expect(200)["status"], true);
-        browser.open("/totp").await.page(200, totp::words::words().confirmed_heading);
+        browser.open("/totp").await.page(200, "Your authenticator app is set up");
         let refused = browser.post_form(forms::CHECK_TOTP, &[("code", &code)]).await;
         let page = browser.follow(refused).await;
-        assert!(page.note().expect("a note").contains(oath::words::words().used), "burned by the other door");
+        assert!(page.note().expect("a note").contains("That code has already been used."), "burned by the other door");
     }
 
     async fn what_the_api_began_a_page_finishes(backend: Backend) {
@@ -82,14 +80,14 @@ on_each_store! {
         let code = ask_for_code(&app, &mut browser, 1).await;
         let page = browser.open("/email-code").await;
         let page = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
-        page.page(200, email_code::words().proved_heading);
+        page.page(200, "Email address confirmed");
         browser.api_post("/otp/verify", json!({ "otp": code })).await.problem(404, "no-code");
 
         let phone = begin_totp(&mut browser).await;
         let page = browser.open("/totp").await;
         assert_eq!(page.texts("#key").concat().replace(' ', ""), phone.secret());
         let code = phone.code_at(app.unix_time());
-        browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await.page(200, totp::words::words().confirmed_heading);
+        browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await.page(200, "Your authenticator app is set up");
         assert_eq!(verify_totp(&mut browser, &code).await.expect(200)["status"], false);
         assert_eq!(level(&mut browser).await, 2);
     }
@@ -111,7 +109,7 @@ on_each_store! {
         verify_totp(&mut browser, &right).await.problem(429, "throttled");
         let page = browser.open("/totp").await;
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &right)]).await;
-        assert!(page.note().expect("a note").contains(oath::words::words().throttled), "{:?}", page.note());
+        assert!(page.note().expect("a note").contains("Too many wrong codes."), "{:?}", page.note());
         assert_eq!(level(&mut browser).await, 0);
     }
 
@@ -126,7 +124,7 @@ on_each_store! {
         let session = browser.api_get("/session").await.expect(200);
         assert_eq!(session["factors"][0]["name"], "Old <phone>");
         let removed = browser.submit(&page, forms::REMOVE_TOTP, &[]).await;
-        assert!(removed.note().expect("a note").contains(&*totp::words::words().removed.title));
+        assert!(removed.note().expect("a note").contains("Authenticator app removed."));
         browser.api(Method::DELETE, "/totp", serde_json::Value::Null).await.problem(404, "not-enrolled");
     }
 

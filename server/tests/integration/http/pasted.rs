@@ -1,7 +1,5 @@
 //! Codes, keys, shares and addresses as people paste them: through every entry point the same is read.
 
-use postern_app::factors::totp;
-use postern_app::words::account;
 use reqwest::Method;
 use serde_json::{Value, json};
 use testkit::app::TestApp;
@@ -44,7 +42,7 @@ on_each_store! {
         let phone = begin_totp(&mut browser).await;
         let page = browser.open("/totp").await;
         let code = in_script(ARABIC, &phone.code_at(app.unix_time()));
-        browser.submit(&page, visit_forms::CHECK_TOTP, &[("code", &code)]).await.page(200, totp::words::words().confirmed_heading);
+        browser.submit(&page, visit_forms::CHECK_TOTP, &[("code", &code)]).await.page(200, "Your authenticator app is set up");
         app.advance(30);
         let code = in_script(DEVANAGARI, &phone.code_at(app.unix_time()));
         assert_eq!(verify_totp(&mut browser, &code).await.expect(200)["status"], true);
@@ -92,7 +90,7 @@ on_each_store! {
             let code = crate::http::accounts::code_after(&app, WIRE_FORM, before).await;
             let signed_in = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
             signed_in.page(200, "Your account");
-            assert_eq!(signed_in.note().is_some_and(|note| note.contains(&*account::words().account_created.title)), is_new, "{typed}");
+            assert_eq!(signed_in.note().is_some_and(|note| note.contains("Your account has been created.")), is_new, "{typed}");
         }
     }
 
@@ -102,7 +100,7 @@ on_each_store! {
         let email = crate::http::accounts::factor(&mut owner.browser, "email").await;
         let renamed = owner.browser.post_form(forms::RENAME, &[("factor", &email), ("name", "eve@example.org")]).await;
         let page = owner.browser.follow(renamed).await;
-        assert!(page.note().expect("a note").contains(&*account::words().fixed_name.title), "{:?}", page.note());
+        assert!(page.note().expect("a note").contains("You can’t rename this factor."), "{:?}", page.note());
         let names: Vec<Value> = factors(&mut owner.browser).await.iter().map(|factor| factor["name"].clone()).collect();
         assert!(names.contains(&json!(ADA)), "{names:?}");
     }

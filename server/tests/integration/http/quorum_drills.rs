@@ -1,7 +1,6 @@
 //! Drills of a quorum: custodians sign a challenge with a key of their share, and everybody with the link sees who did.
 
 use postern_app::quorum::{DrillKey, Share};
-use postern_app::words::quorum::words;
 use serde_json::json;
 use testkit::app::TestApp;
 use testkit::browser::{Answer, Browser};
@@ -31,13 +30,13 @@ on_each_store! {
         let dealt = ada.post(&page, "/quorum", &typed).await;
         let shares = dealt.texts("article code[role=group]");
         let begun = ada.submit(&dealt, "/quorum/drills", &[]).await;
-        begun.page(200, words().drill_heading);
+        begun.page(200, "Do you still have your share?");
         assert_eq!(answers(&begun), ["Not yet"; 3]);
         assert_eq!(begun.texts("[aria-labelledby=answers-title] dt"), ["Ada", "Byron", "Custodian 3"]);
 
         let answered = answer(&mut byron, (&begun, &begun), &shares[1]).await;
         let answered = byron.follow(answered).await;
-        assert!(answered.note().expect("a note").starts_with(&*words().drill_done.title), "{answered:?}");
+        assert!(answered.note().expect("a note").starts_with("Your answer was recorded."), "{answered:?}");
         assert_eq!(answers(&answered), ["Not yet", "just now", "Not yet"]);
         let seen = ada.get(&begun.path).await;
         assert!(seen.text().contains("1 of 3 custodians"));
@@ -50,8 +49,8 @@ on_each_store! {
         assert_eq!(answers(&restarted)[0], "Not yet");
         assert!(answers(&restarted)[1].starts_with("Not yet. Last answer: "));
         let late = answer(&mut byron, (&begun, &restarted), &shares[1]).await;
-        late.page(422, words().drill_heading);
-        assert!(late.note().expect("a note").starts_with(&*words().wrong_signature.title));
+        late.page(422, "Do you still have your share?");
+        assert!(late.note().expect("a note").starts_with("Your answer was not accepted."));
 
         let id = begun.path.rsplit('/').next().expect("an id").to_owned();
         let mut program = app.browser();
@@ -62,7 +61,7 @@ on_each_store! {
         program.api_post(&format!("/quorum/drills/{id}/restart"), json!({})).await.expect(200);
         app.advance(401 * 86_400);
         program.api_get(&format!("/quorum/drills/{id}")).await.problem(404, "no-drill");
-        ada.get(&begun.path).await.page(404, &words().no_drill.title);
+        ada.get(&begun.path).await.page(404, "Drill not found");
     }
 
     async fn what_is_no_group_of_custodians_is_refused_and_groups_are_bounded_by_network(backend: Backend) {

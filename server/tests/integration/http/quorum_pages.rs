@@ -1,7 +1,6 @@
 //! `/quorum` and what is below it, without scripts: dealt, asked, agreed, the code, the end; who sees what, and what
 //! the cookies are for.
 
-use postern_app::words::quorum::words;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Answer, Browser};
 use testkit::on_each_store;
@@ -13,7 +12,7 @@ use crate::http::quorum::{KEY, URI, code_of_uri, encrypted, oathtool};
 pub async fn deal(browser: &mut Browser, (threshold, size): (&str, &str)) -> Vec<String> {
     let page = browser.get("/quorum").await;
     let dealt = browser.post(&page, "/quorum", &[("key", URI), ("size", size), ("threshold", threshold)]).await;
-    dealt.page(200, words().shares_heading);
+    dealt.page(200, "Give out these shares now");
     dealt.texts("article code[role=group]").iter().map(|share| share.trim().to_owned()).collect()
 }
 
@@ -54,48 +53,48 @@ on_each_store! {
         let shares = deal(&mut ada, ("3", "5")).await;
         assert_eq!(shares.len(), 5);
         let (page, path) = ask(&mut ada, &shares[0], "The domain <b>expires</b>").await;
-        page.page(200, words().dealer_heading);
+        page.page(200, "Your request for a code");
         assert!(page.text().contains("The domain <b>expires</b>") && digits(&page).is_empty());
         assert_eq!(page.texts("#link"), [format!("{}{path}", app.origin)]);
         assert_eq!(agreed(&page), "1 of 3");
 
         let seen = byron.get(&path).await;
-        seen.page(200, words().custodian_heading);
-        assert!(seen.text().contains(words().unverified) && seen.text().contains("The domain <b>expires</b>"));
+        seen.page(200, "Someone is requesting a code");
+        assert!(seen.text().contains("Not verified") && seen.text().contains("The domain <b>expires</b>"));
         assert!(!seen.has_form(&format!("{path}/end")) && !holds(&seen, "AGE-SECRET"));
         let joined = agree(&mut byron, &path, &format!("  {}\n", shares[1])).await;
-        joined.page(200, words().custodian_heading);
-        assert_eq!(joined.note().as_deref(), Some(&*format!("{} {}", words().joined.title, words().joined.text)));
+        joined.page(200, "Someone is requesting a code");
+        assert_eq!(joined.note().as_deref(), Some(&*format!("{} {}", "Your share was accepted.", "You can close this page.")));
         assert_eq!(agreed(&joined), "2 of 3");
         assert_eq!(byron.get(&path).await.note(), None, "said once");
         assert!(digits(&ada.get(&path).await).is_empty(), "two are too few");
 
         let tek = seen.texts("#tek").concat();
         let waits = agree(&mut charles, &path, &encrypted(&shares[2], &tek)).await;
-        assert!(waits.note().expect("a note").contains(&*words().waits.title), "{waits:?}");
+        assert!(waits.note().expect("a note").contains("Your encrypted share was received."), "{waits:?}");
         assert_eq!(agreed(&waits), "2 of 3, and 1 encrypted share is waiting");
 
         let code = ada.get(&path).await;
-        code.page(200, words().code_heading);
+        code.page(200, "Your request was approved");
         assert_eq!(digits(&code), [code_of_uri(app.unix_time())]);
         assert!(!holds(&code, KEY), "the secret is never shown");
         for other in [&mut byron, &mut charles] {
             let seen = other.get(&path).await;
-            assert!(digits(&seen).is_empty() && seen.text().contains(words().complete), "{seen:?}");
+            assert!(digits(&seen).is_empty() && seen.text().contains("Enough custodians have approved. Only the person who asked can see the code."), "{seen:?}");
             assert!(!seen.has_form(&format!("{path}/shares")));
         }
         app.advance(61);
         assert_eq!(digits(&ada.get(&path).await), [code_of_uri(app.unix_time())], "a fresh one");
 
         let not_his = byron.post_form(&format!("{path}/end"), &[]).await;
-        byron.follow(not_his).await.page(200, words().custodian_heading);
+        byron.follow(not_his).await.page(200, "Someone is requesting a code");
         let page = ada.get(&path).await;
-        ada.submit(&page, &format!("{path}/end"), &[]).await.page(410, &words().ended.title);
+        ada.submit(&page, &format!("{path}/end"), &[]).await.page(410, "You ended this request");
         for browser in [&mut ada, &mut byron] {
-            browser.get(&path).await.page(410, &words().over.title);
+            browser.get(&path).await.page(410, "This request has ended");
         }
         app.advance(2 * 86_400);
-        ada.get(&path).await.page(404, &words().unknown.title);
+        ada.get(&path).await.page(404, "Request not found");
     }
 
     async fn a_key_is_checked_and_nothing_that_was_typed_is_lost_or_kept(backend: Backend) {
@@ -106,7 +105,7 @@ on_each_store! {
         let typed = [("key", KEY), ("size", "3"), ("threshold", "2"), ("names", names)];
         let fields = [&typed[..], &[("ages", ""), ("check", "1")]].concat();
         let checked = ada.post_form("/quorum", &fields).await;
-        checked.page(200, words().deal_heading);
+        checked.page(200, "Share a key among several people");
         assert_eq!(digits(&checked), [oathtool(&["--totp"], app.unix_time())]);
         assert_eq!(page.form("/quorum").len(), 6, "{page:?}");
         for (field, value) in checked.form("/quorum").into_iter().filter(|(field, _)| field != "submission") {
@@ -114,22 +113,22 @@ on_each_store! {
             assert_eq!(value.trim().replace('\n', "\r\n").replace("\r\r", "\r"), before, "{field}");
         }
         for (field, value, said) in [
-            ("key", "not a key", words().secret_refused),
-            ("size", "256", &*words().invalid_numbers.title),
-            ("size", "five", &*words().invalid_numbers.title),
-            ("threshold", "1", &*words().invalid_numbers.title),
-            ("names", "1\n2\n3\n4", &*words().too_many_names.title),
-            ("ages", "age1nobody\n2\n3", &*(words().invalid_recipient)(1).title),
-            ("ages", "age1nobody", &*words().recipient_count.title),
+            ("key", "not a key", "This key can’t be shared."),
+            ("size", "256", "Check the numbers."),
+            ("size", "five", "Check the numbers."),
+            ("threshold", "1", "Check the numbers."),
+            ("names", "1\n2\n3\n4", "Check the names."),
+            ("ages", "age1nobody\n2\n3", "The key on line 1 isn’t valid."),
+            ("ages", "age1nobody", "The number of public keys doesn’t match the number of custodians."),
         ] {
             let refused = ada.post(&checked, "/quorum", &[(field, value)]).await;
-            refused.page(422, words().deal_heading);
+            refused.page(422, "Share a key among several people");
             assert!(refused.note().expect("a note").starts_with(said), "{field}: {:?}", refused.note());
             let key = refused.form("/quorum").into_iter().find(|(name, _)| name == "key").expect("a key").1;
             assert_eq!(key.trim(), if field == "key" { value } else { KEY });
         }
         let dealt = ada.post(&checked, "/quorum", &[]).await;
-        dealt.page(200, words().shares_heading);
+        dealt.page(200, "Give out these shares now");
         assert_eq!(dealt.texts("article h2"), ["Ada", "Byron", "Custodian 3"]);
         assert!(!holds(&dealt, KEY) && ada.cookies.is_empty());
         let stored = app.stored();
@@ -146,33 +145,33 @@ on_each_store! {
         let (shares, others) = (deal(&mut ada, ("2", "3")).await, deal(&mut ada, ("2", "2")).await);
         let page = ada.get("/quorum/ask").await;
         for (share, why, lasts, said) in [
-            (&shares[0][..51], "", "600", &*words().share_cut.title),
-            ("", "", "600", &*words().share_form.title),
-            (&shares[0], &*"x".repeat(201), "600", &*words().invalid_reason.title),
-            (&shares[0], "", "5", &*words().invalid_duration.title),
+            (&shares[0][..51], "", "600", "This share seems to be incomplete."),
+            ("", "", "600", "That’s not a share."),
+            (&shares[0], &*"x".repeat(201), "600", "The reason is too long."),
+            (&shares[0], "", "5", "Check the time."),
         ] {
             let refused = ada.post(&page, "/quorum/ask", &[("share", share), ("why", why), ("lasts", lasts)]).await;
-            refused.page(422, words().ask_heading);
+            refused.page(422, "Request a code");
             assert!(refused.note().expect("a note").starts_with(said), "{:?}", refused.note());
             assert!(holds(&refused, share) && refused.cookies().is_empty());
         }
         let (_, path) = ask(&mut ada, &shares[0], "").await;
         for (share, said) in [
-            (shares[0].as_str(), &*(words().duplicate_share)(1).title),
-            (&others[1], &*words().other_group.title),
-            (&shares[1].replace("$2$", "$3$"), &*words().share_damaged.title),
-            ("-----BEGIN AGE ENCRYPTED FILE-----", &*words().not_encrypted.title),
+            (shares[0].as_str(), "Share 1 has already been used for this request."),
+            (&others[1], "This share belongs to a different group."),
+            (&shares[1].replace("$2$", "$3$"), "This share contains a mistake."),
+            ("-----BEGIN AGE ENCRYPTED FILE-----", "This encrypted share can’t be read."),
         ] {
             let refused = agree(&mut byron, &path, share).await;
-            refused.page(422, words().custodian_heading);
+            refused.page(422, "Someone is requesting a code");
             assert!(refused.note().expect("a note").starts_with(said), "{:?}", refused.note());
             assert!(holds(&refused, share), "it is given back");
         }
         let tek = byron.get(&path).await.texts("#tek").concat();
         agree(&mut byron, &path, &encrypted(&others[0], &tek)).await;
         let page = ada.get(&path).await;
-        assert_eq!(page.texts(".dropped li"), [&*words().other_group.title]);
-        assert!(agree(&mut byron, &path, &shares[2]).await.note().expect("a note").contains(&*words().joined.title));
+        assert_eq!(page.texts(".dropped li"), ["This share belongs to a different group."]);
+        assert!(agree(&mut byron, &path, &shares[2]).await.note().expect("a note").contains("Your share was accepted."));
         assert_eq!(digits(&ada.get(&path).await), [code_of_uri(app.unix_time())]);
     }
 
@@ -197,7 +196,7 @@ on_each_store! {
         ada.submit(&page, &format!("{path}/end"), &[]).await;
         assert_eq!(next().await.as_deref(), Some("event: over\ndata: over\n\n"));
         assert_eq!(next().await, None);
-        app.browser().get(&format!("{path}/events")).await.page(410, &words().over.title);
+        app.browser().get(&format!("{path}/events")).await.page(410, "This request has ended");
     }
 }
 
@@ -218,7 +217,7 @@ async fn streams_end_when_the_process_stops_and_are_bounded_by_network() {
     };
     assert_eq!((full.status().as_u16(), open.len()), (429, 32));
     assert!(full.headers().contains_key("retry-after"));
-    ada.get(&path).await.page(200, words().dealer_heading);
+    ada.get(&path).await.page(200, "Your request for a code");
     app.restart().await;
     for stream in open {
         within("a stream of a stopped process", stream.bytes()).await.expect("it ends as it should");
@@ -245,7 +244,7 @@ async fn the_private_half_is_in_a_cookie_of_its_own_page_alone() {
     eve.cookies.insert("__Secure-postern-quorum".to_owned(), "AGE-SECRET-KEY-1".to_owned());
     eve.cookies.insert("__Secure-postern-quorum-said".to_owned(), "<b>".to_owned());
     let seen = eve.get(&path).await;
-    seen.page(200, words().custodian_heading);
+    seen.page(200, "Someone is requesting a code");
     assert!(seen.note().is_none() && !holds(&seen, "<b>"));
 }
 

@@ -4,7 +4,6 @@
 use std::sync::Arc;
 
 use postern_app::quorum::Share;
-use postern_app::words::quorum::words;
 use postern_core::model::Secret;
 use testkit::app::TestApp;
 use testkit::on_each_store;
@@ -27,19 +26,19 @@ on_each_store! {
         let shares = deal(&mut ada, ("2", "2")).await;
         let keys = KEYS.join("\r\n");
         let page = ada.get("/quorum/redeal").await;
-        page.page(200, words().redeal_heading);
+        page.page(200, "Replace the custodians");
         let typed = [("share", &*shares[0]), ("names", "Dora\nEmma"), ("ages", &keys), ("threshold", "2")];
         let bad = [&typed[..2], &[("ages", "age1nobody\nage1nobody"), ("threshold", "2")]].concat();
         let refused = ada.post(&page, "/quorum/redeal", &bad).await;
-        refused.page(422, words().redeal_heading);
-        assert!(refused.note().expect("a note").starts_with(&*(words().invalid_recipient)(1).title));
+        refused.page(422, "Replace the custodians");
+        assert!(refused.note().expect("a note").starts_with("The key on line 1 isn’t valid."));
         let asked = ada.submit(&page, "/quorum/redeal", &typed).await;
-        asked.page(200, words().redeal_dealer_heading);
+        asked.page(200, "Your request for new custodians");
         let (path, replace) = (asked.path.clone(), format!("{}/redeal", asked.path));
         assert!(!asked.has_form(&replace));
 
         let seen = byron.get(&path).await;
-        seen.page(200, words().redeal_custodian_heading);
+        seen.page(200, "Someone wants to replace the custodians");
         assert_eq!(seen.texts("[aria-labelledby=new-title] dt")[..2], ["Dora", "Emma"]);
         assert_eq!(seen.texts("[aria-labelledby=new-title] dd code")[0].len(), 32, "a fingerprint");
         // Programs show nobody's fingerprint, so nobody agrees by them.
@@ -52,7 +51,7 @@ on_each_store! {
 
         let ready = ada.get(&path).await;
         let replaced = ada.submit(&ready, &replace, &[]).await;
-        replaced.page(200, words().new_shares_heading);
+        replaced.page(200, "The shares were replaced");
         for browser in [&mut ada, &mut byron] {
             let files = browser.get(&path).await.texts("article code[role=group]");
             assert_eq!(files.len(), 2);
@@ -60,8 +59,8 @@ on_each_store! {
         }
         let old = ada.get("/quorum/ask").await;
         let old = ada.post(&old, "/quorum/ask", &[("share", &shares[0]), ("lasts", "600")]).await;
-        old.page(422, words().ask_heading);
-        assert!(old.note().expect("a note").starts_with(&*words().retired.title));
+        old.page(422, "Request a code");
+        assert!(old.note().expect("a note").starts_with("This share was replaced."));
     }
 
     async fn whoever_asked_is_told_of_a_forged_share(backend: Backend) {
@@ -76,7 +75,7 @@ on_each_store! {
         let seen = byron.get(&asked.path).await;
         byron.submit(&seen, &format!("{}/shares", asked.path), &[("share", forged.line().expose())]).await;
         let told = ada.get(&asked.path).await;
-        assert!(told.note().expect("a note").starts_with(&*words().forged.title));
+        assert!(told.note().expect("a note").starts_with("No code could be created."));
     }
 }
 
@@ -105,7 +104,7 @@ async fn slow_redeal_completes_after_a_store_failure_at_any_call() {
             if page.has_form(&replace) {
                 page = ada.submit(&page, &replace, &[]).await;
             }
-            page.page(200, words().new_shares_heading);
+            page.page(200, "The shares were replaced");
             if !broke {
                 break;
             }

@@ -1,6 +1,5 @@
 //! The session cookie: what it looks like, when it changes, what it opens.
 
-use postern_app::words::{message, overview};
 use reqwest::Method;
 use serde_json::json;
 use testkit::app::TestApp;
@@ -120,7 +119,7 @@ on_each_store! {
             assert_eq!((begun.status, begun.location().as_deref()), (303, Some("/")), "{stale:?}");
             let (_, id, _) = cookie(&begun);
             assert_ne!(id, stale);
-            browser.open("/").await.page(200, overview::words().heading);
+            browser.open("/").await.page(200, "Four ways to prove it’s you");
             assert!(!is_alive(&browser, UNKNOWN).await);
         }
     }
@@ -146,7 +145,7 @@ on_each_store! {
         late.set_session_id(&first);
         let page = late.get("/email-code").await;
         assert!(page.cookies().is_empty() && !page.body.contains(ADDRESS), "{page:?}");
-        late.post_form(forms::BEGIN_TOTP, &[]).await.page(401, message::words().time_over.heading);
+        late.post_form(forms::BEGIN_TOTP, &[]).await.page(401, "Your session has ended");
 
         let phone = begin_totp(&mut browser).await;
         let page = browser.open("/totp").await;
@@ -226,12 +225,12 @@ on_each_store! {
         let id = browser.session_id().to_owned();
         let page = browser.open("/").await;
         let ended = browser.submit(&page, forms::END, &[]).await;
-        ended.page(200, message::words().ended.heading);
+        ended.page(200, "You ended this session");
         assert!(browser.cookies.is_empty() && ended.cookies().is_empty(), "and no new one begins by itself");
         assert!(!is_alive(&browser, &id).await);
 
         let begun = browser.submit(&ended, forms::BEGIN, &[]).await;
-        begun.page(200, overview::words().heading);
+        begun.page(200, "Four ways to prove it’s you");
         assert_eq!(browser.api_get("/session").await.expect(200)["factors"], json!([]));
     }
 
@@ -247,13 +246,13 @@ on_each_store! {
         assert_eq!((begun.status, begun.location().as_deref()), (303, Some("/")));
         assert_ne!(cookie(&begun).1, id);
         assert!(!is_alive(&browser, &id).await);
-        browser.follow(begun).await.page(200, overview::words().heading);
+        browser.follow(begun).await.page(200, "Four ways to prove it’s you");
         let session = browser.api_get("/session").await.expect(200);
         assert_eq!((&session["factors"], &session["level"]), (&json!([]), &json!(0)));
         // The old cookie opens nothing, and starts nothing over.
         let mut late = browser.clone();
         late.set_session_id(&id);
-        late.post_form(forms::START_OVER, &[]).await.page(401, message::words().time_over.heading);
+        late.post_form(forms::START_OVER, &[]).await.page(401, "Your session has ended");
     }
 
     async fn starting_over_is_no_way_around_the_limit_of_a_network(backend: Backend) {
@@ -265,7 +264,7 @@ on_each_store! {
             app.browser().get("/").await;
         }
         let refused = browser.post_form(forms::START_OVER, &[]).await;
-        refused.page(429, message::words().too_many.heading);
+        refused.page(429, "Too many requests");
         assert!(refused.cookies().is_empty() && is_alive(&browser, &id).await);
         assert_eq!(level(&mut browser).await, 1, "and nothing is lost");
     }
@@ -285,14 +284,14 @@ on_each_store! {
         app.advance(1);
         for path in ["/account", "/step-up"] {
             let over = browser.get(path).await;
-            over.page(401, message::words().time_over.heading);
+            over.page(401, "Your session has ended");
             assert!(over.cookies().is_empty());
         }
         verify_totp(&mut browser, &phone.code_at(app.unix_time())).await.problem(401, "no-session");
-        browser.post_form(forms::SEND, &[("address", ADDRESS)]).await.page(401, message::words().time_over.heading);
+        browser.post_form(forms::SEND, &[("address", ADDRESS)]).await.page(401, "Your session has ended");
         assert_eq!(app.mail.received().len(), 1);
 
-        browser.get("/").await.page(200, overview::words().heading);
+        browser.get("/").await.page(200, "Four ways to prove it’s you");
         assert!(browser.session_id() != last && browser.session_id() != id, "another id, too");
         let session = browser.api_get("/session").await.expect(200);
         assert_eq!((&session["factors"], &session["level"]), (&json!([]), &json!(0)));
@@ -314,13 +313,13 @@ on_each_store! {
         }
         app.advance(1);
         let refused = from("203.0.113.9", "/", Method::GET).await;
-        refused.page(429, message::words().too_many.heading);
+        refused.page(429, "Too many requests");
         assert_eq!((refused.retry_after(), refused.cookies().len()), (59, 0));
         let refused = from("203.0.113.9", "/api/v1/session", Method::GET).await;
         refused.problem(429, "too-many-sessions");
         assert_eq!(refused.cookies().len(), 0);
         assert_eq!(from("203.0.113.8", "/", Method::GET).await.status, 200, "a neighbour is not concerned");
-        insider.open("/").await.page(200, overview::words().heading);
+        insider.open("/").await.page(200, "Four ways to prove it’s you");
         app.advance(59);
         assert_eq!(from("203.0.113.9", "/", Method::GET).await.status, 200);
     }

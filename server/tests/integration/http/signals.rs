@@ -4,7 +4,6 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use postern::process::own_user;
-use postern_app::words::overview;
 use reqwest::{Client, Method};
 use testkit::browser::Browser;
 use testkit::process::{MASTER_KEY, Process};
@@ -120,7 +119,7 @@ async fn process_that_drains_serves_while_readyz_says_503_and_a_second_signal_en
     }
     assert_eq!(answer.expect(503)["draining"], true);
     assert_eq!(browser.get("/healthz").await.status, 200);
-    browser.with_new_connections().get("/").await.page(200, overview::words().heading);
+    browser.with_new_connections().get("/").await.page(200, "Four ways to prove it’s you");
     let log = process.stop();
     assert!(log.iter().any(|line| line.contains("draining")), "{log:#?}");
 }

@@ -2,9 +2,6 @@
 //! by what the first submission came to.
 
 use futures::future::join_all;
-use postern_app::factors::{oath, totp};
-use postern_app::words::notifications::words;
-use postern_app::words::{email_code, message};
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Answer, Browser};
 use testkit::on_each_store;
@@ -64,7 +61,7 @@ on_each_store! {
             assert!(is_in(&browser, &id).await && !is_in(&browser, browser.session_id()).await);
             browser.set_session_id(&id);
             assert_eq!(sessions(&mut browser).await, 1);
-            told(&app, address, words().account_made.title, 1).await;
+            told(&app, address, "Your account was created", 1).await;
         }
     }
 
@@ -92,7 +89,7 @@ on_each_store! {
         let answers = clicks(&browser, 2, &page, CHECK_TOTP, &[("code", &code)]).await;
         assert_alike(&answers, 303);
         let page = browser.open("/totp").await;
-        assert!(page.text().contains(totp::words::words().confirmed_heading) && !page.text().contains(oath::words::words().used), "{}", page.text());
+        assert!(page.text().contains("Your authenticator app is set up") && !page.text().contains("That code has already been used."), "{}", page.text());
     }
 
     async fn a_reload_gets_the_outcome_for_two_minutes_and_then_hears_that_it_was_done(backend: Backend) {
@@ -149,7 +146,7 @@ on_each_store! {
         let mut browser = app.browser();
         let (page, code) = ask(&app, &mut browser, ADA).await;
         let wrong = if code == "123456" { "654321" } else { "123456" };
-        browser.submit(&page, forms::CHECK, &[("code", wrong)]).await.page(200, email_code::words().sent_heading);
+        browser.submit(&page, forms::CHECK, &[("code", wrong)]).await.page(200, "Enter the code from the email");
         browser.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Your account");
     }
 
@@ -204,7 +201,7 @@ on_each_store! {
             let page = browser.get("/quorum").await;
             let dealt = clicks(&browser, count, &page, "/quorum", &typed).await;
             assert_alike(&dealt, 200);
-            dealt[0].page(200, postern_app::words::quorum::words().shares_heading);
+            dealt[0].page(200, "Give out these shares now");
             let other = browser.get("/quorum").await;
             assert_ne!(browser.post(&other, "/quorum", &typed).await.body, dealt[0].body, "another page, another deal");
         }
@@ -216,7 +213,7 @@ on_each_store! {
         let page = browser.get("/quorum").await;
         app.advance(3600);
         let old = browser.post(&page, "/quorum", &[("key", URI), ("size", "5"), ("threshold", "3")]).await;
-        old.page(409, message::words().page_too_old.heading);
+        old.page(409, "This page is too old");
     }
 
     async fn a_form_without_a_token_is_answered_as_before(backend: Backend) {

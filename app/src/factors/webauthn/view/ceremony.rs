@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use crate::factors::webauthn::words::{script_messages, words};
+use crate::factors::webauthn::messages::script_messages;
 use crate::pages::parts::{Note, NoteTemplate, NoteView, submission_token};
 
 /// A form with a field that only a script can fill in. It is hidden until the script shows it.
@@ -62,16 +62,16 @@ pub fn NoteTemplates(
 /// The note for browsers without scripts, with an alternative.
 #[component]
 pub fn WithoutScripts(
-    text: &'static str,
+    text: String,
     /// The label and the target of a link after the text.
     #[prop(optional, into)]
-    way: Option<(&'static str, &'static str)>,
+    way: Option<(String, &'static str)>,
 ) -> impl IntoView {
     view! {
         <noscript>
             <div class="note wait">
-                <p class="note-title">{words().no_scripts}</p>
-                <p>{text}{way.map(|(label, href)| view! { <a href=href>{label}</a> })}</p>
+                <p class="note-title">{t!("webauthn-no-scripts")}</p>
+                <p>{text}{way.map(|(label, href)| view! { " "<a href=href>{label}</a> })}</p>
             </div>
         </noscript>
     }

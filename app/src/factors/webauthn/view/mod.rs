@@ -5,13 +5,11 @@ mod key;
 
 use leptos::prelude::*;
 
-use super::words::words;
 use crate::factors::oath::view::go_on;
 use crate::factors::webauthn::PasskeyDetails;
 use crate::pages::parts::{
     Card, Disclosure, Heading, Kind, Link, NoteView, PASSKEYS_SCRIPT, Passkeys, Submit, TextField,
 };
-use crate::words::refusals;
 use postern_core::model::Timestamp;
 
 pub use ceremony::{CeremonyForm, NoteTemplates, ScriptNote, WithoutScripts};
@@ -75,9 +73,9 @@ pub fn security_keys(page: SecurityKeysView) -> AnyView {
     let SecurityKeysView { actions, next, origin, keys, room_for_more, note, bad_name, passkeys } = page;
     let proved = keys.iter().any(|key| key.last_used.is_some());
     let (heading, lede) = match (keys.is_empty(), proved) {
-        (true, _) => (words().label.set_up, words().empty_lede),
-        (false, false) => (words().unproved_heading, words().unproved_lede),
-        (false, true) => (words().proved_heading, words().proved_lede),
+        (true, _) => (t!("webauthn-label-set-up"), t!("webauthn-empty-intro")),
+        (false, false) => (t!("webauthn-unverified-heading"), t!("webauthn-unverified-intro")),
+        (false, true) => (t!("webauthn-verified-heading"), t!("webauthn-verified-intro")),
     };
     let next = next.filter(|_| proved);
     let bad_new_name = bad_name.clone().filter(|bad| bad.key.is_none()).map(|bad| bad.typed);
@@ -90,7 +88,7 @@ pub fn security_keys(page: SecurityKeysView) -> AnyView {
         view! {
             {next.map(go_on)}
             <CeremonyForm action=actions.authenticate options=actions.authentication_options ceremony="get">
-                <Submit label=if proved { words().verify } else { words().try_now } kind=kind />
+                <Submit label=if proved { t!("webauthn-verify") } else { t!("webauthn-try-now") } kind=kind />
             </CeremonyForm>
             {list(keys, actions, bad_name)}
             {another(more, actions)}
@@ -99,7 +97,7 @@ pub fn security_keys(page: SecurityKeysView) -> AnyView {
     };
     view! {
         <Heading title=heading lede=lede />
-        <WithoutScripts text=words().no_scripts_text way=(words().no_scripts_link, actions.overview) />
+        <WithoutScripts text=t!("webauthn-no-scripts-text") way=(t!("webauthn-no-scripts-link"), actions.overview) />
         <ScriptNote note=note />
         <NoteTemplates origin=origin registers=true />
         {content}
@@ -116,9 +114,9 @@ fn first(actions: Actions, bad_name: Option<String>) -> impl IntoView {
                 {name_field(1, bad_name)}
                 {without_passkey()}
                 <div>
-                    <Submit label=words().register />
+                    <Submit label=t!("webauthn-register") />
                 </div>
-                <p class="quiet">{words().kinds}</p>
+                <p class="quiet">{t!("webauthn-kinds")}</p>
             </Card>
         </CeremonyForm>
     }
@@ -133,7 +131,7 @@ fn list(keys: Vec<KeyView>, actions: Actions, bad_name: Option<BadName>) -> impl
         })
         .collect_view();
     view! {
-        <ul class="keys" aria-label=words().list>
+        <ul class="keys" aria-label=t!("webauthn-list")>
             {cards}
         </ul>
     }
@@ -149,17 +147,17 @@ struct More {
 fn another(more: More, actions: Actions) -> impl IntoView {
     let More { count, room, bad_name } = more;
     if !room {
-        return view! { <p class="quiet">{refusals::words().too_many_keys.text.clone()}</p> }.into_any();
+        return view! { <p class="quiet">{t!("refusal-too-many-keys", "text")}</p> }.into_any();
     }
     let open = count == 1 || bad_name.is_some();
     view! {
-        {(count == 1).then(|| view! { <p class="second-key">{words().second}</p> })}
+        {(count == 1).then(|| view! { <p class="second-key">{t!("webauthn-second")}</p> })}
         <CeremonyForm action=actions.register options=actions.registration_options ceremony="create">
-            <Disclosure summary=words().register_another open=open>
+            <Disclosure summary=t!("webauthn-register-another") open=open>
                 {name_field(count + 1, bad_name)}
                 {without_passkey()}
                 <div>
-                    <Submit label=words().register kind=Kind::Outlined />
+                    <Submit label=t!("webauthn-register") kind=Kind::Outlined />
                 </div>
             </Disclosure>
         </CeremonyForm>
@@ -174,7 +172,7 @@ fn without_passkey() -> impl IntoView {
         <p hidden=true data-without-passkey="">
             <label class="tick">
                 <input type="checkbox" />
-                <span>{words().without_passkey}</span>
+                <span>{t!("webauthn-without-passkey")}</span>
             </label>
         </p>
     }
@@ -182,15 +180,15 @@ fn without_passkey() -> impl IntoView {
 
 fn name_field(number: usize, bad_name: Option<String>) -> impl IntoView {
     let refused = bad_name.is_some();
-    let value = bad_name.unwrap_or_else(|| (words().suggestion)(number));
+    let value = bad_name.unwrap_or_else(|| t!("webauthn-suggestion", number = number));
     view! {
         <TextField
-            label=words().name
+            label=t!("webauthn-name")
             name="name"
             value=value
             autocomplete="off"
             maxlength=40
-            hint=words().name_hint
+            hint=t!("webauthn-name-hint")
             refused=refused
             autofocus=refused
         />

@@ -3,9 +3,8 @@
 use leptos::prelude::*;
 
 use super::section::Section;
+use crate::pages::activity::AccountEvent;
 use crate::pages::parts::{Card, Disclosure, When};
-use crate::words::account::words;
-use crate::words::activity::AccountEvent;
 use postern_core::model::Timestamp;
 
 /// The number of events that are shown at first. A disclosure contains the others.
@@ -23,10 +22,10 @@ pub(super) fn activity(mut events: Vec<EventView>, now: Timestamp) -> AnyView {
     let older = events.split_off(SHOWN.min(events.len()));
     let more = (!older.is_empty()).then(|| {
         let count = older.len();
-        view! { <Disclosure summary=(words().older)(count)>{list(older, now)}</Disclosure> }
+        view! { <Disclosure summary=t!("account-older", count = count)>{list(older, now)}</Disclosure> }
     });
     view! {
-        <Section id="activity" title=words().activity text=words().activity_text>
+        <Section id="activity" title=t!("account-activity") text=t!("account-activity-text")>
             <Card class="rows">
                 {list(events, now)}
                 {more}
@@ -46,7 +45,7 @@ fn list(events: Vec<EventView>, now: Timestamp) -> AnyView {
                     <p class="quiet small">
                         <When at=at now=now />
                         ", "
-                        {(words().from)(&from)}
+                        {t!("account-from", network = &from)}
                     </p>
                 </li>
             }

@@ -3,9 +3,8 @@
 use leptos::prelude::*;
 
 use super::section::Section;
-use crate::pages::parts::{ButtonLink, Card, Day, Kind, OneButton, When};
-use crate::words::account;
-use crate::words::app_password::words;
+use crate::i18n::SLOT;
+use crate::pages::parts::{ButtonLink, Card, Day, Kind, OneButton, When, embed};
 use postern_core::model::{LastUse, Timestamp};
 
 #[derive(Clone, Debug)]
@@ -32,7 +31,7 @@ pub struct AppPasswordRow {
 pub(super) fn app_passwords(view: AppPasswordsView, now: Timestamp) -> AnyView {
     let AppPasswordsView { rows, create, remove } = view;
     let list = if rows.is_empty() {
-        view! { <Card><p>{words().none}</p></Card> }.into_any()
+        view! { <Card><p>{t!("app-password-none")}</p></Card> }.into_any()
     } else {
         let rows = rows.into_iter().map(|one| row(one, remove, now)).collect_view();
         view! {
@@ -42,9 +41,9 @@ pub(super) fn app_passwords(view: AppPasswordsView, now: Timestamp) -> AnyView {
         }
         .into_any()
     };
-    let create = view! { <p><ButtonLink label=words().create href=create kind=Kind::Outlined /></p> };
+    let create = view! { <p><ButtonLink label=t!("app-password-create") href=create kind=Kind::Outlined /></p> };
     view! {
-        <Section id="app-passwords" title=words().section text=words().section_text>
+        <Section id="app-passwords" title=t!("app-password-section") text=t!("app-password-section-text")>
             {list}
             {create}
         </Section>
@@ -56,28 +55,32 @@ fn row(row: AppPasswordRow, remove: &'static str, now: Timestamp) -> AnyView {
     let AppPasswordRow { id, name, hosts, created, expires, last_use } = row;
     let used = match last_use {
         Some(LastUse { at, network }) => {
-            view! { {account::words().used}<When at=at now=now />" "{(account::words().from)(&network)} }.into_any()
+            view! { {embed(&t!("account-used", time = SLOT), view! { <When at=at now=now /> })}" "{t!("account-from", network = &network)} }.into_any()
         }
-        None => account::words().not_used.into_any(),
+        None => t!("account-not-used").into_any(),
     };
     let expires = expires.map(|at| {
-        let label = if now < at { words().valid_until } else { words().expired };
-        view! { ", "{label}<Day at=at /> }
+        let label = if now < at {
+            t!("app-password-valid-until", time = SLOT)
+        } else {
+            t!("app-password-expired", time = SLOT)
+        };
+        view! { ", "{embed(&label, view! { <Day at=at /> })} }
     });
     view! {
         <li class="row">
             <div class="row-words">
                 <h3>{name.clone()}</h3>
                 <p class="small">{hosts.join(", ")}</p>
-                <p class="quiet small">{words().created}<Day at=created />", "{used}{expires}</p>
+                <p class="quiet small">{embed(&t!("app-password-created", time = SLOT), view! { <Day at=created /> })}", "{used}{expires}</p>
             </div>
             <OneButton
                 once=true
                 action=remove
-                label=words().remove
+                label=t!("app-password-remove")
                 kind=Kind::Quiet
                 hidden=vec![("app_password", id)]
-                described=(words().remove_of)(&name)
+                described=t!("app-password-remove-label", name = &name)
             />
         </li>
     }

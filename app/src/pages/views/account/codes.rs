@@ -4,8 +4,8 @@ use leptos::prelude::*;
 
 use super::Actions;
 use super::section::Section;
-use crate::pages::parts::{Card, Day, Disclosure, Kind, OneButton};
-use crate::words::account::words;
+use crate::i18n::SLOT;
+use crate::pages::parts::{Card, Day, Disclosure, Kind, OneButton, embed};
 use postern_core::model::Timestamp;
 
 /// The highest number of codes left at which the page recommends new ones.
@@ -24,19 +24,19 @@ pub(super) fn codes(codes: Option<CodesView>, has_factor: bool, actions: Actions
         Some(codes) => some(codes, actions),
         None if has_factor => view! {
             <Card>
-                <p>{words().no_codes}</p>
-                <OneButton once=true action=actions.new_codes label=words().get_codes kind=Kind::Outlined />
+                <p>{t!("account-no-codes")}</p>
+                <OneButton once=true action=actions.new_codes label=t!("account-get-codes") kind=Kind::Outlined />
             </Card>
         }
         .into_any(),
         None => view! {
             <Card>
-                <p>{words().no_codes}" "{words().codes_later}</p>
+                <p>{t!("account-no-codes")}" "{t!("account-codes-later")}</p>
             </Card>
         }
         .into_any(),
     };
-    view! { <Section id="codes" title=words().codes text=words().codes_text>{inside}</Section> }.into_any()
+    view! { <Section id="codes" title=t!("account-codes") text=t!("account-codes-text")>{inside}</Section> }.into_any()
 }
 
 fn some(codes: CodesView, actions: Actions) -> AnyView {
@@ -44,17 +44,17 @@ fn some(codes: CodesView, actions: Actions) -> AnyView {
     let few = left <= FEW;
     let dots = (0..of).map(|n| if n < left { "dot" } else { "dot spent" });
     let dots = dots.map(|class| view! { <span class=class></span> }).collect_view();
-    let warning = few.then(|| view! { <p class="few"><strong>{words().few_codes}</strong></p> });
+    let warning = few.then(|| view! { <p class="few"><strong>{t!("account-few-codes")}</strong></p> });
     let renew = view! {
-        <Disclosure summary=words().renew open=few>
-            <p class="quiet">{words().renew_text}</p>
-            <OneButton once=true action=actions.new_codes label=words().renew_now kind=Kind::Outlined />
+        <Disclosure summary=t!("account-renew") open=few>
+            <p class="quiet">{t!("account-renew-text")}</p>
+            <OneButton once=true action=actions.new_codes label=t!("account-renew-now") kind=Kind::Outlined />
         </Disclosure>
     };
     view! {
         <Card>
             <div class="left-of">
-                <p><strong>{(words().codes_left)(left, of)}</strong>" "<span class="quiet">{words().codes_made}<Day at=made />"."</span></p>
+                <p><strong>{t!("account-codes-left", count = left, total = of)}</strong>" "<span class="quiet">{embed(&t!("account-codes-created", time = SLOT), view! { <Day at=made /> })}</span></p>
                 <p class="dots" aria-hidden="true">{dots}</p>
                 {warning}
             </div>

@@ -4,19 +4,18 @@ use leptos::prelude::*;
 
 use super::Actions;
 use super::section::Section;
+use crate::i18n::SLOT;
 use crate::pages::parts::{
-    ButtonLink, Card, Day, Disclosure, Door, FactorCardState, Kind, OneButton, PostForm, Submit, TextField, When,
+    ButtonLink, Card, Day, Disclosure, Door, FactorCardState, Kind, OneButton, PostForm, Submit, TextField, When, embed,
 };
-use crate::words::account::words;
-use crate::words::labels::FactorLabel;
-use crate::words::recovery;
+use crate::web::factor::FactorLabel;
 use postern_core::model::Timestamp;
 
 #[derive(Clone, Debug)]
 pub struct FactorView {
     /// Sent in the field `factor`.
     pub id: String,
-    pub label: &'static FactorLabel,
+    pub label: FactorLabel,
     pub name: String,
     pub added: Timestamp,
     pub last_used: Option<Timestamp>,
@@ -30,9 +29,9 @@ pub struct FactorView {
 }
 
 /// A factor that can be added.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct AddLink {
-    pub label: &'static FactorLabel,
+    pub label: FactorLabel,
     /// The page that adds it.
     pub path: &'static str,
     /// Whether to start with this factor.
@@ -53,7 +52,7 @@ pub(super) fn factors(
     actions: Actions,
     now: Timestamp,
 ) -> AnyView {
-    let text = if factors.is_empty() { words().no_factors } else { words().factors_text };
+    let text = if factors.is_empty() { t!("account-no-factors") } else { t!("account-factors-text") };
     let first = factors.is_empty();
     let list = (!factors.is_empty()).then(|| {
         let rows = factors
@@ -70,7 +69,7 @@ pub(super) fn factors(
         }
     });
     view! {
-        <Section id="factors" title=words().factors text=text>
+        <Section id="factors" title=t!("account-factors") text=text>
             {list}
             {more(add, first)}
         </Section>
@@ -81,35 +80,35 @@ pub(super) fn factors(
 fn row(factor: FactorView, bad_name: Option<String>, actions: Actions, now: Timestamp) -> AnyView {
     let FactorView { id, label, name, added, last_used, fingerprint, needs_approval, is_used_here, remove } = factor;
     let approval = fingerprint.filter(|_| needs_approval).map(|fingerprint| {
-        let words = recovery::words();
         view! {
-            <p>{words.needs_approval}</p>
+            <p>{t!("recovery-needs-approval")}</p>
             {fingerprint_line(fingerprint.clone())}
-            {is_used_here.then(|| view! { <p class="small"><strong>{words.used_here}</strong></p> })}
+            {is_used_here.then(|| view! { <p class="small"><strong>{t!("recovery-used-here")}</strong></p> })}
             <OneButton
                 once=true
                 action=actions.approve_key
-                label=words.approve
-                described=format!("{}: {name}", words.approve)
+                label=t!("recovery-approve")
+                described=format!("{}: {name}", t!("recovery-approve"))
                 kind=Kind::Outlined
                 hidden=vec![("fingerprint", fingerprint)]
             />
         }
     });
     let used = match last_used {
-        Some(at) => view! { {words().used}<When at=at now=now /> }.into_any(),
-        None => words().not_used.into_any(),
+        Some(at) => embed(&t!("account-used", time = SLOT), view! { <When at=at now=now /> }),
+        None => t!("account-not-used").into_any(),
     };
     let kind = (name != label.name).then(|| view! { {label.name}", " });
     let refused = bad_name.is_some();
     let typed = bad_name.unwrap_or_else(|| name.clone());
-    let (change_label, remove_label) = ((words().save_name_of)(&name), (words().remove_of)(&name));
+    let (change_label, remove_label) =
+        (t!("account-save-name-label", name = &name), t!("account-remove-label", name = &name));
     let change = view! {
-        <Disclosure summary=words().change open=refused>
+        <Disclosure summary=t!("account-change") open=refused>
             <PostForm once=true action=actions.rename>
                 <input type="hidden" name="factor" value=id.clone() />
                 <TextField
-                    label=words().new_name
+                    label=t!("account-new-name")
                     name="name"
                     id=format!("name-{id}")
                     value=typed
@@ -118,12 +117,12 @@ fn row(factor: FactorView, bad_name: Option<String>, actions: Actions, now: Time
                     refused=refused
                     autofocus=refused
                 >
-                    <Submit label=words().save_name kind=Kind::Outlined described=change_label />
+                    <Submit label=t!("account-save-name") kind=Kind::Outlined described=change_label />
                 </TextField>
             </PostForm>
             <p>
                 <ButtonLink
-                    label=words().remove
+                    label=t!("account-remove")
                     href=remove
                     kind=Kind::Danger
                     described=remove_label
@@ -136,7 +135,7 @@ fn row(factor: FactorView, bad_name: Option<String>, actions: Actions, now: Time
             <Door state=last_used.map_or(FactorCardState::Closed, FactorCardState::Passed) />
             <div class="row-words">
                 <h3>{name}</h3>
-                <p class="quiet small">{kind}{words().added}<Day at=added />", "{used}</p>
+                <p class="quiet small">{kind}{embed(&t!("account-added", time = SLOT), view! { <Day at=added /> })}", "{used}</p>
                 {approval}
                 {change}
             </div>
@@ -146,20 +145,20 @@ fn row(factor: FactorView, bad_name: Option<String>, actions: Actions, now: Time
 }
 
 fn fingerprint_line(fingerprint: String) -> impl IntoView {
-    view! { <p class="small">{recovery::words().fingerprint}" "<code>{fingerprint}</code></p> }
+    view! { <p class="small">{t!("recovery-fingerprint")}" "<code>{fingerprint}</code></p> }
 }
 
 /// Renders the suspended factors for review, if there are any.
 pub(super) fn suspended(factors: Vec<FactorView>, actions: Actions, now: Timestamp) -> Option<AnyView> {
     let row = move |FactorView { id, label, name, added, fingerprint, remove, .. }| {
-        let keep = recovery::words().keep;
-        let (keep_label, remove_label) = (format!("{keep}: {name}"), (words().remove_of)(&name));
+        let keep = t!("recovery-keep");
+        let (keep_label, remove_label) = (format!("{keep}: {name}"), t!("account-remove-label", name = &name));
         view! {
             <li class="row">
                 <Door state=FactorCardState::Closed />
                 <div class="row-words">
                     <h3>{name}</h3>
-                    <p class="quiet small">{label.name}", "{words().added}<When at=added now=now /></p>
+                    <p class="quiet small">{label.name}", "{embed(&t!("account-added", time = SLOT), view! { <When at=added now=now /> })}</p>
                     {fingerprint.map(fingerprint_line)}
                     <div class="actions">
                         <OneButton
@@ -170,7 +169,7 @@ pub(super) fn suspended(factors: Vec<FactorView>, actions: Actions, now: Timesta
                             kind=Kind::Outlined
                             hidden=vec![("factor", id)]
                         />
-                        <ButtonLink label=words().remove href=remove kind=Kind::Danger described=remove_label />
+                        <ButtonLink label=t!("account-remove") href=remove kind=Kind::Danger described=remove_label />
                     </div>
                 </div>
             </li>
@@ -178,7 +177,7 @@ pub(super) fn suspended(factors: Vec<FactorView>, actions: Actions, now: Timesta
     };
     (!factors.is_empty()).then(|| {
         view! {
-            <Section id="suspended" title=recovery::words().review_title text=recovery::words().review_text>
+            <Section id="suspended" title=t!("recovery-review-title") text=t!("recovery-review-text")>
                 <Card class="rows">
                     <ul>{factors.into_iter().map(row).collect_view()}</ul>
                 </Card>
@@ -198,7 +197,7 @@ fn more(add: Vec<AddLink>, first: bool) -> AnyView {
                         <Door state=FactorCardState::Closed />
                         <span class="way-words">
                             <span class="way-name">{label.name}</span>
-                            <span class="way-small">{label.promise}</span>
+                            <span class="way-small">{label.summary}</span>
                         </span>
                     </a>
                 </li>
@@ -209,7 +208,7 @@ fn more(add: Vec<AddLink>, first: bool) -> AnyView {
         .then(|| {
             view! {
                 <div class="ways">
-                    <h3>{if first { words().add_first } else { words().add }}</h3>
+                    <h3>{if first { t!("account-add-first") } else { t!("account-add") }}</h3>
                     <ul>{items}</ul>
                 </div>
             }

@@ -4,22 +4,20 @@ use leptos::prelude::*;
 
 use super::Actions;
 use super::factors::AddLink;
-use crate::pages::parts::{Address, ButtonLink, Card, Day, Fact, Facts, OneButton};
-use crate::words::account::words;
-use crate::words::level::describe;
+use crate::pages::parts::{Address, ButtonLink, Card, Day, Fact, Facts, OneButton, level_text};
 use postern_core::model::Timestamp;
 
 pub(super) fn head(address: String, level: u8, made: Timestamp) -> AnyView {
     view! {
         <Card>
             <Facts>
-                <Fact name=words().address><strong><Address address=address /></strong></Fact>
-                <Fact name=words().level>
-                    {describe(level)}
+                <Fact name=t!("account-address")><strong><Address address=address /></strong></Fact>
+                <Fact name=t!("account-level")>
+                    {level_text(level)}
                     " "
-                    <span class="quiet">{(words().level_meaning)(level)}</span>
+                    <span class="quiet">{match level { 0 | 1 => t!("account-level-1"), 2 => t!("account-level-2"), _ => t!("account-level-3") }}</span>
                 </Fact>
-                <Fact name=words().created>
+                <Fact name=t!("account-created")>
                     <Day at=made />
                 </Fact>
             </Facts>
@@ -32,14 +30,14 @@ pub(super) fn head(address: String, level: u8, made: Timestamp) -> AnyView {
 pub(super) fn offer(no_factor: bool, has_codes: bool, add: &[AddLink], actions: Actions) -> Option<AnyView> {
     let (offer, button) = if no_factor {
         let suggested = add.iter().find(|link| link.is_suggested);
-        let go =
-            suggested.map(|link| view! { <p><ButtonLink label=link.label.set_up href=link.path /></p> }.into_any());
-        (&words().offer_factor, go)
+        let go = suggested
+            .map(|link| view! { <p><ButtonLink label=link.label.set_up.clone() href=link.path /></p> }.into_any());
+        (message!("account-offer-factor"), go)
     } else if has_codes {
         return None;
     } else {
-        let go = view! { <OneButton once=true action=actions.new_codes label=words().get_codes /> }.into_any();
-        (&words().offer_codes, Some(go))
+        let go = view! { <OneButton once=true action=actions.new_codes label=t!("account-get-codes") /> }.into_any();
+        (message!("account-offer-codes"), Some(go))
     };
     let card = view! {
         <Card class="offer">

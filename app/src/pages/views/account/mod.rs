@@ -15,8 +15,6 @@ use leptos::prelude::*;
 
 use crate::factors::webauthn::PasskeyDetails;
 use crate::pages::parts::{ButtonLink, Heading, Kind, Note, NoteView, PASSKEYS_SCRIPT, Passkeys};
-use crate::words::account::words;
-use crate::words::gate;
 use postern_core::model::Timestamp;
 
 pub use activity::EventView;
@@ -110,7 +108,7 @@ pub fn account(page: AccountView) -> impl IntoView {
         passkeys,
     } = page;
     let application = application.map(|ApplicationLink { host, path }| {
-        view! { <p><ButtonLink label=(gate::words().open)(&host) href=path kind=Kind::Outlined /></p> }
+        view! { <p><ButtonLink label=t!("gate-open", host = &host) href=path kind=Kind::Outlined /></p> }
     });
     let offer = head::offer(factors.is_empty(), codes.is_some(), &add, actions).filter(|_| suspended.is_empty());
     let has_factor = !factors.is_empty();
@@ -118,7 +116,7 @@ pub fn account(page: AccountView) -> impl IntoView {
         <div class="beside account">
             {section::contents(!trusted.is_empty(), app_passwords.is_some())}
             <main id="page" tabindex="-1">
-                <Heading title=words().heading />
+                <Heading title=t!("account-heading") />
                 {note.map(|note| view! { <Note note=note /> })}
                 {application}
                 {head::head(address, level, made)}

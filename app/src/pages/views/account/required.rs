@@ -5,8 +5,6 @@ use leptos::prelude::*;
 use crate::pages::parts::{
     ButtonLink, CardView, FactorCard, FactorCardState, Heading, Plain, SessionFoot, SessionView,
 };
-use crate::words::account::words;
-use crate::words::recovery;
 
 #[derive(Clone, Debug)]
 pub struct RequiredView {
@@ -19,14 +17,14 @@ pub struct RequiredView {
 
 pub fn required(page: RequiredView) -> impl IntoView {
     let RequiredView { cards, is_recovery, session } = page;
-    let lede = if is_recovery { recovery::words().enrol_lede } else { words().required_lede };
-    let next = cards.iter().find(|card| card.state == FactorCardState::Next).copied();
+    let lede = if is_recovery { t!("recovery-enrol-intro") } else { t!("account-required-intro") };
+    let next = cards.iter().find(|card| card.state == FactorCardState::Next).cloned();
     let cards = cards.into_iter().map(|card| view! { <FactorCard card=card /> }).collect_view();
     view! {
         <Plain class="overview">
-            <Heading title=words().required_heading lede=lede />
+            <Heading title=t!("account-required-heading") lede=lede />
             <ol class="doors three">{cards}</ol>
-            {next.map(|card| view! { <p class="next-step"><ButtonLink label=card.label.go_on href=card.path /></p> })}
+            {next.map(|card| view! { <p class="next-step"><ButtonLink label=card.label.continue_to href=card.path /></p> })}
             <SessionFoot session=session start_over=None />
         </Plain>
     }

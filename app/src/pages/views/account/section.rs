@@ -2,14 +2,11 @@
 
 use leptos::prelude::*;
 
-use crate::words::account::words;
-use crate::words::app_password;
-
 /// `id` is one of those in the table of contents.
 #[component]
 pub fn Section(
     id: &'static str,
-    title: &'static str,
+    #[prop(into)] title: String,
     #[prop(optional, into)] text: Option<String>,
     children: Children,
 ) -> impl IntoView {
@@ -29,22 +26,21 @@ pub fn Section(
 /// Renders the table of contents, which takes the place of the rail. Not every account has the two sections that can be
 /// left out.
 pub fn contents(has_trusted: bool, has_app_passwords: bool) -> AnyView {
-    let words = words();
     let items = [
-        Some(("factors", words.factors)),
-        Some(("codes", words.codes)),
-        Some(("sessions", words.sessions)),
-        has_trusted.then_some(("trusted", words.trusted)),
-        has_app_passwords.then(|| ("app-passwords", app_password::words().section)),
-        Some(("activity", words.activity)),
-        Some(("data", words.data)),
+        Some(("factors", t!("account-factors"))),
+        Some(("codes", t!("account-codes"))),
+        Some(("sessions", t!("account-sessions"))),
+        has_trusted.then_some(("trusted", t!("account-trusted"))),
+        has_app_passwords.then(|| ("app-passwords", t!("app-password-section"))),
+        Some(("activity", t!("account-activity"))),
+        Some(("data", t!("account-data"))),
     ]
     .into_iter()
     .flatten()
     .map(|(id, title)| view! { <li><a href=format!("#{id}")>{title}</a></li> })
     .collect_view();
     view! {
-        <nav class="contents" aria-label=words.contents>
+        <nav class="contents" aria-label=t!("account-contents")>
             <ul>{items}</ul>
         </nav>
     }

@@ -4,8 +4,8 @@ use leptos::prelude::*;
 
 use super::Actions;
 use super::section::Section;
-use crate::pages::parts::{ButtonLink, Card, Kind, OneButton, When};
-use crate::words::account::words;
+use crate::i18n::SLOT;
+use crate::pages::parts::{ButtonLink, Card, Kind, OneButton, When, embed};
 use postern_core::model::Timestamp;
 
 #[derive(Clone, Debug)]
@@ -25,11 +25,11 @@ pub(super) fn sessions(sessions: Vec<SessionRow>, actions: Actions, now: Timesta
     let others = sessions.iter().any(|session| !session.this);
     let rows = sessions.into_iter().map(|session| row(session, actions, now)).collect_view();
     view! {
-        <Section id="sessions" title=words().sessions text=words().sessions_text>
+        <Section id="sessions" title=t!("account-sessions") text=t!("account-sessions-text")>
             <Card class="rows">
                 <ul>{rows}</ul>
             </Card>
-            {others.then(|| view! { <p><ButtonLink label=words().end_others href=actions.end_others kind=Kind::Outlined /></p> })}
+            {others.then(|| view! { <p><ButtonLink label=t!("account-end-others") href=actions.end_others kind=Kind::Outlined /></p> })}
         </Section>
     }
     .into_any()
@@ -38,15 +38,15 @@ pub(super) fn sessions(sessions: Vec<SessionRow>, actions: Actions, now: Timesta
 fn row(session: SessionRow, actions: Actions, now: Timestamp) -> AnyView {
     let SessionRow { id, browser, network, begun, seen, this } = session;
     let end = if this {
-        view! { <p class="badge">{words().this_session}</p> }.into_any()
+        view! { <p class="badge">{t!("account-this-session")}</p> }.into_any()
     } else {
         view! {
             <OneButton
                 action=actions.end_session
-                label=words().end
+                label=t!("account-end")
                 kind=Kind::Quiet
                 hidden=vec![("session", id)]
-                described=(words().end_of)(&browser, &network)
+                described=t!("account-end-label", browser = &browser, network = &network)
             />
         }
         .into_any()
@@ -56,8 +56,7 @@ fn row(session: SessionRow, actions: Actions, now: Timestamp) -> AnyView {
             <div class="row-words">
                 <h3>{browser}</h3>
                 <p class="quiet small">
-                    {(words().from)(&network)}", "{words().begun}<When at=begun now=now />", "{words().seen}
-                    <When at=seen now=now />
+                    {t!("account-from", network = &network)}", "{embed(&t!("account-started", time = SLOT), view! { <When at=begun now=now /> })}", "{embed(&t!("account-last-active", time = SLOT), view! { <When at=seen now=now /> })}
                 </p>
             </div>
             {end}

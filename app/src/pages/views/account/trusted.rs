@@ -4,8 +4,8 @@ use leptos::prelude::*;
 
 use super::Actions;
 use super::section::Section;
-use crate::pages::parts::{Card, Day, Kind, OneButton, When};
-use crate::words::account::words;
+use crate::i18n::SLOT;
+use crate::pages::parts::{Card, Day, Kind, OneButton, When, embed};
 use postern_core::model::Timestamp;
 
 #[derive(Clone, Debug)]
@@ -21,11 +21,11 @@ pub struct TrustedRow {
 /// Renders nothing if there are none.
 pub(super) fn trusted(rows: Vec<TrustedRow>, actions: Actions, now: Timestamp) -> Option<AnyView> {
     let all = (rows.len() > 1).then(|| {
-        view! { <OneButton action=actions.distrust label=words().distrust_all kind=Kind::Outlined /> }
+        view! { <OneButton action=actions.distrust label=t!("account-revoke-trust-all") kind=Kind::Outlined /> }
     });
     let rows = (!rows.is_empty()).then(|| rows.into_iter().map(|browser| row(browser, actions, now)).collect_view())?;
     let section = view! {
-        <Section id="trusted" title=words().trusted text=words().trusted_text>
+        <Section id="trusted" title=t!("account-trusted") text=t!("account-trusted-text")>
             <Card class="rows">
                 <ul>{rows}</ul>
             </Card>
@@ -42,15 +42,15 @@ fn row(row: TrustedRow, actions: Actions, now: Timestamp) -> AnyView {
             <div class="row-words">
                 <h3>{browser.clone()}</h3>
                 <p class="quiet small">
-                    {words().seen}<When at=last_used now=now />", "{words().trusted_until}<Day at=ends />
+                    {embed(&t!("account-last-active", time = SLOT), view! { <When at=last_used now=now /> })}", "{embed(&t!("account-trusted-until", time = SLOT), view! { <Day at=ends /> })}
                 </p>
             </div>
             <OneButton
                 action=actions.distrust
-                label=words().distrust
+                label=t!("account-revoke-trust")
                 kind=Kind::Quiet
                 hidden=vec![("browser", id)]
-                described=(words().distrust_of)(&browser)
+                described=t!("account-revoke-trust-label", browser = &browser)
             />
         </li>
     }

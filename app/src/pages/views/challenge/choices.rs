@@ -2,14 +2,14 @@
 
 use leptos::prelude::*;
 
+use crate::i18n::support_contact;
 use crate::pages::parts::{Disclosure, Door, FactorCardState};
-use crate::words::challenge::words;
-use crate::words::labels::FactorLabel;
+use crate::web::factor::FactorLabel;
 
 /// A factor that may be asked for.
 #[derive(Clone, Debug)]
 pub struct ChoiceView {
-    pub label: &'static FactorLabel,
+    pub label: FactorLabel,
     /// The name that the owner gave the factor, if there is only one of this kind and the name differs from the kind's.
     pub name: Option<String>,
     /// The URL of the same page that asks for this factor.
@@ -25,15 +25,15 @@ pub(super) fn others(choices: Vec<ChoiceView>, is_second: bool, support: Option<
         let items = choices.into_iter().map(choice).collect_view();
         view! {
             <section class="ways" aria-labelledby="ways">
-                <h2 id="ways">{words().others}</h2>
+                <h2 id="ways">{t!("challenge-others")}</h2>
                 <ul>{items}</ul>
             </section>
         }
     });
     let stuck = is_second.then(|| {
         view! {
-            <Disclosure summary=words().stuck>
-                <p class="quiet">{(words().stuck_text)(support.as_deref())}</p>
+            <Disclosure summary=t!("challenge-no-factor")>
+                <p class="quiet">{t!("challenge-no-factor-text", contact = support_contact(support.as_deref()))}</p>
             </Disclosure>
         }
     });
@@ -46,8 +46,7 @@ pub(super) fn others(choices: Vec<ChoiceView>, is_second: bool, support: Option<
 
 fn choice(choice: ChoiceView) -> impl IntoView {
     let ChoiceView { label, name, href, is_locked } = choice;
-    let small =
-        if is_locked { words().locked_label.to_owned() } else { name.unwrap_or_else(|| label.takes.to_owned()) };
+    let small = if is_locked { t!("challenge-locked-label") } else { name.unwrap_or(label.requirement) };
     let inside = view! {
         <Door state=FactorCardState::Closed />
         <span class="way-words">

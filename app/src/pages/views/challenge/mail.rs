@@ -4,8 +4,6 @@ use leptos::prelude::*;
 
 use crate::pages::parts::{Card, Note, NoteView, OneButton};
 use crate::pages::views::email_code_cards::{Sent, SentActions, SentCard};
-use crate::words::challenge::words;
-use crate::words::email_code;
 
 #[derive(Clone, Debug)]
 pub struct MailChallenge {
@@ -29,13 +27,13 @@ pub(super) fn mail(challenge: MailChallenge) -> AnyView {
         MailStage::Ask { address, note } => view! {
             {note.map(|note| view! { <Note note=note /> })}
             <Card>
-                <p>{(words().email_goes_to)(&address)}</p>
-                <OneButton once=true action=send label=words().email_send />
+                <p>{t!("challenge-email-goes-to", address = &address)}</p>
+                <OneButton once=true action=send label=t!("challenge-email-send") />
             </Card>
         }
         .into_any(),
         MailStage::Sent(sent) => {
-            let to = email_code::words().sent_to.join(&sent.address);
+            let to = t!("email-code-sent-to", address = &sent.address);
             view! {
                 {sent.note.clone().map(|note| view! { <Note note=note /> })}
                 <p class="quiet">{to}</p>

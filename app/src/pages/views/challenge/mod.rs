@@ -5,10 +5,9 @@ mod mail;
 
 use leptos::prelude::*;
 
+use crate::i18n::{Message, support_contact};
 use crate::pages::parts::{Card, Note, NoteView};
-use crate::web::factor::ChallengeForm;
-use crate::words::challenge::words;
-use crate::words::labels::FactorLabel;
+use crate::web::factor::{ChallengeForm, FactorLabel};
 
 pub use choices::ChoiceView;
 pub use mail::{MailChallenge, MailStage};
@@ -27,7 +26,7 @@ pub struct ChallengeView {
 /// The requested factor.
 pub enum Current {
     Factor {
-        label: &'static FactorLabel,
+        label: FactorLabel,
         /// The name that the owner gave the factor, if it differs from the kind's.
         name: Option<String>,
         form: ChallengeForm,
@@ -48,10 +47,11 @@ pub fn challenge(page: ChallengeView) -> AnyView {
         Current::Factor { label, name, form } => factor(label, name, form),
         Current::Locked => {
             let has_alternatives = others.iter().any(|choice| !choice.is_locked);
-            view! { <Note note=NoteView::refused((words().locked)(has_alternatives)) /> }.into_any()
+            let text = if has_alternatives { t!("challenge-locked", "text") } else { t!("challenge-locked", "only-factor") };
+view! { <Note note=NoteView::refused(Message::new(t!("challenge-locked"), text)) /> }.into_any()
         }
         Current::Unsupported => {
-            view! { <Note note=NoteView::refused((words().unsupported)(support.as_deref())) /> }.into_any()
+            view! { <Note note=NoteView::refused(Message::new(t!("challenge-unsupported"), t!("challenge-unsupported", "text", contact = support_contact(support.as_deref())))) /> }.into_any()
         }
         Current::Mail(mail) => mail::mail(mail),
     };
@@ -62,7 +62,7 @@ pub fn challenge(page: ChallengeView) -> AnyView {
     .into_any()
 }
 
-fn factor(label: &'static FactorLabel, name: Option<String>, form: ChallengeForm) -> AnyView {
+fn factor(label: FactorLabel, name: Option<String>, form: ChallengeForm) -> AnyView {
     let ChallengeForm { above, form } = form;
     let name = name.map(|name| view! { <span class="quiet">{name}</span> });
     view! {

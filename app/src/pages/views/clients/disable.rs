@@ -2,12 +2,12 @@
 
 use leptos::prelude::*;
 
+use super::keys::abbreviate;
+use crate::i18n::SLOT;
 use crate::pages::parts::{
-    ButtonLink, Card, Heading, Kind, Note, NoteView, OneButton, Plain, PostForm, Submit, TextField,
+    ButtonLink, Card, Heading, Kind, Note, NoteView, OneButton, Plain, PostForm, Submit, TextField, embed,
 };
 use crate::pages::views::email_code_cards::{Sent, SentActions, SentCard};
-use crate::words::clients::words;
-use crate::words::email_code;
 
 #[derive(Clone, Debug)]
 pub struct DisableView {
@@ -40,39 +40,39 @@ pub enum Stage {
 
 pub fn disable(page: DisableView) -> impl IntoView {
     let DisableView { id, key, note, stage, rotate, back } = page;
-    let [instead, instead_link] = words().disable_instead;
+    let link = view! { <a href=rotate>{t!("clients-disable-instead", "link")}</a> };
     let hidden = vec![("client", id)];
     let content = match stage {
         Stage::Confirm { action } => view! {
-            <Heading title=(words().disable_heading)(&key) />
+            <Heading title=t!("clients-disable-heading", key = abbreviate(&key)) />
             {note.map(|note| view! { <Note note=note /> })}
             <Card>
-                <p>{words().disable_what}</p>
-                <p class="quiet">{instead}<a href=rotate>{instead_link}</a>"."</p>
+                <p>{t!("clients-disable-what")}</p>
+                <p class="quiet">{embed(&t!("clients-disable-instead", link = SLOT), link)}</p>
                 <p class="key one-piece"><code>{key}</code></p>
                 <div class="actions">
-                    <OneButton once=true action=action label=words().disable_now kind=Kind::Danger hidden=hidden />
-                    <ButtonLink label=words().back href=back kind=Kind::Quiet />
+                    <OneButton once=true action=action label=t!("clients-disable-now") kind=Kind::Danger hidden=hidden />
+                    <ButtonLink label=t!("clients-back") href=back kind=Kind::Quiet />
                 </div>
             </Card>
         }
         .into_any(),
         Stage::Prove { address, send } => view! {
-            <Heading title=words().again_heading lede=words().again_lede.join(&address) />
+            <Heading title=t!("clients-again-heading") lede=t!("clients-again-intro", address = &address) />
             {note.map(|note| view! { <Note note=note /> })}
             <div class="actions">
-                <OneButton once=true action=send label=words().send hidden=hidden />
-                <ButtonLink label=words().back href=back kind=Kind::Quiet />
+                <OneButton once=true action=send label=t!("clients-send") hidden=hidden />
+                <ButtonLink label=t!("clients-back") href=back kind=Kind::Quiet />
             </div>
         }
         .into_any(),
         Stage::Sent { sent, actions } => {
             let note = sent.note.clone().or(note);
             view! {
-                <Heading title=email_code::words().sent_heading lede=email_code::words().sent_to.join(&sent.address) />
+                <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
                 {note.map(|note| view! { <Note note=note /> })}
                 <SentCard sent=sent actions=actions />
-                <p class="way-out"><a href=back>{words().back}</a></p>
+                <p class="way-out"><a href=back>{t!("clients-back")}</a></p>
             }
             .into_any()
         }
@@ -96,15 +96,15 @@ pub fn by_secret(page: BySecretView) -> impl IntoView {
     let BySecretView { action, key, refused, note, back } = page;
     view! {
         <Plain class="clients act">
-            <Heading title=words().by_secret_heading lede=words().by_secret_lede />
+            <Heading title=t!("clients-by-secret-heading") lede=t!("clients-by-secret-intro") />
             {note.map(|note| view! { <Note note=note /> })}
             <Card>
-                <p>{words().disable_what}</p>
+                <p>{t!("clients-disable-what")}</p>
                 <PostForm once=true action=action class="stack">
-                    {pair(("key", "secret"), (words().key, words().secret), key, refused)}
+                    {pair(("key", "secret"), (t!("clients-key"), t!("clients-secret")), key, refused)}
                     <div class="actions">
-                        <Submit label=words().disable_now kind=Kind::Danger />
-                        <ButtonLink label=words().back href=back kind=Kind::Quiet />
+                        <Submit label=t!("clients-disable-now") kind=Kind::Danger />
+                        <ButtonLink label=t!("clients-back") href=back kind=Kind::Quiet />
                     </div>
                 </PostForm>
             </Card>
@@ -115,7 +115,7 @@ pub fn by_secret(page: BySecretView) -> impl IntoView {
 /// Renders the fields for a key and its secret. The parameters are their names, then their labels.
 pub(super) fn pair(
     (key_name, secret_name): (&'static str, &'static str),
-    (key_label, secret_label): (&'static str, &'static str),
+    (key_label, secret_label): (String, String),
     key: String,
     refused: bool,
 ) -> AnyView {
@@ -126,7 +126,7 @@ pub(super) fn pair(
             name=secret_name
             kind="password"
             autocomplete="off"
-            hint=words().secret_hint
+            hint=t!("clients-secret-hint")
             refused=refused
             mono=true
         />

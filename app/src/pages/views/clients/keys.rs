@@ -2,8 +2,8 @@
 
 use leptos::prelude::*;
 
-use crate::pages::parts::{ButtonLink, Card, Disclosure, Kind, OneButton, When};
-use crate::words::clients::{short, words};
+use crate::i18n::SLOT;
+use crate::pages::parts::{ButtonLink, Card, Disclosure, Kind, OneButton, When, embed};
 use postern_core::model::Timestamp;
 
 #[derive(Clone, Debug)]
@@ -38,13 +38,13 @@ pub enum KeyState {
 }
 
 impl KeyState {
-    fn name(self) -> &'static str {
+    fn name(self) -> String {
         match self {
-            Self::Active => words().active,
-            Self::Unsaved => words().unsaved,
-            Self::Rotating => words().rotating,
-            Self::Rotated => words().rotated,
-            Self::Disabled(_) => words().disabled,
+            Self::Active => t!("clients-active"),
+            Self::Unsaved => t!("clients-unsaved"),
+            Self::Rotating => t!("clients-rotating"),
+            Self::Rotated => t!("clients-rotated"),
+            Self::Disabled(_) => t!("clients-disabled"),
         }
     }
 
@@ -56,7 +56,7 @@ impl KeyState {
 /// `activate` takes the field `key`, and `options` the fields `client` and `status`.
 pub(super) fn keys(rows: Vec<KeyRow>, [activate, options]: [&'static str; 2], now: Timestamp) -> AnyView {
     if rows.is_empty() {
-        return view! { <p class="quiet">{words().no_keys}</p> }.into_any();
+        return view! { <p class="quiet">{t!("clients-no-keys")}</p> }.into_any();
     }
     let rows = rows.into_iter().map(|one| row(one, [activate, options], now)).collect_view();
     view! {
@@ -69,28 +69,34 @@ pub(super) fn keys(rows: Vec<KeyRow>, [activate, options]: [&'static str; 2], no
 
 fn row(row: KeyRow, [activate, options]: [&'static str; 2], now: Timestamp) -> AnyView {
     let KeyRow { id, refuses_with_401, key, state, asked, activated, last_used, apps, keys, failures, .. } = row;
-    let waiting = (row.waiting > 0).then(|| view! { <p class="small">{(words().waiting)(row.waiting)}</p> });
+    let waiting =
+        (row.waiting > 0).then(|| view! { <p class="small">{t!("clients-waiting", count = row.waiting)}</p> });
     let disable = row.disable;
     let badge = if state.is_active() { "badge" } else { "badge off" };
-    let activated = activated.map(|at| view! { ", "{words().activated}<When at=at now=now /> });
+    let activated = activated
+        .map(|at| view! { ", "{embed(&t!("clients-activated", time = SLOT), view! { <When at=at now=now /> })} });
     let used = match last_used {
-        Some(at) => view! { ", "{words().last_used}<When at=at now=now /> }.into_any(),
-        None => view! { ", "{words().not_used} }.into_any(),
+        Some(at) => {
+            view! { ", "{embed(&t!("clients-last-used", time = SLOT), view! { <When at=at now=now /> })} }.into_any()
+        }
+        None => view! { ", "{t!("clients-not-used")} }.into_any(),
     };
     let disabled = match state {
-        KeyState::Disabled(at) => Some(view! { ", "{words().disabled_at}<When at=at now=now /> }),
+        KeyState::Disabled(at) => {
+            Some(view! { ", "{embed(&t!("clients-disabled-at", time = SLOT), view! { <When at=at now=now /> })} })
+        }
         _ => None,
     };
     let can_be_disabled = !matches!(state, KeyState::Disabled(_) | KeyState::Rotated);
-    let summary = if can_be_disabled { words().whole_and_disable } else { words().whole };
-    let label = (words().disable_label)(&key);
+    let summary = if can_be_disabled { t!("clients-show-key-and-disable") } else { t!("clients-show-key") };
+    let label = t!("clients-disable-label", key = abbreviate(&key));
     let unsaved = (state == KeyState::Unsaved).then(|| {
         view! {
-            <p class="small">{words().unsaved_text}</p>
+            <p class="small">{t!("clients-unsaved-text")}</p>
             <OneButton
                 once=true
                 action=activate
-                label=words().new_secret
+                label=t!("clients-new-secret")
                 kind=Kind::Outlined
                 hidden=vec![("key", key.clone())]
             />
@@ -99,27 +105,27 @@ fn row(row: KeyRow, [activate, options]: [&'static str; 2], now: Timestamp) -> A
     let status = (state.is_active()).then(|| {
         let (now, other) = if refuses_with_401 { (401, 429) } else { (429, 401) };
         view! {
-            <p class="small">{(words().status_of_refusals)(now)}</p>
+            <p class="small">{t!("clients-status-of-refusals", status = now)}</p>
             <OneButton
                 action=options
-                label=(words().use_status)(other)
+                label=t!("clients-use-status", status = other)
                 kind=Kind::Outlined
                 hidden=vec![("client", id), ("status", other.to_string())]
             />
         }
     });
     let disable = can_be_disabled.then(move || {
-        view! { <p><ButtonLink label=words().disable href=disable kind=Kind::Danger described=label /></p> }
+        view! { <p><ButtonLink label=t!("clients-disable") href=disable kind=Kind::Danger described=label /></p> }
     });
     view! {
         <li class="row">
             <div class="row-words">
                 <div class="key-head">
-                    <h3><code>{short(&key)}</code></h3>
+                    <h3><code>{abbreviate(&key)}</code></h3>
                     <p class=badge>{state.name()}</p>
                 </div>
-                <p class="quiet small">{words().asked}<When at=asked now=now />{activated}{used}{disabled}</p>
-                <p class="quiet small">{(words().counts)(apps, keys, failures)}</p>
+                <p class="quiet small">{embed(&t!("clients-requested", time = SLOT), view! { <When at=asked now=now /> })}{activated}{used}{disabled}</p>
+                <p class="quiet small">{t!("clients-user-counts", apps = apps, keys = keys)}", "{t!("clients-failure-count", count = failures)}</p>
                 {waiting}
                 {unsaved}
                 <Disclosure summary=summary>
@@ -131,4 +137,9 @@ fn row(row: KeyRow, [activate, options]: [&'static str; 2], now: Timestamp) -> A
         </li>
     }
     .into_any()
+}
+
+/// Abbreviates an API key, as in `3f9a12c4…`.
+pub(super) fn abbreviate(key: &str) -> String {
+    format!("{}\u{2026}", key.get(..8).unwrap_or(key))
 }

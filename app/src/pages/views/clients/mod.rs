@@ -12,8 +12,6 @@ use super::email_code_cards::{self, AddressForm, AskCard, Sent, SentCard};
 use crate::pages::parts::{
     ButtonLink, Card, Heading, Kind, Note, NoteView, OneButton, Plain, PostForm, Submit, TextField,
 };
-use crate::words::clients::words;
-use crate::words::email_code;
 use postern_core::model::Timestamp;
 
 pub use disable::{BySecretView, DisableView, Stage as DisableStage, by_secret, disable};
@@ -105,16 +103,16 @@ fn first_note(stage: Option<NoteView>, note: Option<NoteView>) -> Option<AnyView
 
 fn ask(form: AddressForm, note: Option<NoteView>, actions: Actions) -> AnyView {
     view! {
-        <Heading title=words().title lede=words().verify_first />
+        <Heading title=t!("clients-title") lede=t!("clients-verify-first") />
         {first_note(form.note.clone(), note)}
-        <AskCard send=actions.code.send form=form hint=words().address_hint />
+        <AskCard send=actions.code.send form=form hint=t!("clients-address-hint") />
     }
     .into_any()
 }
 
 fn sent_code(sent: Sent, note: Option<NoteView>, actions: Actions) -> AnyView {
     view! {
-        <Heading title=email_code::words().sent_heading lede=email_code::words().sent_to.join(&sent.address) />
+        <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
         {first_note(sent.note.clone(), note)}
         <SentCard sent=sent actions=actions.code />
     }
@@ -123,11 +121,11 @@ fn sent_code(sent: Sent, note: Option<NoteView>, actions: Actions) -> AnyView {
 
 fn has_account(address: &str, note: Option<NoteView>, actions: Actions) -> AnyView {
     view! {
-        <Heading title=words().has_account_heading lede=(words().has_account)(address) />
+        <Heading title=t!("clients-has-account-heading") lede=t!("clients-has-account", address = address) />
         {first_note(None, note)}
         <div class="actions">
-            <OneButton action=actions.sign_in label=words().sign_in />
-            <OneButton action=actions.code.another label=words().another kind=Kind::Quiet />
+            <OneButton action=actions.sign_in label=t!("clients-sign-in") />
+            <OneButton action=actions.code.another label=t!("clients-another") kind=Kind::Quiet />
         </div>
     }
     .into_any()
@@ -143,39 +141,39 @@ fn own(view: OwnView, note: Option<NoteView>, actions: Actions) -> AnyView {
         (false, false) => (Kind::Outlined, Kind::Outlined),
     };
     let another = (!is_account).then(|| {
-        view! { <OneButton action=actions.code.another label=words().another kind=Kind::Quiet /> }
+        view! { <OneButton action=actions.code.another label=t!("clients-another") kind=Kind::Quiet /> }
     });
     view! {
-        <Heading title=words().title lede=words().lede.join(&address) />
+        <Heading title=t!("clients-title") lede=t!("clients-intro", address = &address) />
         {first_note(None, note)}
         <section class="section" aria-labelledby="keys-title">
-            <h2 id="keys-title">{words().keys}</h2>
+            <h2 id="keys-title">{t!("clients-keys")}</h2>
             {keys::keys(keys, [actions.activate, actions.options], now)}
         </section>
         <Card>
             <div class="key-step">
-                <h2>{words().ask}</h2>
-                <p class="quiet">{if by_gateway { words().ask_elsewhere } else { words().ask_text }}</p>
+                <h2>{t!("clients-ask")}</h2>
+                <p class="quiet">{if by_gateway { t!("clients-ask-elsewhere") } else { t!("clients-ask-text") }}</p>
                 <div class="actions">
-                    {(!by_gateway).then(|| view! { <OneButton once=true action=actions.ask label=words().ask_now kind=ask /> })}
+                    {(!by_gateway).then(|| view! { <OneButton once=true action=actions.ask label=t!("clients-ask-now") kind=ask /> })}
                     {another}
                 </div>
             </div>
             <div class="aside key-step">
-                <h2>{words().activate}</h2>
-                <p class="quiet">{words().activate_text}</p>
+                <h2>{t!("clients-activate")}</h2>
+                <p class="quiet">{t!("clients-activate-text")}</p>
                 <PostForm once=true action=actions.activate>
                     <TextField
-                        label=words().key_from_email
+                        label=t!("clients-key-from-email")
                         name="key"
                         value=typed
                         autocomplete="off"
-                        hint=words().key_hint
+                        hint=t!("clients-key-hint")
                         refused=refused
                         autofocus=next_is_key
                         mono=true
                     >
-                        <Submit label=words().activate_now kind=activate />
+                        <Submit label=t!("clients-activate-now") kind=activate />
                     </TextField>
                 </PostForm>
             </div>
@@ -189,12 +187,12 @@ fn with_secret(actions: Actions) -> AnyView {
     view! {
         <section class="section" aria-labelledby="by-secret-title">
             <div class="section-head">
-                <h2 id="by-secret-title">{words().by_secret}</h2>
-                <p class="quiet">{words().by_secret_text}</p>
+                <h2 id="by-secret-title">{t!("clients-by-secret")}</h2>
+                <p class="quiet">{t!("clients-by-secret-text")}</p>
             </div>
             <div class="actions">
-                <ButtonLink label=words().rotate href=actions.rotate kind=Kind::Outlined />
-                <ButtonLink label=words().disable_by_secret href=actions.by_secret kind=Kind::Danger />
+                <ButtonLink label=t!("clients-rotate") href=actions.rotate kind=Kind::Outlined />
+                <ButtonLink label=t!("clients-disable-by-secret") href=actions.by_secret kind=Kind::Danger />
             </div>
         </section>
     }

@@ -2,10 +2,9 @@
 #![warn(clippy::wildcard_enum_match_arm)]
 
 use crate::clients::ClientRefusal;
+use crate::i18n::{Message, Pause};
 use crate::pages::parts::NoteView;
-use crate::words::clients::words;
-use crate::words::refusals::{Wording, describe};
-use crate::words::{Message, Pause};
+use crate::web::refusals::{Wording, describe};
 use postern_core::model::{Refusal, Timestamp};
 
 /// The fields of the form that was refused.
@@ -21,32 +20,36 @@ pub enum Typed {
 
 impl Wording for Typed {
     fn missing(&self) -> Message {
-        if *self == Self::Key { words().no_key_typed.clone() } else { words().fields_missing.clone() }
+        if *self == Self::Key { message!("clients-no-key-typed") } else { message!("clients-fields-missing") }
     }
 }
 
 /// Returns the message for a refusal.
 pub fn refused(refusal: &ClientRefusal, typed: Typed, now: Timestamp) -> NoteView {
     match refusal {
-        ClientRefusal::NoClient if typed == Typed::Pairs => NoteView::refused(words().wrong_pairs.clone()),
-        ClientRefusal::NoClient => NoteView::refused(words().wrong_pair.clone()),
-        ClientRefusal::NoApiKey => NoteView::refused(words().no_such_key.clone()),
-        ClientRefusal::AlreadyActivated => NoteView::refused(words().already_activated.clone()),
-        ClientRefusal::SecretReplaced => NoteView::refused(words().secret_replaced.clone()),
-        ClientRefusal::NotTheGateway => NoteView::refused(words().not_issued_here.clone()),
-        ClientRefusal::TooManyApiKeys => NoteView::refused(words().too_many_keys.clone()),
-        ClientRefusal::RotatedElsewhere => NoteView::refused(words().rotated_elsewhere.clone()),
-        ClientRefusal::RotationUnfinished => NoteView::refused(words().rotation_unfinished.clone()),
-        ClientRefusal::AddressHasAccount => NoteView::wait(words().owned_by_account.clone()),
-        ClientRefusal::AddressNotProved => NoteView::wait(words().not_verified.clone()),
+        ClientRefusal::NoClient if typed == Typed::Pairs => NoteView::refused(message!("clients-wrong-pairs")),
+        ClientRefusal::NoClient => NoteView::refused(message!("clients-wrong-pair")),
+        ClientRefusal::NoApiKey => NoteView::refused(message!("clients-no-such-key")),
+        ClientRefusal::AlreadyActivated => NoteView::refused(message!("clients-already-activated")),
+        ClientRefusal::SecretReplaced => NoteView::refused(message!("clients-secret-replaced")),
+        ClientRefusal::NotTheGateway => NoteView::refused(message!("clients-not-issued-here")),
+        ClientRefusal::TooManyApiKeys => NoteView::refused(message!("clients-too-many-keys")),
+        ClientRefusal::RotatedElsewhere => NoteView::refused(message!("clients-rotated-elsewhere")),
+        ClientRefusal::RotationUnfinished => NoteView::refused(message!("clients-rotation-unfinished")),
+        ClientRefusal::AddressHasAccount => NoteView::wait(message!("clients-owned-by-account")),
+        ClientRefusal::AddressNotProved => NoteView::wait(message!("clients-not-verified")),
         ClientRefusal::TooManyRefusals { until } => NoteView::wait(Pause {
-            title: words().too_many_refusals_title,
-            text: words().too_many_refusals,
+            title: t!("clients-too-many-refusals-title"),
+            text: countdown!("clients-too-many-refusals"),
             secs: now.secs_until(*until),
         }),
         ClientRefusal::Shared(Refusal::SendTooSoon { until }) => {
             let secs = now.secs_until(*until);
-            NoteView::wait(Pause { title: words().sent_too_soon_title, text: words().sent_too_soon, secs })
+            NoteView::wait(Pause {
+                title: t!("clients-sent-too-soon-title"),
+                text: countdown!("clients-sent-too-soon"),
+                secs,
+            })
         }
         ClientRefusal::Shared(refusal) => describe(refusal, now, &typed),
     }

@@ -4,7 +4,6 @@ use leptos::prelude::*;
 
 use super::disable::pair;
 use crate::pages::parts::{ButtonLink, Card, Fact, Facts, Heading, Kind, Note, NoteView, Plain, PostForm, Submit};
-use crate::words::clients::words;
 
 #[derive(Clone, Debug)]
 pub struct RotateView {
@@ -23,22 +22,22 @@ pub fn rotate(page: RotateView) -> impl IntoView {
     let RotateView { action, old_key, new_key, refused, note, back } = page;
     view! {
         <Plain class="clients act">
-            <Heading title=words().rotate_title lede=words().rotate_lede />
+            <Heading title=t!("clients-rotate-title") lede=t!("clients-rotate-intro") />
             {note.map(|note| view! { <Note note=note /> })}
             <Card>
-                <p>{words().rotate_first}</p>
+                <p>{t!("clients-rotate-first")}</p>
                 <PostForm once=true action=action class="stack">
                     <fieldset class="pair">
-                        <legend>{words().rotate_old}</legend>
-                        {pair(("old_key", "old_secret"), (words().old_key, words().old_secret), old_key, refused)}
+                        <legend>{t!("clients-rotate-old")}</legend>
+                        {pair(("old_key", "old_secret"), (t!("clients-old-key"), t!("clients-old-secret")), old_key, refused)}
                     </fieldset>
                     <fieldset class="pair">
-                        <legend>{words().rotate_new}</legend>
-                        {pair(("new_key", "new_secret"), (words().new_key, words().new_secret_field), new_key, refused)}
+                        <legend>{t!("clients-rotate-new")}</legend>
+                        {pair(("new_key", "new_secret"), (t!("clients-new-key"), t!("clients-new-secret-field")), new_key, refused)}
                     </fieldset>
                     <div class="actions">
-                        <Submit label=words().rotate_now />
-                        <ButtonLink label=words().back href=back kind=Kind::Quiet />
+                        <Submit label=t!("clients-rotate-now") />
+                        <ButtonLink label=t!("clients-back") href=back kind=Kind::Quiet />
                     </div>
                 </PostForm>
             </Card>
@@ -60,11 +59,11 @@ pub struct RotatedView {
 pub fn rotated(page: RotatedView) -> impl IntoView {
     let RotatedView { apps, keys, again, back } = page;
     let is_done = apps.1 + keys.1 == 0;
-    let heading = if is_done { words().rotated_heading } else { words().partly_heading };
+    let heading = if is_done { t!("clients-rotated-heading") } else { t!("clients-partly-heading") };
     let said = if is_done {
-        NoteView::done(words().rotated_note.clone())
+        NoteView::done(message!("clients-rotated-note"))
     } else {
-        NoteView::wait(words().partly_note.clone())
+        NoteView::wait(message!("clients-partly-note"))
     };
     let kind = if is_done { Kind::Filled } else { Kind::Quiet };
     view! {
@@ -73,12 +72,12 @@ pub fn rotated(page: RotatedView) -> impl IntoView {
             <Note note=said />
             <Card>
                 <Facts>
-                    <Fact name=words().moved_apps>{(words().moved)(apps.0, apps.1)}</Fact>
-                    <Fact name=words().moved_keys>{(words().moved)(keys.0, keys.1)}</Fact>
+                    <Fact name=t!("clients-moved-apps")>{t!("clients-moved", count = apps.0)}", "{t!("clients-remaining", count = apps.1)}</Fact>
+                    <Fact name=t!("clients-moved-keys")>{t!("clients-moved", count = keys.0)}", "{t!("clients-remaining", count = keys.1)}</Fact>
                 </Facts>
                 <div class="actions">
-                    {(!is_done).then(|| view! { <ButtonLink label=words().rotate_again href=again /> })}
-                    <ButtonLink label=words().to_keys href=back kind=kind />
+                    {(!is_done).then(|| view! { <ButtonLink label=t!("clients-rotate-again") href=again /> })}
+                    <ButtonLink label=t!("clients-to-keys") href=back kind=kind />
                 </div>
             </Card>
         </Plain>

@@ -3,7 +3,6 @@
 use leptos::prelude::*;
 
 use crate::pages::parts::{Card, CopyBox, Created, Heading, Note, NoteView, OneButton, Plain};
-use crate::words::clients::{example, words};
 use postern_core::model::{Secret, Timestamp};
 
 /// The scripts of `public/` that the page loads.
@@ -28,36 +27,55 @@ pub fn secret(page: SecretView) -> impl IntoView {
     let hidden = vec![("key", key.clone()), ("fingerprint", fingerprint)];
     view! {
         <Plain class="clients">
-            <Heading title=words().secret_heading lede=words().secret_lede />
-            <Note note=NoteView::wait(words().secret_warning.clone()) />
+            <Heading title=t!("clients-secret-heading") lede=t!("clients-secret-intro") />
+            <Note note=NoteView::wait(message!("clients-secret-warning")) />
             <Card class="secret-sheet">
                 <CopyBox
                     id="api-secret"
                     text=secret.expose().clone()
-                    label=words().secret
-                    copy=words().copy_secret
-                    copied=words().copied
-                    not_copied=words().not_copied
+                    label=t!("clients-secret")
+                    copy=t!("clients-copy-secret")
+                    copied=t!("clients-copied")
+                    not_copied=t!("clients-not-copied")
                 />
                 <CopyBox
                     id="api-key"
                     text=key
-                    label=words().key
-                    copy=words().copy_key
-                    copied=words().copied
-                    not_copied=words().not_copied
+                    label=t!("clients-key")
+                    copy=t!("clients-copy-key")
+                    copied=t!("clients-copied")
+                    not_copied=t!("clients-not-copied")
                 />
                 <div class="aside">
-                    <h2>{words().example}</h2>
-                    <p class="quiet">{words().example_text}</p>
+                    <h2>{t!("clients-example")}</h2>
+                    <p class="quiet">{t!("clients-example-text")}</p>
                     <pre class="key example"><code>{example}</code></pre>
                 </div>
                 <Created origin=origin on=now />
             </Card>
             <div class="next-step">
-                <OneButton once=true action=save label=words().saved hidden=hidden />
-                <p class="quiet small">{words().saved_hint}</p>
+                <OneButton once=true action=save label=t!("clients-saved") hidden=hidden />
+                <p class="quiet small">{t!("clients-saved-hint")}</p>
             </div>
         </Plain>
+    }
+}
+
+/// Returns an example command for a shell, which takes the secret from the variable `API_SECRET`.
+fn example(origin: &str, key: &str) -> String {
+    format!(
+        "curl {origin}/api/v1/mfa/totp \\\n  -H \"x-mfa-apikey: {key}\" \\\n  -H \"x-mfa-apisecret: $API_SECRET\" \\\n  -H \"content-type: application/json\" \\\n  -d '{{\"label\": \"ada\"}}'"
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn example_names_the_key_and_takes_the_secret_from_a_variable() {
+        let example = example("https://door.example.org", "3f9a12c4");
+        assert!(example.contains("x-mfa-apikey: 3f9a12c4") && example.contains("x-mfa-apisecret: $API_SECRET"));
+        assert!(example.starts_with("curl https://door.example.org/api/v1/mfa/totp "), "{example}");
     }
 }

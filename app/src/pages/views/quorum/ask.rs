@@ -5,7 +5,6 @@ use leptos::prelude::*;
 use super::session::from_picture;
 use super::{Field, QuorumNote};
 use crate::pages::parts::{Card, Heading, Note, Plain, PostForm, Submit, TextArea, TextField};
-use crate::words::quorum::words;
 use postern_core::model::Secret;
 
 /// The durations on offer, in seconds.
@@ -31,16 +30,16 @@ pub fn ask(page: AskView) -> impl IntoView {
     let why_refused = note.as_ref().is_some_and(|note| note.concerns(Field::Reason));
     view! {
         <Plain class="quorum">
-            <Heading title=words().ask_heading lede=words().ask_lede />
+            <Heading title=t!("quorum-ask-heading") lede=t!("quorum-ask-intro") />
             {note.map(|note| view! { <Note note=note.view /> })}
             <Card>
                 <PostForm once=true action=action class="stack">
                     <TextArea
-                        label=words().your_share
+                        label=t!("quorum-your-share")
                         name="share"
                         value=share.expose().clone()
                         rows=4
-                        hint=words().your_share_hint
+                        hint=t!("quorum-your-share-hint")
                         refused=share_refused
                         mono=true
                     >
@@ -48,7 +47,7 @@ pub fn ask(page: AskView) -> impl IntoView {
                     </TextArea>
                     {reason(why, why_refused)}
                     {durations(&lasts)}
-                    <Submit label=words().ask />
+                    <Submit label=t!("quorum-ask") />
                 </PostForm>
             </Card>
         </Plain>
@@ -59,12 +58,12 @@ pub fn ask(page: AskView) -> impl IntoView {
 pub(super) fn reason(why: String, refused: bool) -> AnyView {
     view! {
         <TextField
-            label=words().why
+            label=t!("quorum-reason-field")
             name="why"
             value=why
             autocomplete="off"
             maxlength=200
-            hint=words().why_hint
+            hint=t!("quorum-reason-field-hint")
             refused=refused
         />
     }
@@ -73,7 +72,7 @@ pub(super) fn reason(why: String, refused: bool) -> AnyView {
 
 /// Renders the choice of how long a request lasts. Field: `lasts`, in seconds.
 pub(super) fn durations(chosen: &str) -> AnyView {
-    let choice = |(secs, label): (&'static str, &'static str)| {
+    let choice = |(secs, label): (&'static str, String)| {
         view! {
             <label class="choice">
                 <input type="radio" name="lasts" value=secs checked=secs == chosen />
@@ -81,10 +80,19 @@ pub(super) fn durations(chosen: &str) -> AnyView {
             </label>
         }
     };
-    let choices = DURATIONS.into_iter().zip(words().durations).map(choice).collect_view();
+    let choices = DURATIONS
+        .into_iter()
+        .zip([
+            t!("quorum-duration-10-minutes"),
+            t!("quorum-duration-1-hour"),
+            t!("quorum-duration-4-hours"),
+            t!("quorum-duration-24-hours"),
+        ])
+        .map(choice)
+        .collect_view();
     view! {
         <fieldset>
-            <legend>{words().lasts}</legend>
+            <legend>{t!("quorum-duration")}</legend>
             <div class="choices">{choices}</div>
         </fieldset>
     }

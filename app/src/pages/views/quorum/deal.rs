@@ -9,7 +9,6 @@ use crate::pages::parts::{
     ButtonLink, Card, Countdown, Digits, Disclosure, Heading, Kind, Note, NoteTemplate, Plain, PostForm, Submit,
     TextArea, TextField,
 };
-use crate::words::quorum::words;
 use postern_core::model::{Secret, Timestamp};
 
 #[derive(Clone, Debug)]
@@ -77,18 +76,18 @@ pub fn deal(page: DealView) -> impl IntoView {
     let (now, most) = (in_browser.now.unix_secs().to_string(), max_size.to_string());
     view! {
         <Plain class="quorum">
-            <Heading title=words().deal_heading lede=words().deal_lede />
+            <Heading title=t!("quorum-deal-heading") lede=t!("quorum-deal-intro") />
             {note.map(|note| view! { <Note note=note.view /> })}
             <section data-stage="deal" data-now=now data-most=most>
                 <div class="says" data-says=""></div>
                 <Card>
                     <PostForm once=true action=action class="stack">
                         <TextArea
-                            label=words().key
+                            label=t!("quorum-key")
                             name="key"
                             value=key.expose().clone()
                             maxlength=2048
-                            hint=words().key_hint
+                            hint=t!("quorum-key-hint")
                             refused=key_refused
                             errors="secret scheme length counter type migration issuer account algorithm digits period"
                             mono=true
@@ -96,47 +95,47 @@ pub fn deal(page: DealView) -> impl IntoView {
                             {reader.map(|reader| from_picture("key", reader))}
                         </TextArea>
                         <div data-checked="">{checked.map(compare)}</div>
-                        <Submit label=words().check name="check" kind=Kind::Outlined />
+                        <Submit label=t!("quorum-check") name="check" kind=Kind::Outlined />
                         {numbers((size, threshold), max_size, numbers_refused)}
                         <TextArea
-                            label=words().names
+                            label=t!("quorum-names")
                             name="names"
                             value=names
                             rows=5
                             maxlength=16_000
-                            hint=words().names_hint
+                            hint=t!("quorum-names-hint")
                             refused=names_refused
                             errors="names"
                         />
-                        <Disclosure summary=words().age open=open>
+                        <Disclosure summary=t!("quorum-age") open=open>
                             <TextArea
-                                label=words().age_keys
+                                label=t!("quorum-age-keys")
                                 name="ages"
                                 value=ages
                                 rows=5
                                 maxlength=30_000
-                                hint=words().age_hint
+                                hint=t!("quorum-age-hint")
                                 refused=ages_refused
                                 mono=true
                             />
                         </Disclosure>
-                        <p class="quiet" role="status" data-by-portal=words().by_portal data-by-browser=words().by_browser>
-                            {words().by_portal}
+                        <p class="quiet" role="status" data-by-portal=t!("quorum-by-portal") data-by-browser=t!("quorum-by-browser")>
+                            {t!("quorum-by-portal")}
                         </p>
-                        <Submit label=words().deal />
+                        <Submit label=t!("quorum-deal") />
                     </PostForm>
                 </Card>
             </section>
             <section class="section" aria-labelledby="ask-title">
-                <h2 id="ask-title">{words().ask_instead}</h2>
+                <h2 id="ask-title">{t!("quorum-ask-instead")}</h2>
                 <div class="actions">
-                    <ButtonLink label=words().ask_link href=ask kind=Kind::Outlined />
+                    <ButtonLink label=t!("quorum-ask-link") href=ask kind=Kind::Outlined />
                 </div>
             </section>
             <section class="section" aria-labelledby="redeal-title">
-                <h2 id="redeal-title">{words().redeal_instead}</h2>
+                <h2 id="redeal-title">{t!("quorum-redeal-instead")}</h2>
                 <div class="actions">
-                    <ButtonLink label=words().redeal_heading href=redeal kind=Kind::Outlined />
+                    <ButtonLink label=t!("quorum-redeal-heading") href=redeal kind=Kind::Outlined />
                 </div>
             </section>
             {templates(in_browser, max_size, [action, drills])}
@@ -148,24 +147,24 @@ fn numbers((size, threshold): (String, String), max_size: u8, refused: bool) -> 
     view! {
         <div class="settings numbers">
             <TextField
-                label=words().size
+                label=t!("quorum-size")
                 name="size"
                 value=size
                 inputmode="numeric"
                 autocomplete="off"
                 maxlength=3
-                hint=(words().size_hint)(max_size)
+                hint=t!("quorum-size-hint", max = max_size)
                 refused=refused
                 errors="numbers too-many"
             />
             <TextField
-                label=words().threshold
+                label=t!("quorum-threshold")
                 name="threshold"
                 value=threshold
                 inputmode="numeric"
                 autocomplete="off"
                 maxlength=3
-                hint=words().threshold_hint
+                hint=t!("quorum-threshold-hint")
                 refused=refused
                 errors="numbers"
             />
@@ -177,7 +176,7 @@ fn numbers((size, threshold): (String, String), max_size: u8, refused: bool) -> 
 fn compare(Checked { code, left_secs }: Checked) -> AnyView {
     let left = view! {
         <p class="quiet" aria-live="off">
-            <Countdown words=words().checked_left secs=left_secs />
+            <Countdown text=countdown!("quorum-checked-left") secs=left_secs />
         </p>
     };
     comparison(code.expose().clone(), left.into_any())
@@ -186,11 +185,11 @@ fn compare(Checked { code, left_secs }: Checked) -> AnyView {
 fn comparison(code: String, left: AnyView) -> AnyView {
     view! {
         <div class="compare" role="status">
-            <h2>{words().checked}</h2>
+            <h2>{t!("quorum-checked")}</h2>
             <p>
                 <Digits code=code />
             </p>
-            <p>{words().checked_text}</p>
+            <p>{t!("quorum-checked-text")}</p>
             {left}
         </div>
     }
@@ -199,14 +198,14 @@ fn comparison(code: String, left: AnyView) -> AnyView {
 
 /// Renders the templates of the script: the code of a key, the shares, and why a key cannot be split.
 fn templates(InBrowser { origin, now, scripts }: InBrowser, max_size: u8, paths: [&'static str; 2]) -> AnyView {
-    let expired = view! { <p class="quiet" hidden=true data-expired="">{words().checked_left.over}</p> };
+    let expired = view! { <p class="quiet" hidden=true data-expired="">{t!("quorum-checked-left", "elapsed")}</p> };
     let notes = QuorumNote::of_scripts(max_size, now).into_iter();
     view! {
         <template data-code="">{comparison(String::new(), expired.into_any())}</template>
         <template
             data-shares=""
-            data-heading=words().shares_heading
-            data-unnamed=(words().unnamed)(&"{index}")
+            data-heading=t!("quorum-shares-heading")
+            data-unnamed=t!("quorum-unnamed", index = "{index}")
             data-scripts=scripts
         >
             {cards(SharesView::template(origin, now, paths))}

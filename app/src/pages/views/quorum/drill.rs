@@ -5,13 +5,12 @@ use leptos::prelude::*;
 
 use super::QuorumNote;
 use super::session::link_for_others;
+use crate::i18n::time;
 use crate::pages::parts::{
     Card, Disclosure, Fact, Facts, Heading, Kind, Note, NoteTemplate, NoteView, OneButton, Plain, PostForm, Submit,
     TextArea, When,
 };
 use crate::quorum::{Drill, DrillCustodian};
-use crate::words::quorum::{drill_command, words};
-use crate::words::when;
 use postern_core::model::Timestamp;
 
 #[derive(Clone, Debug)]
@@ -37,46 +36,46 @@ pub fn drill(page: DrillView) -> impl IntoView {
     let notes = QuorumNote::of_drill_scripts(now).map(|(when, note)| view! { <NoteTemplate when=when note=note /> });
     view! {
         <Plain class="quorum">
-            <Heading title=words().drill_heading lede=words().drill_lede />
+            <Heading title=t!("quorum-drill-heading") lede=t!("quorum-drill-intro") />
             {note.map(|note| view! { <Note note=note /> })}
             <Card>
                 <Facts>
-                    <Fact name=words().group><code>{prefix}</code></Fact>
-                    <Fact name=words().needed>{(words().needed_of)(&threshold, &size)}</Fact>
-                    <Fact name=words().drill_began><When at=began_at now=now /></Fact>
-                    <Fact name=words().drill_answered>{(words().drill_count)(answered, size)}</Fact>
+                    <Fact name=t!("quorum-group")><code>{prefix}</code></Fact>
+                    <Fact name=t!("quorum-needed")>{t!("quorum-needed-of", threshold = &threshold, size = &size)}</Fact>
+                    <Fact name=t!("quorum-drill-began")><When at=began_at now=now /></Fact>
+                    <Fact name=t!("quorum-drill-answered")>{t!("quorum-drill-count", answered = answered, size = size)}</Fact>
                 </Facts>
             </Card>
             <section data-stage="drill" hidden=true data-id=id data-challenge=challenge data-keys=keys>
                 <div class="says" data-says=""></div>
                 <Card>
                     <TextArea
-                        label=words().your_share
+                        label=t!("quorum-your-share")
                         name="share"
                         rows=4
-                        hint=words().your_share_hint
+                        hint=t!("quorum-your-share-hint")
                         errors="share other-group"
                         mono=true
                     />
                     <PostForm once=true action=answers>
                         <input type="hidden" name="public_key" />
                         <input type="hidden" name="signature" />
-                        <Submit label=words().answer_drill />
+                        <Submit label=t!("quorum-answer-drill") />
                     </PostForm>
                 </Card>
             </section>
-            <Disclosure summary=words().drill_command open=true>
-                <p class="quiet">{words().drill_command_text}</p>
+            <Disclosure summary=t!("quorum-drill-command") open=true>
+                <p class="quiet">{t!("quorum-drill-command-text")}</p>
                 <pre class="key example"><code>{command}</code></pre>
             </Disclosure>
             <section class="section" aria-labelledby="answers-title">
-                <h2 id="answers-title">{words().answers}</h2>
+                <h2 id="answers-title">{t!("quorum-answers")}</h2>
                 <Card><Facts>{each}</Facts></Card>
             </section>
             {link_for_others(link)}
             <div class="actions">
-                <OneButton once=true action=here label=words().restart_drill kind=Kind::Outlined />
-                <span class="quiet">{words().restart_drill_text}</span>
+                <OneButton once=true action=here label=t!("quorum-restart-drill") kind=Kind::Outlined />
+                <span class="quiet">{t!("quorum-restart-drill-text")}</span>
             </div>
             {notes.collect_view()}
         </Plain>
@@ -85,11 +84,11 @@ pub fn drill(page: DrillView) -> impl IntoView {
 
 fn row(index: usize, custodian: DrillCustodian, now: Timestamp) -> AnyView {
     let DrillCustodian { name, has_answered, answered_at, .. } = custodian;
-    let name = if name.is_empty() { (words().unnamed)(&index) } else { name };
+    let name = if name.is_empty() { t!("quorum-unnamed", index = &index) } else { name };
     let answer = match answered_at {
         Some(at) if has_answered => view! { <When at=at now=now /> }.into_any(),
-        Some(at) => (words().last_answer)(&when::day(at)).into_any(),
-        None => words().waits_for_answer.into_any(),
+        Some(at) => t!("quorum-last-answer", day = time::day(at)).into_any(),
+        None => t!("quorum-waits-for-answer").into_any(),
     };
     view! { <Fact name=name>{answer}</Fact> }.into_any()
 }
@@ -98,8 +97,14 @@ fn row(index: usize, custodian: DrillCustodian, now: Timestamp) -> AnyView {
 pub fn no_new_drill(note: NoteView) -> impl IntoView {
     view! {
         <Plain class="quorum">
-            <Heading title=words().drill_title />
+            <Heading title=t!("quorum-drill-title") />
             <Note note=note />
         </Plain>
     }
+}
+
+/// The command that answers a drill.
+fn drill_command(link: &str) -> String {
+    let portal = link.split("/quorum/").next().unwrap_or_default();
+    format!("postern quorum drill answer {link} --share-file share.txt --portal {portal}")
 }

@@ -16,7 +16,7 @@ pub use note::{Field, QuorumNote};
 pub use over::{Over, over};
 pub use redeal::{RedealView, redeal};
 pub use session::{CodeView, Role, SessionView, session};
-pub use shares::{ShareView, SharesView, cards, shares};
+pub use shares::{ShareView, SharesView, cards, file_name, shares};
 
 /// The scripts of `public/` that the pages load.
 pub const DEAL_SCRIPTS: &[&str] = &["countdown.js", "quorum.js", "quorum/deal.js"];

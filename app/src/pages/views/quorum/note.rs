@@ -1,13 +1,10 @@
 //! The messages for refusals on pages about quorums.
 #![warn(clippy::wildcard_enum_match_arm)]
 
-use std::borrow::Cow;
-
+use crate::i18n::{Message, Pause};
 use crate::pages::parts::NoteView;
 use crate::quorum::{QuorumRefusal, SecretFlaw, ShareFlaw};
-use crate::words::note::NoteText;
-use crate::words::quorum::words;
-use crate::words::{Message, Pause};
+use crate::web::note::NoteText;
 use postern_core::model::Timestamp;
 
 /// A field, or several, that a refusal is about.
@@ -32,48 +29,72 @@ impl QuorumNote {
     pub fn refused(refusal: &QuorumRefusal, now: Timestamp) -> Self {
         let (view, field) = match refusal {
             QuorumRefusal::TooManyRequests { until } | QuorumRefusal::TooManyWrongKeys { until } => {
-                let (title, text) = (words().too_many_title, words().too_many);
+                let (title, text) = (t!("quorum-too-many-title"), countdown!("quorum-too-many"));
                 (NoteView::wait(Pause { title, text, secs: now.secs_until(*until) }), None)
             }
             QuorumRefusal::InvalidSecret(flaw) => {
-                (refused(&Message::fixed(words().secret_refused, secret_flaw(*flaw))), Some(Field::Secret))
+                (refused(Message::new(t!("quorum-secret-refused"), secret_flaw(*flaw))), Some(Field::Secret))
             }
-            QuorumRefusal::InvalidNumbers => (refused(&words().invalid_numbers), Some(Field::Numbers)),
-            QuorumRefusal::TooManyShares { most } => (refused(&(words().too_many_shares)(*most)), Some(Field::Numbers)),
-            QuorumRefusal::InvalidRecipient(line) => {
-                (refused(&(words().invalid_recipient)(*line)), Some(Field::Recipients))
-            }
-            QuorumRefusal::UnsupportedAgeKey(line) => {
-                (refused(&(words().unsupported_age_key)(*line)), Some(Field::Recipients))
-            }
-            QuorumRefusal::DuplicateRecipient(line) => {
-                (refused(&(words().duplicate_recipient)(*line)), Some(Field::Recipients))
-            }
-            QuorumRefusal::PgpKey => (refused(&words().pgp_key), Some(Field::Recipients)),
-            QuorumRefusal::RecipientCount => (refused(&words().recipient_count), Some(Field::Recipients)),
-            QuorumRefusal::InvalidReason => (refused(&words().invalid_reason), Some(Field::Reason)),
+            QuorumRefusal::InvalidNumbers => (refused(message!("quorum-invalid-numbers")), Some(Field::Numbers)),
+            QuorumRefusal::TooManyShares { most } => (
+                refused(Message::new(t!("quorum-too-many-shares", max = *most), t!("quorum-too-many-shares", "text"))),
+                Some(Field::Numbers),
+            ),
+            QuorumRefusal::InvalidRecipient(line) => (
+                refused(Message::new(
+                    t!("quorum-invalid-recipient", line = *line),
+                    t!("quorum-invalid-recipient", "text"),
+                )),
+                Some(Field::Recipients),
+            ),
+            QuorumRefusal::UnsupportedAgeKey(line) => (
+                refused(Message::new(
+                    t!("quorum-unsupported-age-key", line = *line),
+                    t!("quorum-unsupported-age-key", "text"),
+                )),
+                Some(Field::Recipients),
+            ),
+            QuorumRefusal::DuplicateRecipient(line) => (
+                refused(Message::new(
+                    t!("quorum-duplicate-recipient", line = *line),
+                    t!("quorum-duplicate-recipient", "text"),
+                )),
+                Some(Field::Recipients),
+            ),
+            QuorumRefusal::PgpKey => (refused(message!("quorum-pgp-key")), Some(Field::Recipients)),
+            QuorumRefusal::RecipientCount => (refused(message!("quorum-recipient-count")), Some(Field::Recipients)),
+            QuorumRefusal::InvalidReason => (refused(message!("quorum-invalid-reason")), Some(Field::Reason)),
             QuorumRefusal::InvalidShare(flaw) => (refused(share_flaw(*flaw)), Some(Field::Share)),
-            QuorumRefusal::ForgedShare(index) => (refused(&(words().forged_share)(*index)), Some(Field::Share)),
-            QuorumRefusal::OtherGroup => (refused(&words().other_group), Some(Field::Share)),
-            QuorumRefusal::DuplicateShare(index) => (refused(&(words().duplicate_share)(*index)), Some(Field::Share)),
-            QuorumRefusal::NotEncrypted => (refused(&words().not_encrypted), Some(Field::Share)),
-            QuorumRefusal::OtherNumbers { .. } => (refused(&words().invalid_numbers), None),
-            QuorumRefusal::InvalidDuration => (refused(&words().invalid_duration), None),
-            QuorumRefusal::InvalidNote => (refused(&words().invalid_reason), None),
+            QuorumRefusal::ForgedShare(index) => (
+                refused(Message::new(t!("quorum-forged-share", index = *index), t!("quorum-forged-share", "text"))),
+                Some(Field::Share),
+            ),
+            QuorumRefusal::OtherGroup => (refused(message!("quorum-other-group")), Some(Field::Share)),
+            QuorumRefusal::DuplicateShare(index) => (
+                refused(Message::new(
+                    t!("quorum-duplicate-share", index = *index),
+                    t!("quorum-duplicate-share", "text"),
+                )),
+                Some(Field::Share),
+            ),
+            QuorumRefusal::NotEncrypted => (refused(message!("quorum-not-encrypted")), Some(Field::Share)),
+            QuorumRefusal::OtherNumbers { .. } => (refused(message!("quorum-invalid-numbers")), None),
+            QuorumRefusal::InvalidDuration => (refused(message!("quorum-invalid-duration")), None),
+            QuorumRefusal::InvalidNote => (refused(message!("quorum-invalid-reason")), None),
             QuorumRefusal::TooManyWaiting | QuorumRefusal::TooManyWaitingOfNetwork => {
-                (refused(&words().too_many_waiting), None)
+                (refused(message!("quorum-too-many-waiting")), None)
             }
-            QuorumRefusal::WrongSignature => (refused(&words().wrong_signature), Some(Field::Share)),
-            QuorumRefusal::Retired => (refused(&words().retired), Some(Field::Share)),
-            QuorumRefusal::ReplacesShares => (refused(&words().replaces_shares), None),
-            QuorumRefusal::Forged => (refused(&words().forged), None),
+            QuorumRefusal::WrongSignature => (refused(message!("quorum-wrong-signature")), Some(Field::Share)),
+            QuorumRefusal::Retired => (refused(message!("quorum-retired")), Some(Field::Share)),
+            QuorumRefusal::ReplacesShares => (refused(message!("quorum-replaces-shares")), None),
+            QuorumRefusal::Forged => (refused(message!("quorum-forged")), None),
             QuorumRefusal::NoSession
             | QuorumRefusal::NoDrill
             | QuorumRefusal::InvalidPrefix
             | QuorumRefusal::InvalidCustodian(_)
             | QuorumRefusal::SessionEnded
             | QuorumRefusal::WrongPrivateKey
-            | QuorumRefusal::Incomplete { .. } => (refused(&words().not_possible), None),
+            | QuorumRefusal::Incomplete { .. } => (refused(message!("quorum-not-possible")), None),
         };
         Self { view, field }
     }
@@ -98,7 +119,9 @@ impl QuorumNote {
             [("numbers", QuorumRefusal::InvalidNumbers), ("too-many", QuorumRefusal::TooManyShares { most: max_size })];
         let refusals = of_secret.into_iter().chain(of_numbers);
         let notes = refusals.map(|(code, refusal)| (code, Self::refused(&refusal, now).view));
-        notes.chain([("names", Self::too_many_names().view), ("failed", refused(&words().script_failed))]).collect()
+        notes
+            .chain([("names", Self::too_many_names().view), ("failed", refused(message!("quorum-script-failed")))])
+            .collect()
     }
 
     /// The same for the page of a drill.
@@ -107,19 +130,19 @@ impl QuorumNote {
         [
             ("share", of(QuorumRefusal::InvalidShare(ShareFlaw::Damaged))),
             ("other-group", of(QuorumRefusal::OtherGroup)),
-            ("failed", refused(&words().script_failed)),
+            ("failed", refused(message!("quorum-script-failed"))),
         ]
     }
 
     pub fn too_many_names() -> Self {
-        Self { view: NoteView::refused(words().too_many_names.clone()), field: Some(Field::Names) }
+        Self { view: NoteView::refused(message!("quorum-too-many-names")), field: Some(Field::Names) }
     }
 
     /// Returns the title of the message, which says what happened.
-    pub fn title(self) -> Cow<'static, str> {
+    pub fn title(self) -> String {
         match self.view.text {
             NoteText::Message(message) => message.title,
-            NoteText::Pause(pause) => pause.title.into(),
+            NoteText::Pause(pause) => pause.title,
         }
     }
 
@@ -128,30 +151,30 @@ impl QuorumNote {
     }
 }
 
-fn refused(message: &Message) -> NoteView {
-    NoteView::refused(message.clone())
+fn refused(message: Message) -> NoteView {
+    NoteView::refused(message)
 }
 
-fn secret_flaw(flaw: SecretFlaw) -> &'static str {
+fn secret_flaw(flaw: SecretFlaw) -> String {
     match flaw {
-        SecretFlaw::Form => words().secret_form,
-        SecretFlaw::Length => words().secret_length,
-        SecretFlaw::Counter => words().secret_counter,
-        SecretFlaw::Type => words().secret_type,
-        SecretFlaw::Export => words().secret_export,
-        SecretFlaw::Name => words().secret_name,
-        SecretFlaw::Algorithm => words().secret_algorithm,
-        SecretFlaw::Digits => words().secret_digits,
-        SecretFlaw::Period => words().secret_period,
+        SecretFlaw::Form => t!("quorum-secret-form"),
+        SecretFlaw::Length => t!("quorum-secret-length"),
+        SecretFlaw::Counter => t!("quorum-secret-counter"),
+        SecretFlaw::Type => t!("quorum-secret-type"),
+        SecretFlaw::Export => t!("quorum-secret-export"),
+        SecretFlaw::Name => t!("quorum-secret-name"),
+        SecretFlaw::Algorithm => t!("quorum-secret-algorithm"),
+        SecretFlaw::Digits => t!("quorum-secret-digits"),
+        SecretFlaw::Period => t!("quorum-secret-period"),
     }
 }
 
-fn share_flaw(flaw: ShareFlaw) -> &'static Message {
+fn share_flaw(flaw: ShareFlaw) -> Message {
     match flaw {
-        ShareFlaw::Form => &words().share_form,
-        ShareFlaw::Index => &words().share_index,
-        ShareFlaw::Cut => &words().share_cut,
-        ShareFlaw::Damaged | ShareFlaw::Contradiction => &words().share_damaged,
-        ShareFlaw::Version => &words().share_version,
+        ShareFlaw::Form => message!("quorum-share-form"),
+        ShareFlaw::Index => message!("quorum-share-index"),
+        ShareFlaw::Cut => message!("quorum-share-cut"),
+        ShareFlaw::Damaged | ShareFlaw::Contradiction => message!("quorum-share-damaged"),
+        ShareFlaw::Version => message!("quorum-share-version"),
     }
 }

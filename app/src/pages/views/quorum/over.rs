@@ -2,9 +2,8 @@
 
 use leptos::prelude::*;
 
+use crate::i18n::Message;
 use crate::pages::parts::{ButtonLink, Door, FactorCardState, Plain};
-use crate::words::Message;
-use crate::words::quorum::words;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Over {
@@ -20,10 +19,10 @@ pub enum Over {
 
 pub fn over(over: Over, to: &'static str) -> impl IntoView {
     let Message { title, text } = match over {
-        Over::Over => &words().over,
-        Over::Ended => &words().ended,
-        Over::Unknown => &words().unknown,
-        Over::NoDrill => &words().no_drill,
+        Over::Over => message!("quorum-expired"),
+        Over::Ended => message!("quorum-ended"),
+        Over::Unknown => message!("quorum-unknown"),
+        Over::NoDrill => message!("quorum-no-drill"),
     }
     .clone();
     view! {
@@ -32,7 +31,7 @@ pub fn over(over: Over, to: &'static str) -> impl IntoView {
             <h1>{title}</h1>
             <p class="lede">{text}</p>
             <p>
-                <ButtonLink label=words().to_quorum href=to />
+                <ButtonLink label=t!("quorum-to-quorum") href=to />
             </p>
         </Plain>
     }

@@ -6,7 +6,6 @@ use super::ask::{durations, reason};
 use super::{Field, QuorumNote};
 use crate::pages::parts::{Card, Fact, Facts, Heading, Note, Plain, PostForm, Submit, TextArea, TextField};
 use crate::quorum::Redeal;
-use crate::words::quorum::{FINGERPRINT_COMMANDS, words};
 use postern_core::model::Secret;
 
 #[derive(Clone, Debug)]
@@ -31,43 +30,43 @@ pub fn redeal(page: RedealView) -> impl IntoView {
         [Field::Share, Field::Names, Field::Recipients, Field::Numbers, Field::Reason].map(refused);
     view! {
         <Plain class="quorum">
-            <Heading title=words().redeal_heading lede=words().redeal_lede />
+            <Heading title=t!("quorum-redeal-heading") lede=t!("quorum-redeal-intro") />
             {note.map(|note| view! { <Note note=note.view /> })}
             <Card>
                 <PostForm once=true action=action class="stack">
                     <TextArea
-                        label=words().your_share
+                        label=t!("quorum-your-share")
                         name="share"
                         value=share.expose().clone()
                         rows=4
-                        hint=words().your_share_hint
+                        hint=t!("quorum-your-share-hint")
                         refused=share_refused
                         mono=true
                     />
-                    <TextArea label=words().new_names name="names" value=names rows=3 maxlength=16_000 refused=names_refused />
+                    <TextArea label=t!("quorum-new-names") name="names" value=names rows=3 maxlength=16_000 refused=names_refused />
                     <TextArea
-                        label=words().new_keys
+                        label=t!("quorum-new-keys")
                         name="ages"
                         value=ages
                         rows=3
                         maxlength=30_000
-                        hint=words().new_keys_hint
+                        hint=t!("quorum-new-keys-hint")
                         refused=ages_refused
                         mono=true
                     />
                     <TextField
-                        label=words().threshold
+                        label=t!("quorum-threshold")
                         name="threshold"
                         value=threshold
                         inputmode="numeric"
                         autocomplete="off"
                         maxlength=3
-                        hint=words().threshold_hint
+                        hint=t!("quorum-threshold-hint")
                         refused=numbers_refused
                     />
                     {reason(why, why_refused)}
                     {durations(&lasts)}
-                    <Submit label=words().redeal_ask />
+                    <Submit label=t!("quorum-redeal-ask") />
                 </PostForm>
             </Card>
         </Plain>
@@ -80,22 +79,25 @@ pub(super) fn new_custodians(redeal: Redeal) -> AnyView {
     let size = custodians.len();
     let each = custodians.into_iter().enumerate().map(|(at, custodian)| {
         let fingerprint = custodian.fingerprint();
-        let name = if custodian.name.is_empty() { (words().unnamed)(&(at + 1)) } else { custodian.name };
+        let name = if custodian.name.is_empty() { t!("quorum-unnamed", index = at + 1) } else { custodian.name };
         view! { <Fact name=name><code class="mono">{fingerprint}</code></Fact> }
     });
     let each = each.collect_view();
     view! {
         <section class="section" aria-labelledby="new-title">
-            <h2 id="new-title">{words().redeal_title}</h2>
+            <h2 id="new-title">{t!("quorum-redeal-title")}</h2>
             <Card>
                 <Facts>
                     {each}
-                    <Fact name=words().needed>{(words().needed_of)(&threshold, &size)}</Fact>
+                    <Fact name=t!("quorum-needed")>{t!("quorum-needed-of", threshold = &threshold, size = &size)}</Fact>
                 </Facts>
-                <p class="quiet">{words().fingerprint_hint}</p>
+                <p class="quiet">{t!("quorum-fingerprint-hint")}</p>
                 <pre class="key example"><code>{FINGERPRINT_COMMANDS}</code></pre>
             </Card>
         </section>
     }
     .into_any()
 }
+
+/// The commands that show the fingerprints of an age key and of an SSH key.
+const FINGERPRINT_COMMANDS: &str = "age-keygen -y key.txt | sha256sum\nssh-keygen -lf key.pub";

@@ -4,12 +4,12 @@ use leptos::prelude::*;
 
 use super::QuorumNote;
 use super::redeal::new_custodians;
+use crate::i18n::time;
 use crate::pages::parts::{
     AtEnd, ButtonLink, Card, CopyBox, Countdown, Digits, Disclosure, Fact, Facts, Heading, Kind, Moment, Note,
     NoteView, OneButton, Plain, PostForm, QrCode, Submit, TextArea, TimeRing,
 };
 use crate::quorum::Progress;
-use crate::words::quorum::{encrypt_command, words};
 use postern_core::model::{Secret, Timestamp};
 
 #[derive(Clone, Debug)]
@@ -58,14 +58,14 @@ pub fn session(page: SessionView) -> impl IntoView {
     let SessionView { here, events, now, progress, note, role } = page;
     let (heading, lede) = match role {
         Role::Custodian { .. } if progress.redeal.is_some() => {
-            (words().redeal_custodian_heading, words().redeal_custodian_lede)
+            (t!("quorum-redeal-custodian-heading"), t!("quorum-redeal-custodian-intro"))
         }
         Role::Requester { .. } if progress.redeal.is_some() => {
-            (words().redeal_dealer_heading, words().redeal_dealer_lede)
+            (t!("quorum-redeal-requester-heading"), t!("quorum-redeal-requester-intro"))
         }
-        Role::Custodian { .. } => (words().custodian_heading, words().custodian_lede),
-        Role::Requester { code: Some(_), .. } => (words().code_heading, words().code_lede),
-        Role::Requester { .. } => (words().dealer_heading, words().dealer_lede),
+        Role::Custodian { .. } => (t!("quorum-custodian-heading"), t!("quorum-custodian-intro")),
+        Role::Requester { code: Some(_), .. } => (t!("quorum-code-heading"), t!("quorum-code-intro")),
+        Role::Requester { .. } => (t!("quorum-requester-heading"), t!("quorum-requester-intro")),
     };
     let is_dealer = matches!(role, Role::Requester { .. });
     let facts = facts(&progress, now, is_dealer);
@@ -89,7 +89,7 @@ pub fn session(page: SessionView) -> impl IntoView {
             </div>
             {plan}
             {rest}
-            <p class="quiet">{words().live}" "<a href=again>{words().refresh}</a></p>
+            <p class="quiet">{t!("quorum-live")}" "<a href=again>{t!("quorum-refresh")}</a></p>
         </Plain>
     }
 }
@@ -99,24 +99,24 @@ fn facts(progress: &Progress, now: Timestamp, is_dealer: bool) -> AnyView {
     let Progress { prefix, reason: why, provided, waiting, threshold, ends_at, .. } = progress.clone();
     let who = (!is_dealer).then(|| {
         view! {
-            <Fact name=words().who>
-                {words().who_text}" "<span class="badge unverified">{words().unverified}</span>
+            <Fact name=t!("quorum-who")>
+                {t!("quorum-who-text")}" "<span class="badge unverified">{t!("quorum-unverified")}</span>
             </Fact>
         }
     });
-    let reason = if why.is_empty() { words().no_reason.to_owned() } else { why };
+    let reason = if why.is_empty() { t!("quorum-no-reason") } else { why };
     view! {
         <Card>
             <Facts>
                 {who}
-                <Fact name=if is_dealer { words().reason_of_yours } else { words().reason }>{reason}</Fact>
-                <Fact name=words().group><code>{prefix}</code></Fact>
-                <Fact name=words().agreed>
-                    <span role="status">{(words().agreed_count)(provided, threshold, waiting)}</span>
+                <Fact name=if is_dealer { t!("quorum-reason-of-yours") } else { t!("quorum-reason") }>{reason}</Fact>
+                <Fact name=t!("quorum-group")><code>{prefix}</code></Fact>
+                <Fact name=t!("quorum-agreed")>
+                    <span role="status">{t!("quorum-agreed-count", waiting = waiting, provided = provided, threshold = threshold)}</span>
                 </Fact>
-                <Fact name=words().until>
+                <Fact name=t!("quorum-until")>
                     <Moment at=ends_at />
-                    {(words().left)(now.secs_until(ends_at))}
+                    {format!(" {}", t!("quorum-expires-in", duration = time::rounded_duration(now.secs_until(ends_at))))}
                 </Fact>
             </Facts>
         </Card>
@@ -131,7 +131,7 @@ fn custodian(
     note: Option<&NoteView>,
 ) -> AnyView {
     if progress.is_complete() {
-        let text = if progress.redeal.is_some() { words().redeal_complete } else { words().complete };
+        let text = if progress.redeal.is_some() { t!("quorum-redeal-complete") } else { t!("quorum-complete") };
         return view! { <p class="complete">{text}</p> }.into_any();
     }
     let refused = note.is_some_and(NoteView::is_alert);
@@ -140,28 +140,28 @@ fn custodian(
         <Card>
             <PostForm once=true action=action class="stack">
                 <TextArea
-                    label=words().share_to_give
+                    label=t!("quorum-share-to-give")
                     name="share"
                     value=typed.expose().clone()
                     rows=4
-                    hint=words().share_to_give_hint
+                    hint=t!("quorum-share-to-give-hint")
                     refused=refused
                     mono=true
                 >
                     {reader.map(|reader| from_picture("share", reader))}
                 </TextArea>
-                <Submit label=words().agree />
+                <Submit label=t!("quorum-agree") />
             </PostForm>
-            <Disclosure summary=words().encrypt>
-                <p class="quiet">{words().encrypt_text}</p>
+            <Disclosure summary=t!("quorum-encrypt")>
+                <p class="quiet">{t!("quorum-encrypt-text")}</p>
                 <pre class="key example"><code>{command}</code></pre>
                 <CopyBox
                     id="tek"
                     text=tek
-                    label=words().tek
-                    copy=words().copy_tek
-                    copied=words().copied
-                    not_copied=words().not_copied
+                    label=t!("quorum-public-key")
+                    copy=t!("quorum-copy-public-key")
+                    copied=t!("quorum-copied")
+                    not_copied=t!("quorum-not-copied")
                 />
             </Disclosure>
         </Card>
@@ -175,7 +175,7 @@ fn dealer(progress: &Progress, now: Timestamp, link: String, end: String) -> Any
         let each = progress.dropped.iter().map(|refusal| view! { <li>{title(refusal)}</li> }).collect_view();
         view! {
             <section class="section" aria-labelledby="dropped-title">
-                <h2 id="dropped-title">{words().dropped}</h2>
+                <h2 id="dropped-title">{t!("quorum-dropped")}</h2>
                 <ul class="dropped">{each}</ul>
             </section>
         }
@@ -185,8 +185,8 @@ fn dealer(progress: &Progress, now: Timestamp, link: String, end: String) -> Any
         {others}
         {dropped}
         <div class="actions">
-            <OneButton once=true action=end label=words().end kind=Kind::Danger />
-            <span class="quiet">{words().end_text}</span>
+            <OneButton once=true action=end label=t!("quorum-end") kind=Kind::Danger />
+            <span class="quiet">{t!("quorum-end-text")}</span>
         </div>
     }
     .into_any()
@@ -197,14 +197,14 @@ pub(super) fn link_for_others(link: String) -> AnyView {
     view! {
         <Card>
             <div class="share-body">
-                <QrCode text=link.clone() label=words().link_qr_label />
+                <QrCode text=link.clone() label=t!("quorum-link-qr-label") />
                 <CopyBox
                     id="link"
                     text=link
-                    label=words().link
-                    copy=words().copy_link
-                    copied=words().copied
-                    not_copied=words().not_copied
+                    label=t!("quorum-link")
+                    copy=t!("quorum-copy-link")
+                    copied=t!("quorum-copied")
+                    not_copied=t!("quorum-not-copied")
                 />
             </div>
         </Card>
@@ -215,8 +215,8 @@ pub(super) fn link_for_others(link: String) -> AnyView {
 fn offer_redeal(action: String) -> AnyView {
     view! {
         <Card>
-            <p>{words().redeal_text}</p>
-            <OneButton once=true action=action label=words().redeal />
+            <p>{t!("quorum-redeal-text")}</p>
+            <OneButton once=true action=action label=t!("quorum-redeal") />
         </Card>
     }
     .into_any()
@@ -225,16 +225,16 @@ fn offer_redeal(action: String) -> AnyView {
 fn show(CodeView { digits, left_secs, period_secs }: CodeView, here: String) -> AnyView {
     view! {
         <Card class="quorum-code">
-            <h2>{words().code}</h2>
+            <h2>{t!("quorum-code")}</h2>
             <p class="code-line" role="status">
                 <Digits code=digits.expose().clone() />
                 <TimeRing left=left_secs period=period_secs />
             </p>
             <p class="quiet" aria-live="off">
-                <Countdown words=words().code_left secs=left_secs at_end=AtEnd::Reload />
+                <Countdown text=countdown!("quorum-code-left") secs=left_secs at_end=AtEnd::Reload />
             </p>
             <p>
-                <ButtonLink label=words().fresh href=here kind=Kind::Outlined />
+                <ButtonLink label=t!("quorum-new-code") href=here kind=Kind::Outlined />
             </p>
         </Card>
     }
@@ -244,12 +244,17 @@ fn show(CodeView { digits, left_secs, period_secs }: CodeView, here: String) -> 
 /// Renders the button that fills a field from a picture of a QR code. It is hidden until `public/quorum.js` shows it.
 pub(super) fn from_picture(field: &'static str, reader: String) -> AnyView {
     view! {
-        <p class="copy picture" hidden=true data-picture=field data-reader=reader data-none=words().no_picture>
+        <p class="copy picture" hidden=true data-picture=field data-reader=reader data-none=t!("quorum-no-picture")>
             <label class="button outlined small">
-                {words().picture} <input type="file" accept="image/*" class="unseen" />
+                {t!("quorum-picture")} <input type="file" accept="image/*" class="unseen" />
             </label>
             <span class="copy-said" role="status"></span>
         </p>
     }
     .into_any()
+}
+
+/// The command that encrypts a share to a session.
+fn encrypt_command(tek: &str) -> String {
+    format!("age -a -r {tek} share.txt")
 }

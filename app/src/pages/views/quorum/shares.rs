@@ -2,11 +2,10 @@
 
 use leptos::prelude::*;
 
+use crate::i18n::{Message, time};
 use crate::pages::parts::{
     ButtonLink, CopyButton, Fact, Facts, Heading, Kind, Mark, Note, NoteView, Plain, PostForm, QrCode, Submit,
 };
-use crate::words::quorum::{decrypt_command, file_name, words};
-use crate::words::when;
 use postern_core::model::{Secret, Timestamp};
 
 #[derive(Debug)]
@@ -64,7 +63,7 @@ impl SharesView {
 }
 
 pub fn shares(page: SharesView) -> impl IntoView {
-    let title = if page.kept_until.is_some() { words().new_shares_heading } else { words().shares_heading };
+    let title = if page.kept_until.is_some() { t!("quorum-new-shares-heading") } else { t!("quorum-shares-heading") };
     view! {
         <Plain class="quorum shares-page">
             <Heading title=title />
@@ -90,20 +89,24 @@ pub fn cards(page: SharesView) -> AnyView {
     } = page;
     let offer = offer_drills(drills, (prefix.clone(), threshold.clone(), custodians));
     let note = NoteView::wait(match kept_until {
-        Some(until) => (words().new_shares_kept)(&when::day(until)),
-        None => (words().not_stored)(&threshold, &size),
+        Some(until) => {
+            Message::new(t!("quorum-new-shares-kept"), t!("quorum-new-shares-kept", "text", day = time::day(until)))
+        }
+        None => {
+            Message::new(t!("quorum-not-stored"), t!("quorum-not-stored", "text", size = &size, threshold = &threshold))
+        }
     });
     let deal = Deal { origin, prefix, threshold, size, dealt };
     let cards = shares.into_iter().map(|share| card(&deal, share)).collect_view();
     view! {
         <Note note=note />
-        {by_browser.then(|| view! { <p>{words().created_by_browser}</p> })}
+        {by_browser.then(|| view! { <p>{t!("quorum-created-by-browser")}</p> })}
         <p hidden=true data-print="" class="print-all">
-            <button type="button" class="button filled">{words().print}</button>
+            <button type="button" class="button filled">{t!("quorum-print")}</button>
         </p>
         {cards}
         {offer}
-        <p class="next-step"><ButtonLink label=words().deal_another href=again kind=Kind::Outlined /></p>
+        <p class="next-step"><ButtonLink label=t!("quorum-deal-another") href=again kind=Kind::Outlined /></p>
     }
     .into_any()
 }
@@ -111,13 +114,13 @@ pub fn cards(page: SharesView) -> AnyView {
 fn offer_drills(action: &'static str, (prefix, threshold, custodians): (String, String, String)) -> AnyView {
     view! {
         <section class="section" aria-labelledby="drills-title">
-            <h2 id="drills-title">{words().drills_offer}</h2>
-            <p>{words().drills_offer_text}</p>
+            <h2 id="drills-title">{t!("quorum-drills-offer")}</h2>
+            <p>{t!("quorum-drills-offer-text")}</p>
             <PostForm once=true new_tab=true action=action>
                 <input type="hidden" name="prefix" value=prefix />
                 <input type="hidden" name="threshold" value=threshold />
                 <input type="hidden" name="custodians" value=custodians />
-                <Submit label=words().create_drill kind=Kind::Outlined />
+                <Submit label=t!("quorum-create-drill") kind=Kind::Outlined />
             </PostForm>
         </section>
     }
@@ -139,13 +142,16 @@ struct Deal {
 fn card(deal: &Deal, ShareView { index, name, text, encrypted }: ShareView) -> AnyView {
     let (id, sheet) = (format!("share-{index}"), format!("sheet-{index}"));
     let file = file_name(&deal.prefix, &index, encrypted);
-    let how =
-        if encrypted { (words().how_to_decrypt)(&decrypt_command(&file)) } else { (words().how_to)(&deal.origin) };
+    let how = if encrypted {
+        t!("quorum-how-to-decrypt", command = decrypt_command(&file))
+    } else {
+        t!("quorum-how-to", origin = &deal.origin)
+    };
     let line = (!encrypted).then_some("");
     let lines = text.expose().lines().map(|line| view! { <span data-line="">{line.to_owned()}"\n"</span> });
     let of = if encrypted { id.clone() } else { sheet.clone() };
     let (label, named) = (format!("{id}-label"), format!("{id}-name"));
-    let which = (words().share_of)(&deal.prefix, &index, &deal.size);
+    let which = t!("quorum-share-of", index = &index, size = &deal.size, prefix = &deal.prefix);
     let by_name = named.clone();
     let Deal { origin, prefix, threshold, size, dealt } = deal.clone();
     view! {
@@ -158,22 +164,22 @@ fn card(deal: &Deal, ShareView { index, name, text, encrypted }: ShareView) -> A
                 </div>
             </div>
             <Facts>
-                <Fact name=words().group><code>{prefix}</code></Fact>
-                <Fact name=words().needed>{(words().needed_of)(&threshold, &size)}</Fact>
-                <Fact name=words().portal>{origin}</Fact>
-                <Fact name=words().dealt>{when::day(dealt)}</Fact>
+                <Fact name=t!("quorum-group")><code>{prefix}</code></Fact>
+                <Fact name=t!("quorum-needed")>{t!("quorum-needed-of", threshold = &threshold, size = &size)}</Fact>
+                <Fact name=t!("quorum-portal")>{origin}</Fact>
+                <Fact name=t!("quorum-dealt")>{time::day(dealt)}</Fact>
             </Facts>
             <div class="share-body">
-                <QrCode text=text.expose().clone() label=words().qr_label />
+                <QrCode text=text.expose().clone() label=t!("quorum-qr-label") />
                 <div class="key-box">
-                    <p class="label" id=label.clone()>{words().share}</p>
+                    <p class="label" id=label.clone()>{t!("quorum-share")}</p>
                     <p class="key one-piece" class:file=encrypted>
                         <code id=id.clone() aria-labelledby=label role="group" data-as-is="">{lines.collect_view()}</code>
                     </p>
                     <div class="keeping">
-                        <CopyButton of=id copy=words().copy copied=words().copied not_copied=words().not_copied />
+                        <CopyButton of=id copy=t!("quorum-copy") copied=t!("quorum-copied") not_copied=t!("quorum-not-copied") />
                         <p hidden=true data-download=file data-of=of>
-                            <button type="button" class="button outlined small">{words().download}</button>
+                            <button type="button" class="button outlined small">{t!("quorum-download")}</button>
                         </p>
                     </div>
                 </div>
@@ -182,4 +188,14 @@ fn card(deal: &Deal, ShareView { index, name, text, encrypted }: ShareView) -> A
         </article>
     }
     .into_any()
+}
+
+/// The name of a share's file.
+pub fn file_name(prefix: &str, index: impl std::fmt::Display, encrypted: bool) -> String {
+    format!("share-{index}-{prefix}.{}", if encrypted { "age" } else { "txt" })
+}
+
+/// The command that decrypts the file of a share.
+fn decrypt_command(file: &str) -> String {
+    format!("age -d -i your-key.txt {file}")
 }

@@ -6,10 +6,9 @@ use super::fields::{Field, Names, Settings};
 use super::notes::Place;
 use super::{ScriptForm, VaultButton};
 use crate::pages::parts::{CopyButton, Kind};
-use crate::words::vault::words;
 
 #[component]
-fn Dialog(name: &'static str, #[prop(optional)] title: &'static str, children: Children) -> impl IntoView {
+fn Dialog(name: &'static str, #[prop(optional)] title: String, children: Children) -> impl IntoView {
     let heading = format!("{name}-heading");
     view! {
         <dialog class="card vault-dialog" aria-labelledby=heading.clone() data-dialog=name>
@@ -23,30 +22,30 @@ fn Dialog(name: &'static str, #[prop(optional)] title: &'static str, children: C
 #[component]
 pub fn AddDialog() -> impl IntoView {
     view! {
-        <Dialog name="add" title=words().new_entry>
+        <Dialog name="add" title=t!("vault-new-entry")>
             <ScriptForm does="add">
                 <Field
                     id="add-key"
-                    label=words().key
-                    hint=words().key_hint
+                    label=t!("vault-key")
+                    hint=t!("vault-key-hint")
                     errors="secret missing scheme migration"
                     mono=true
                     maxlength=4096
                 />
-                <VaultButton press="scan-key" label=words().scan kind=Kind::Outlined />
-                <FileField id="add-picture" label=words().picture hint=words().picture_hint accept="image/*" />
+                <VaultButton press="scan-key" label=t!("vault-scan") kind=Kind::Outlined />
+                <FileField id="add-picture" label=t!("vault-picture") hint=t!("vault-picture-hint") accept="image/*" />
                 <Names of="add" />
                 <Settings of="add" />
                 <div>
                     <label class="tick">
                         <input type="checkbox" id="add-old" autocomplete="off" aria-describedby="add-old-hint" data-errors="old" />
-                        <span>{words().keep_old}</span>
+                        <span>{t!("vault-open2fa-format")}</span>
                     </label>
-                    <p class="hint" id="add-old-hint">{words().keep_old_hint}</p>
+                    <p class="hint" id="add-old-hint">{t!("vault-open2fa-format-hint")}</p>
                 </div>
                 <p class="actions">
-                    <button type="submit" class=Kind::Filled.class()>{words().save_new}</button>
-                    <VaultButton press="leave" label=words().cancel kind=Kind::Quiet />
+                    <button type="submit" class=Kind::Filled.class()>{t!("vault-save-new")}</button>
+                    <VaultButton press="leave" label=t!("vault-cancel") kind=Kind::Quiet />
                 </p>
             </ScriptForm>
         </Dialog>
@@ -57,10 +56,10 @@ pub fn AddDialog() -> impl IntoView {
 #[component]
 pub fn CameraDialog() -> impl IntoView {
     view! {
-        <Dialog name="camera" title=words().scan>
+        <Dialog name="camera" title=t!("vault-scan")>
             <video class="camera" playsinline="" muted="" data-camera=""></video>
             <form method="dialog">
-                <button type="submit" class=Kind::Quiet.class()>{words().cancel}</button>
+                <button type="submit" class=Kind::Quiet.class()>{t!("vault-cancel")}</button>
             </form>
         </Dialog>
     }
@@ -75,23 +74,23 @@ pub fn EntryDialog() -> impl IntoView {
                 <Names of="edit" />
                 <Settings of="edit" />
                 <p class="actions">
-                    <button type="submit" class=Kind::Filled.class()>{words().save}</button>
-                    <VaultButton press="leave" label=words().cancel kind=Kind::Quiet />
+                    <button type="submit" class=Kind::Filled.class()>{t!("vault-save")}</button>
+                    <VaultButton press="leave" label=t!("vault-cancel") kind=Kind::Quiet />
                 </p>
             </ScriptForm>
             <div class="aside" data-qr="">
-                <p><VaultButton press="show-qr" label=words().show_qr kind=Kind::Outlined /></p>
+                <p><VaultButton press="show-qr" label=t!("vault-show-qr") kind=Kind::Outlined /></p>
                 <div class="stack" data-entry-qr="" hidden=true>
-                    <p>{words().show_qr_text}</p>
-                    <svg class="qr" role="img" aria-label=words().entry_qr width="240" height="240" shape-rendering="crispEdges"></svg>
+                    <p>{t!("vault-show-qr-text")}</p>
+                    <svg class="qr" role="img" aria-label=t!("vault-entry-qr") width="240" height="240" shape-rendering="crispEdges"></svg>
                 </div>
             </div>
             <div class="aside" data-of-old="" hidden=true>
-                <p>{words().convert_text}</p>
-                <p><VaultButton press="convert" label=words().convert kind=Kind::Outlined /></p>
+                <p>{t!("vault-convert-text")}</p>
+                <p><VaultButton press="convert" label=t!("vault-convert") kind=Kind::Outlined /></p>
             </div>
             <div class="aside">
-                <p><VaultButton press="delete" label=words().delete kind=Kind::Danger /></p>
+                <p><VaultButton press="delete" label=t!("vault-delete") kind=Kind::Danger /></p>
             </div>
         </Dialog>
     }
@@ -101,46 +100,46 @@ pub fn EntryDialog() -> impl IntoView {
 #[component]
 pub fn ImportExportDialog() -> impl IntoView {
     view! {
-        <Dialog name="carry" title=words().carry>
+        <Dialog name="carry" title=t!("vault-transfer")>
             <ImportForm />
             <div class="aside">
-                <h3>{words().export}</h3>
-                <p>{words().export_text}</p>
+                <h3>{t!("vault-export")}</h3>
+                <p>{t!("vault-export-text")}</p>
                 <p class="actions">
-                    <VaultButton press="show-all" label=words().show_all kind=Kind::Outlined />
-                    <VaultButton press="show-codes" label=words().show_codes kind=Kind::Outlined />
+                    <VaultButton press="show-all" label=t!("vault-show-all") kind=Kind::Outlined />
+                    <VaultButton press="show-codes" label=t!("vault-show-codes") kind=Kind::Outlined />
                 </p>
                 <div class="taken-out" data-out="" hidden=true>
-                    <p class="label" id="out-label">{words().exported}</p>
+                    <p class="label" id="out-label">{t!("vault-exported")}</p>
                     <div class="key" id="out" tabindex="0" role="group" aria-labelledby="out-label"></div>
                     <div class="keeping">
-                        <CopyButton of="out" copy=words().copy_all copied=words().copied not_copied=words().not_copied />
-                        <p hidden=true data-download=words().export_file data-of="out">
-                            <button type="button" class="button outlined small">{words().download}</button>
+                        <CopyButton of="out" copy=t!("vault-copy-all") copied=t!("vault-copied") not_copied=t!("vault-not-copied") />
+                        <p hidden=true data-download=t!("vault-export-file") data-of="out">
+                            <button type="button" class="button outlined small">{t!("vault-download")}</button>
                         </p>
                     </div>
                 </div>
             </div>
             <div class="aside">
                 <ScriptForm does="export-encrypted">
-                    <p>{words().encrypted_text}</p>
+                    <p>{t!("vault-encrypted-text")}</p>
                     <Field
                         id="export-password"
-                        label=words().new_password
-                        hint=words().new_password_hint
+                        label=t!("vault-new-password")
+                        hint=t!("vault-new-password-hint")
                         errors="short-password"
                         mono=true
                     />
-                    <button type="submit" class=Kind::Outlined.class()>{words().save_encrypted}</button>
-                    <a download=words().encrypted_file hidden=true data-encrypted-file=""></a>
+                    <button type="submit" class=Kind::Outlined.class()>{t!("vault-save-encrypted")}</button>
+                    <a download=t!("vault-encrypted-file") hidden=true data-encrypted-file=""></a>
                 </ScriptForm>
             </div>
             <div class="aside" data-old="" hidden=true>
-                <p>{words().convert_all_text}</p>
-                <p><VaultButton press="convert-all" label=words().convert_all kind=Kind::Outlined /></p>
+                <p>{t!("vault-convert-all-text")}</p>
+                <p><VaultButton press="convert-all" label=t!("vault-convert-all") kind=Kind::Outlined /></p>
             </div>
             <div class="aside">
-                <p><VaultButton press="leave" label=words().done kind=Kind::Quiet /></p>
+                <p><VaultButton press="leave" label=t!("vault-done") kind=Kind::Quiet /></p>
             </div>
         </Dialog>
     }
@@ -151,14 +150,14 @@ pub fn ImportExportDialog() -> impl IntoView {
 fn ImportForm() -> impl IntoView {
     view! {
         <ScriptForm does="import-entries">
-            <FileField id="file" label=words().file hint=words().file_hint multiple=true />
+            <FileField id="file" label=t!("vault-file") hint=t!("vault-file-hint") multiple=true />
             <div class="field" data-locked="" hidden=true>
-                <label for="file-password">{words().file_password}</label>
+                <label for="file-password">{t!("vault-file-password")}</label>
                 <input class="input" id="file-password" type="password" autocomplete="off" data-errors="password" />
                 <progress class="bar" max="1" aria-labelledby="import-entries" data-decrypting="" hidden=true></progress>
             </div>
             <div class="field" data-links="">
-                <label for="lines">{words().lines}</label>
+                <label for="lines">{t!("vault-lines")}</label>
                 <textarea
                     class="input mono"
                     id="lines"
@@ -169,17 +168,17 @@ fn ImportForm() -> impl IntoView {
                     aria-describedby="lines-hint"
                     data-errors="no-lines"
                 ></textarea>
-                <p class="hint" id="lines-hint">{words().lines_hint}</p>
+                <p class="hint" id="lines-hint">{t!("vault-lines-hint")}</p>
             </div>
             <div class="stack" data-found="" hidden=true>
                 <div>
-                    <h3 data-app=words().lines></h3>
-                    <p data-found-count=words().found></p>
-                    <p data-refused-count=words().refused></p>
+                    <h3 data-app=t!("vault-lines")></h3>
+                    <p data-found-count=t!("vault-found", count = "{n}")></p>
+                    <p data-refused-count=t!("vault-refused", count = "{n}")></p>
                 </div>
-                <ul class="points" data-refused=words().place></ul>
+                <ul class="points" data-refused=t!("vault-position", count = "{n}")></ul>
             </div>
-            <button type="submit" class=Kind::Outlined.class() id="import-entries">{words().import}</button>
+            <button type="submit" class=Kind::Outlined.class() id="import-entries">{t!("vault-import")}</button>
         </ScriptForm>
     }
 }
@@ -187,8 +186,8 @@ fn ImportForm() -> impl IntoView {
 #[component]
 fn FileField(
     id: &'static str,
-    label: &'static str,
-    #[prop(optional, into)] hint: Option<&'static str>,
+    #[prop(into)] label: String,
+    #[prop(optional, into)] hint: Option<String>,
     #[prop(optional, into)] accept: Option<&'static str>,
     #[prop(optional)] multiple: bool,
 ) -> impl IntoView {

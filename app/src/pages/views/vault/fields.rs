@@ -3,13 +3,12 @@
 use leptos::prelude::*;
 
 use crate::pages::parts::Disclosure;
-use crate::words::vault::words;
 
 #[component]
 pub fn Field(
     #[prop(into)] id: String,
-    label: &'static str,
-    #[prop(optional, into)] hint: Option<&'static str>,
+    #[prop(into)] label: String,
+    #[prop(optional, into)] hint: Option<String>,
     /// The names of the messages that concern this field.
     #[prop(optional, into)]
     errors: Option<&'static str>,
@@ -46,8 +45,8 @@ pub fn Field(
 #[component]
 pub fn Select(
     #[prop(into)] id: String,
-    label: &'static str,
-    options: Vec<(&'static str, &'static str)>,
+    #[prop(into)] label: String,
+    options: Vec<(&'static str, String)>,
 ) -> impl IntoView {
     let options =
         options.into_iter().map(|(value, label)| view! { <option value=value>{label}</option> }).collect_view();
@@ -65,9 +64,9 @@ pub fn Names(of: &'static str) -> impl IntoView {
     view! {
         <div class="field-pair">
             <div data-not-old="">
-                <Field id=format!("{of}-issuer") label=words().issuer errors="too-long" />
+                <Field id=format!("{of}-issuer") label=t!("vault-issuer") errors="too-long" />
             </div>
-            <Field id=format!("{of}-account") label=words().account errors="too-long" />
+            <Field id=format!("{of}-account") label=t!("vault-account") errors="too-long" />
         </div>
     }
 }
@@ -75,26 +74,26 @@ pub fn Names(of: &'static str) -> impl IntoView {
 /// The fields for the settings of an entry's codes. The script shows those that the type has.
 #[component]
 pub fn Settings(of: &'static str) -> impl IntoView {
-    let kinds = vec![("totp", words().with_time), ("hotp", words().at_a_press), ("steam", words().steam)];
-    let algorithms = vec![("SHA1", "SHA1"), ("SHA256", "SHA256"), ("SHA512", "SHA512")];
-    let digits = vec![("6", "6"), ("7", "7"), ("8", "8")];
+    let kinds = vec![("totp", t!("vault-type-totp")), ("hotp", t!("vault-type-hotp")), ("steam", t!("vault-steam"))];
+    let algorithms = Vec::from(["SHA1", "SHA256", "SHA512"].map(|name| (name, name.to_owned())));
+    let digits = Vec::from(["6", "7", "8"].map(|count| (count, count.to_owned())));
     view! {
         <div data-not-old="">
-            <Disclosure summary=words().settings>
-                <p class="hint">{words().settings_hint}</p>
+            <Disclosure summary=t!("vault-settings")>
+                <p class="hint">{t!("vault-settings-hint")}</p>
                 <div class="field-pair">
-                    <Select id=format!("{of}-type") label=words().kind options=kinds />
+                    <Select id=format!("{of}-type") label=t!("vault-kind") options=kinds />
                     <div data-of-type="totp hotp">
-                        <Select id=format!("{of}-algorithm") label=words().algorithm options=algorithms />
+                        <Select id=format!("{of}-algorithm") label=t!("vault-algorithm") options=algorithms />
                     </div>
                     <div data-of-type="totp hotp">
-                        <Select id=format!("{of}-digits") label=words().digits options=digits />
+                        <Select id=format!("{of}-digits") label=t!("vault-digits") options=digits />
                     </div>
                     <div data-of-type="totp">
-                        <Field id=format!("{of}-period") label=words().period errors="setting" inputmode="numeric" maxlength=3 />
+                        <Field id=format!("{of}-period") label=t!("vault-period") errors="setting" inputmode="numeric" maxlength=3 />
                     </div>
                     <div data-of-type="hotp" hidden=true>
-                        <Field id=format!("{of}-counter") label=words().counter errors="setting" inputmode="numeric" maxlength=16 />
+                        <Field id=format!("{of}-counter") label=t!("vault-counter") errors="setting" inputmode="numeric" maxlength=16 />
                     </div>
                 </div>
             </Disclosure>

@@ -13,7 +13,6 @@ mod row;
 use leptos::prelude::*;
 
 use crate::pages::parts::{Kind, Plain};
-use crate::words::vault::words;
 use postern_core::model::Timestamp;
 
 use closed::{Closed, Intro, Made};
@@ -43,7 +42,7 @@ pub fn vault(page: VaultView) -> impl IntoView {
             <Intro unused_days=page.unused_days />
             <WithoutScripts />
             <Closed />
-            <Made title=(words().sheet_title)(&page.portal) origin=page.origin now=page.now />
+            <Made title=t!("vault-sheet-title", portal = &page.portal) origin=page.origin now=page.now />
             <Open />
             <Codes />
             <AddDialog />
@@ -58,7 +57,7 @@ pub fn vault(page: VaultView) -> impl IntoView {
 
 /// A button that the script handles by its name.
 #[component]
-fn VaultButton(press: &'static str, label: &'static str, #[prop(optional)] kind: Kind) -> impl IntoView {
+fn VaultButton(press: &'static str, #[prop(into)] label: String, #[prop(optional)] kind: Kind) -> impl IntoView {
     view! { <button type="button" class=kind.class() data-press=press>{label}</button> }
 }
 

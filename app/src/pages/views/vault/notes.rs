@@ -2,18 +2,18 @@
 
 use leptos::prelude::*;
 
-use crate::pages::parts::Kind;
-use crate::words::span;
-use crate::words::vault::{Tone, words};
+use crate::i18n::{Message, time};
+use crate::pages::parts::{Kind, NoteTemplate};
+use crate::web::note::{NoteKind, NoteView};
 
 #[component]
 pub fn WithoutScripts() -> impl IntoView {
-    let message = &words().no_scripts;
+    let message = message!("vault-no-scripts");
     view! {
         <noscript>
             <div class="note wait">
-                <p class="note-title">{message.title.clone()}</p>
-                <p>{message.text.clone()}</p>
+                <p class="note-title">{message.title}</p>
+                <p>{message.text}</p>
             </div>
         </noscript>
     }
@@ -27,27 +27,10 @@ pub fn Place() -> impl IntoView {
 
 #[component]
 pub fn Notes() -> impl IntoView {
-    let notes = words()
-        .notes
-        .all()
-        .map(|(when, tone, message)| {
-            let (class, role) = match tone {
-                Tone::Info => ("note info", "status"),
-                Tone::Wait => ("note wait", "alert"),
-                Tone::Refused => ("note refused", "alert"),
-                Tone::Done => ("note done", "status"),
-            };
-            view! {
-                <template data-when=when>
-                    <div class=class role=role>
-                        <p class="note-title">{message.title.clone()}</p>
-                        <p>{message.text.clone()}</p>
-                    </div>
-                </template>
-            }
-        })
+    let notes = script_notes()
+        .map(|(when, kind, message)| view! { <NoteTemplate when=when note=NoteView::new(kind, message) /> })
         .collect_view();
-    let acts = [("undo", words().undo), ("start", words().start)].map(|(act, label)| {
+    let acts = [("undo", t!("vault-undo")), ("start", t!("vault-start"))].map(|(act, label)| {
         view! {
             <template data-act=act>
                 <p><button type="button" class=Kind::Outlined.class()>{label}</button></p>
@@ -55,8 +38,103 @@ pub fn Notes() -> impl IntoView {
         }
     });
     view! {
-        <template data-forms=span::words().long.join("|")></template>
+        <template data-forms=time::Units::Long.script_patterns()></template>
         {notes}
         {acts.collect_view()}
     }
+}
+
+/// Returns the notes with the names by which the script selects them. The script fills in the arguments.
+fn script_notes() -> [(&'static str, NoteKind, Message); 65] {
+    use NoteKind::{Done, Info, Refused, Wait};
+    [
+        ("unsupported", Refused, message!("vault-note-unsupported")),
+        ("opening", Info, message!("vault-note-opening")),
+        ("uuid", Refused, message!("vault-note-no-id")),
+        ("mistyped", Refused, message!("vault-note-mistyped")),
+        ("nothing-stored", Wait, message!("vault-note-nothing-stored")),
+        ("copied", Done, Message::new(t!("vault-note-copied"), t!("vault-note-copied", "text", name = "{name}"))),
+        ("not-copied", Refused, message!("vault-note-not-copied")),
+        ("added", Done, Message::new(t!("vault-note-added"), t!("vault-note-added", "text", count = "{n}"))),
+        (
+            "added-some",
+            Done,
+            Message::new(
+                t!("vault-note-added-some"),
+                t!("vault-note-added-some", "text", count = "{n}", doubles = "{doubles}"),
+            ),
+        ),
+        ("nothing-new", Info, message!("vault-note-nothing-new")),
+        ("changed", Done, Message::new(t!("vault-note-changed"), t!("vault-note-changed", "text", name = "{name}"))),
+        ("deleted", Done, Message::new(t!("vault-note-deleted"), t!("vault-note-deleted", "text", name = "{name}"))),
+        ("restored", Done, Message::new(t!("vault-note-restored"), t!("vault-note-restored", "text", name = "{name}"))),
+        (
+            "converted",
+            Done,
+            Message::new(t!("vault-note-converted"), t!("vault-note-converted", "text", count = "{n}")),
+        ),
+        ("reloaded", Info, message!("vault-note-reloaded")),
+        ("conflict", Wait, message!("vault-note-conflict")),
+        (
+            "clock-ahead",
+            Wait,
+            Message::new(t!("vault-note-clock-ahead", span = "{span}"), t!("vault-note-clock-ahead", "text")),
+        ),
+        (
+            "clock-behind",
+            Wait,
+            Message::new(t!("vault-note-clock-behind", span = "{span}"), t!("vault-note-clock-behind", "text")),
+        ),
+        ("secret", Refused, message!("vault-note-no-key")),
+        ("missing", Refused, message!("vault-note-missing")),
+        ("setting", Refused, message!("vault-note-setting")),
+        ("type", Refused, message!("vault-note-kind")),
+        ("scheme", Refused, message!("vault-note-scheme")),
+        ("too-long", Refused, message!("vault-note-too-long")),
+        ("migration", Refused, message!("vault-note-migration")),
+        ("old", Refused, message!("vault-note-not-for-open2fa")),
+        ("no-lines", Refused, message!("vault-note-no-lines")),
+        ("read", Done, message!("vault-note-read")),
+        ("no-code", Refused, message!("vault-note-no-code")),
+        ("other-code", Refused, message!("vault-note-other-code")),
+        ("no-camera", Refused, message!("vault-note-no-camera")),
+        ("heic", Refused, message!("vault-note-heic")),
+        ("pdf", Refused, message!("vault-note-pdf")),
+        ("too-large", Refused, message!("vault-note-too-large")),
+        ("several-files", Refused, message!("vault-note-several-files")),
+        ("unknown", Refused, message!("vault-note-unknown-file")),
+        ("damaged", Refused, message!("vault-note-damaged")),
+        ("too-many", Refused, message!("vault-note-too-many")),
+        ("locked", Info, Message::new(t!("vault-note-locked", app = "{app}"), t!("vault-note-locked", "text"))),
+        ("decrypting", Info, message!("vault-note-decrypting")),
+        ("password", Refused, message!("vault-note-wrong-password")),
+        ("costly", Refused, message!("vault-note-too-costly")),
+        ("account-bound", Refused, message!("vault-note-account-bound")),
+        (
+            "parts",
+            Wait,
+            Message::new(t!("vault-note-parts", read = "{read}", all = "{all}"), t!("vault-note-parts", "text")),
+        ),
+        ("some-refused", Wait, message!("vault-note-some-refused")),
+        ("all-refused", Refused, message!("vault-note-all-refused")),
+        ("short-password", Refused, message!("vault-note-short-password")),
+        ("encrypting", Info, message!("vault-note-encrypting")),
+        ("encrypted", Done, message!("vault-note-encrypted")),
+        ("no-keys", Refused, message!("vault-note-no-keys")),
+        ("no-vault-key", Refused, message!("vault-note-no-vault-key")),
+        ("key-waiting", Info, message!("vault-note-key-waiting")),
+        ("key-cancelled", Refused, message!("vault-note-key-cancelled")),
+        ("key-unsuitable", Refused, message!("vault-note-key-unsuitable")),
+        ("key-added", Done, message!("vault-note-key-added")),
+        ("copy", Info, message!("vault-note-copy")),
+        ("offline-on", Done, message!("vault-note-offline-on")),
+        ("offline-off", Done, message!("vault-note-offline-off")),
+        ("no-offline", Refused, message!("vault-note-no-offline")),
+        ("offline", Refused, message!("vault-note-offline")),
+        ("unconfirmed", Wait, message!("vault-note-unconfirmed")),
+        ("busy", Wait, Message::new(t!("vault-note-busy"), t!("vault-note-busy", "text", span = "{span}"))),
+        ("full", Refused, message!("vault-note-full")),
+        ("down", Refused, message!("vault-note-unavailable")),
+        ("failed", Refused, message!("vault-note-failed")),
+    ]
 }

@@ -6,23 +6,22 @@ use super::VaultButton;
 use super::fields::Select;
 use super::notes::Place;
 use crate::pages::parts::{Card, Kind};
-use crate::words::vault::words;
 
 #[component]
 pub fn Open() -> impl IntoView {
     let counts = [
-        ("none", words().none_found),
-        ("one", words().one_entry),
-        ("all", words().all_entries),
-        ("some", words().some_entries),
+        ("none", t!("vault-none-found")),
+        ("one", t!("vault-one-entry")),
+        ("all", t!("vault-all-entries", count = "{n}")),
+        ("some", t!("vault-some-entries", count = "{n}", all = "{all}")),
     ];
     let counts = counts.map(|(when, text)| view! { <template data-count=when>{text}</template> }).collect_view();
     view! {
         <section data-stage="open" hidden=true>
             <Bar />
             <Card class="rows">
-                <ul class="vault-list" aria-label=words().list data-list=""></ul>
-                <p class="quiet vault-empty" data-empty="" hidden=true>{words().empty}</p>
+                <ul class="vault-list" aria-label=t!("vault-list") data-list=""></ul>
+                <p class="quiet vault-empty" data-empty="" hidden=true>{t!("vault-empty")}</p>
             </Card>
             <p class="quiet" role="status" data-counted=""></p>
             {counts}
@@ -33,33 +32,37 @@ pub fn Open() -> impl IntoView {
 
 #[component]
 fn Bar() -> impl IntoView {
-    let orders = vec![("issuer", words().by_issuer), ("account", words().by_account), ("newest", words().newest_first)];
+    let orders = vec![
+        ("issuer", t!("vault-by-issuer")),
+        ("account", t!("vault-by-account")),
+        ("newest", t!("vault-newest-first")),
+    ];
     view! {
         <div class="vault-bar">
             <input
                 class="input"
                 id="search"
                 type="search"
-                aria-label=words().search
-                placeholder=words().search
+                aria-label=t!("vault-search")
+                placeholder=t!("vault-search")
                 autocomplete="off"
                 autocapitalize="off"
                 spellcheck="false"
                 maxlength="200"
             />
-            <VaultButton press="show-add" label=words().add />
+            <VaultButton press="show-add" label=t!("vault-add") />
             <details class="vault-more" data-more="">
-                <summary class=Kind::Outlined.class()>{words().more}</summary>
+                <summary class=Kind::Outlined.class()>{t!("vault-more")}</summary>
                 <div class="vault-menu">
-                    <Select id="order" label=words().order options=orders />
-                    <VaultButton press="reload" label=words().reload kind=Kind::Quiet />
-                    <VaultButton press="show-carry" label=words().carry kind=Kind::Quiet />
-                    <VaultButton press="add-key" label=words().add_key kind=Kind::Quiet />
+                    <Select id="order" label=t!("vault-order") options=orders />
+                    <VaultButton press="reload" label=t!("vault-reload") kind=Kind::Quiet />
+                    <VaultButton press="show-carry" label=t!("vault-transfer") kind=Kind::Quiet />
+                    <VaultButton press="add-key" label=t!("vault-add-key") kind=Kind::Quiet />
                     <label class="tick">
                         <input type="checkbox" id="offline" autocomplete="off" />
-                        <span>{words().offline}</span>
+                        <span>{t!("vault-offline")}</span>
                     </label>
-                    <VaultButton press="close" label=words().close kind=Kind::Quiet />
+                    <VaultButton press="close" label=t!("vault-close") kind=Kind::Quiet />
                 </div>
             </details>
         </div>

@@ -2,24 +2,28 @@
 
 use leptos::prelude::*;
 
-use crate::words::vault::words;
-
 /// The badge of entries in the format of the open2fa program.
 const OLD_BADGE: &str = "open2fa";
 
 #[component]
 pub fn RowTemplate() -> impl IntoView {
-    let flaws =
-        words().flaws.all().map(|(when, text)| view! { <template data-flaw=when>{text}</template> }).collect_view();
+    let flaws = [
+        ("changed", t!("vault-entry-error-changed")),
+        ("shape", t!("vault-entry-error-shape")),
+        ("content", t!("vault-entry-error-content")),
+        ("superseded", t!("vault-entry-error-superseded")),
+    ]
+    .map(|(when, text)| view! { <template data-flaw=when>{text}</template> })
+    .collect_view();
     view! {
         <template
             data-row=""
-            data-copy-code=words().copy_code
-            data-next=words().next
-            data-press=words().press_label
-            data-edit=words().edit_label
-            data-no-name=words().no_name
-            data-broken=words().broken
+            data-copy-code=t!("vault-copy-code", code = "{code}", name = "{name}")
+            data-next=t!("vault-next", code = "{code}")
+            data-press=t!("vault-press-label", name = "{name}")
+            data-edit=t!("vault-edit-label", name = "{name}")
+            data-no-name=t!("vault-no-name")
+            data-broken=t!("vault-broken")
         >
             <li class="vault-row">
                 <div class="row-words">
@@ -48,8 +52,8 @@ pub fn RowTemplate() -> impl IntoView {
                         data-left=""
                     />
                 </svg>
-                <button type="button" class="button outlined small" data-next-press="" hidden=true>{words().press}</button>
-                <button type="button" class="button quiet small" data-edit="">{words().edit}</button>
+                <button type="button" class="button outlined small" data-next-press="" hidden=true>{t!("vault-press")}</button>
+                <button type="button" class="button quiet small" data-edit="">{t!("vault-edit")}</button>
             </li>
         </template>
         {flaws}

@@ -1,0 +1,1941 @@
+## Page layout
+
+layout-title = { $page } · { $portal }
+layout-title-refused = Fehler: { $page } · { $portal }
+layout-description = { $portal }: Anmelden mit einem zweiten Faktor.
+layout-skip = Zum Inhalt springen
+layout-home = { $portal }, Startseite
+layout-menu = Menü
+layout-nav = Hauptmenü
+layout-account-nav = Konto
+layout-walkthrough = Rundgang
+layout-vault = Tresor
+layout-quorum = Quorum
+layout-api = API
+layout-sign-in = Anmelden
+layout-account = Konto
+layout-sign-out = Abmelden
+layout-footer = Über dieses Portal
+layout-api-reference = API-Referenz
+layout-language = Sprache
+layout-scripts = Funktioniert ohne JavaScript, außer Sicherheitsschlüssel und Tresor.
+layout-created = Erstellt bei { $origin } am { $day }
+layout-enlarge = Vergrößern
+layout-shrink = Verkleinern
+layout-submit-at = Nach { $digits } Ziffern automatisch absenden
+layout-demo = Demo
+layout-demo-text = Demo: E-Mails landen im { $outbox }. Haben Sie kein Telefon zur Hand, verwenden Sie den { $authenticator }. Nichts verlässt diesen Computer.
+    .outbox = Postausgang
+    .authenticator = Demo-Authenticator
+
+## Error pages
+
+error-home = Zur Startseite
+error-begin = Neue Sitzung beginnen
+error-sign-in = Erneut anmelden
+error-try-again = Noch einmal versuchen
+error-reference = Referenz: { $reference }
+error-support = Wenn Sie Hilfe brauchen, wenden Sie sich an { $contact }.
+error-wait = Versuchen Sie es in { $duration } noch einmal.
+error-not-found = Seite nicht gefunden
+    .text = Prüfen Sie die Adresse auf Tippfehler. Vielleicht wurde die Seite auch entfernt.
+error-cross-origin = Diese Anfrage kam nicht von diesem Portal
+    .text = Eine andere Website oder ein anderes Programm hat das Formular gesendet. Deshalb ist nichts geschehen. Öffnen Sie die Seite in diesem Portal und versuchen Sie es noch einmal.
+error-unreadable = Das Formular war nicht lesbar
+    .text = Es war unvollständig, oder etwas war doppelt. Deshalb ist nichts geschehen. Öffnen Sie die Seite noch einmal und füllen Sie das Formular neu aus.
+error-too-large = Das Formular enthält zu viele Daten
+    .text = Es ist größer, als diese Seite erlaubt. Deshalb ist nichts geschehen. Kürzen Sie Ihren Text und versuchen Sie es noch einmal.
+error-already-submitted = Sie haben dieses Formular schon abgesendet
+    .text = Es wurde nicht noch einmal ausgeführt, und sein Ergebnis kann nicht noch einmal angezeigt werden. Öffnen Sie die Seite neu, um den aktuellen Stand zu sehen.
+error-page-too-old = Diese Seite ist zu alt
+    .text = Sie haben sie vor mehr als einer Stunde geöffnet. Deshalb ist nichts geschehen. Öffnen Sie die Seite noch einmal.
+error-session-expired = Ihre Sitzung ist abgelaufen
+    .text = Eine Sitzung dauert 60 Minuten. Alles, was Sie darin eingerichtet haben, wurde gelöscht. Sie können neu beginnen.
+error-signed-out = Sie sind abgemeldet
+    .text = Sitzungen enden nach 60 Minuten ohne Aktivität und spätestens nach 12 Stunden. Sie enden auch, wenn Sie sie in einem anderen Browser beenden oder den Faktor entfernen, mit dem Sie sich angemeldet haben. An Ihrem Konto hat sich nichts geändert.
+error-ended = Sie haben diese Sitzung beendet
+    .text = Alles, was Sie darin eingerichtet haben, wurde gelöscht. Sie können neu beginnen.
+error-rate-limited = Zu viele Anfragen
+    .text = Aus Ihrem Netzwerk kamen in kurzer Zeit zu viele Anfragen.
+error-internal = Etwas ist schiefgegangen
+    .text = Der Fehler liegt bei uns, und nichts wurde gespeichert. Tritt er wieder auf, senden Sie dem Betreiber dieses Portals die Referenz unten.
+error-unavailable = Der Dienst ist vorübergehend nicht verfügbar
+    .text = Ihre letzte Änderung wurde vielleicht nicht gespeichert.
+error-busy = Der Dienst ist ausgelastet
+    .text = Nichts wurde gespeichert, und dieser Versuch zählt nicht.
+error-other-host = Dieses Portal hat eine andere Adresse
+error-answers-at = Sie erreichen dieses Portal unter { $origin }.
+error-go-to = { $origin } öffnen
+default-contact = den Betreiber dieses Portals
+
+## Refused forms
+
+refusal-try-in = Versuchen Sie es in { $time } noch einmal.
+    .elapsed = Sie können es jetzt noch einmal versuchen.
+refusal-missing = Ein Feld ist leer.
+    .text = Füllen Sie es aus und senden Sie das Formular noch einmal.
+refusal-malformed = Das ist kein gültiger Code.
+    .text = Ein Code hat 6 oder 8 Ziffern.
+refusal-wrong = Dieser Code ist nicht richtig.
+    .text = Prüfen Sie ihn und versuchen Sie es noch einmal.
+refusal-used = Dieser Code wurde schon verwendet.
+    .text = Jeder Code funktioniert einmal. Verwenden Sie den nächsten.
+refusal-throttled = Zu viele falsche Versuche.
+refusal-locked = Dieser Faktor ist nach zu vielen falschen Versuchen gesperrt.
+    .text = Bestätigen Sie einen anderen Faktor oder verwenden Sie einen Wiederherstellungscode, um ihn zu entsperren, oder wenden Sie sich an den Betreiber dieses Portals.
+refusal-exists = Sie haben diesen Faktor schon hinzugefügt.
+    .text = Um ihn zu ersetzen, entfernen Sie ihn zuerst.
+refusal-bad-name = Dieser Name kann nicht verwendet werden.
+    .text = Verwenden Sie 1 bis 40 Zeichen in einer Zeile, ohne Zeichen, die die Schreibrichtung ändern.
+refusal-cloned = Dieser Schlüssel wurde abgelehnt, weil es möglicherweise eine Kopie davon gibt.
+    .text = Sein Signaturzähler ist nicht gestiegen. Verwenden Sie einen anderen Faktor und entfernen Sie dann diesen Schlüssel.
+refusal-unknown-key = Dieser Schlüssel ist hier nicht registriert.
+    .text = Verwenden Sie einen Ihrer registrierten Schlüssel, oder registrieren Sie diesen.
+refusal-address-of-account = Sie sind mit einer anderen E-Mail-Adresse angemeldet.
+    .text = Die E-Mail-Adresse können Sie auf der Seite Ihres Kontos ändern.
+refusal-session-ended = Ihre Sitzung ist beendet.
+    .text = Melden Sie sich noch einmal an.
+refusal-too-many-keys = Sie können keinen weiteren Sicherheitsschlüssel registrieren.
+    .text = Sie haben die Höchstzahl erreicht. Entfernen Sie einen Schlüssel, um einen anderen zu registrieren.
+refusal-too-many-challenges = Sie haben Sicherheitsschlüssel in kurzer Zeit zu oft verwendet.
+refusal-step-up = Bestätigen Sie zuerst Ihre Identität.
+    .text = Verwenden Sie einen Ihrer Faktoren und versuchen Sie es dann noch einmal.
+refusal-too-many-sessions = Aus Ihrem Netzwerk wurden zu viele Sitzungen begonnen.
+    .text = Versuchen Sie es in { $duration } noch einmal.
+refusal-key-too-late = Diese Anfrage an Ihren Sicherheitsschlüssel ist abgelaufen.
+    .text = Eine Anfrage gilt 5 Minuten und kann einmal beantwortet werden. Versuchen Sie es noch einmal.
+refusal-key-of-other-site = Ihr Sicherheitsschlüssel hat für eine andere Website geantwortet.
+    .text = Prüfen Sie, ob Sie die richtige Adresse dieses Portals verwenden, und versuchen Sie es noch einmal.
+refusal-key-unsupported = Dieser Sicherheitsschlüssel wird nicht unterstützt.
+    .text = Er signiert auf eine Art, die dieses Portal nicht prüfen kann. Verwenden Sie einen anderen Schlüssel.
+refusal-key-backup-withdrawn = Dieser Sicherheitsschlüssel kann nicht mehr synchronisiert werden und wurde deshalb abgelehnt.
+    .text = Vorher war das möglich, es kann also ein anderer Schlüssel sein. Verwenden Sie einen anderen Faktor, entfernen Sie diesen Schlüssel und registrieren Sie ihn neu.
+refusal-key-untouched = Sie haben Ihren Sicherheitsschlüssel nicht berührt.
+    .text = Versuchen Sie es noch einmal und berühren Sie ihn, wenn er blinkt.
+refusal-key-unverified = Dieser Schlüssel allein kann Sie noch nicht anmelden.
+    .text = Er muss nach PIN, Fingerabdruck oder Gesicht fragen. Richten Sie das ein und melden Sie sich einmal mit E-Mail-Code und Schlüssel an.
+refusal-key-signature = Die Signatur Ihres Sicherheitsschlüssels ist ungültig.
+    .text = Versuchen Sie es noch einmal, oder verwenden Sie einen anderen Schlüssel.
+refusal-key-malformed = Die Antwort Ihres Sicherheitsschlüssels konnte nicht gelesen werden.
+    .text = Versuchen Sie es noch einmal. Geschieht es wieder, verwenden Sie einen anderen Browser oder einen anderen Schlüssel.
+
+## Dates
+
+date-month =
+    { $month ->
+        [1] Januar
+        [2] Februar
+        [3] März
+        [4] April
+        [5] Mai
+        [6] Juni
+        [7] Juli
+        [8] August
+        [9] September
+        [10] Oktober
+        [11] November
+       *[12] Dezember
+    }
+date-month-short =
+    { $month ->
+        [1] Jan.
+        [2] Feb.
+        [3] März
+        [4] Apr.
+        [5] Mai
+        [6] Juni
+        [7] Juli
+        [8] Aug.
+        [9] Sep.
+        [10] Okt.
+        [11] Nov.
+       *[12] Dez.
+    }
+date-format = { $day }. { $month } { $year }
+date-just-now = gerade eben
+date-minutes-ago =
+    { $count ->
+        [one] vor { $count } Minute
+       *[other] vor { $count } Minuten
+    }
+date-hours-ago =
+    { $count ->
+        [one] vor { $count } Stunde
+       *[other] vor { $count } Stunden
+    }
+
+## Durations
+
+duration-seconds =
+    { $count ->
+        [one] { $count } Sekunde
+       *[other] { $count } Sekunden
+    }
+duration-minutes =
+    { $count ->
+        [one] { $count } Minute
+       *[other] { $count } Minuten
+    }
+duration-seconds-short = { $count } s
+duration-minutes-short = { $count } min
+duration-hours =
+    { $count ->
+        [one] { $count } Stunde
+       *[other] { $count } Stunden
+    }
+
+## Session
+
+session-label = Ihre Sitzung
+session-bar = Verbleibende Zeit dieser Sitzung
+session-end = Sitzung beenden
+session-start-over = Von vorn beginnen
+session-ends = Sitzung endet in { $time }
+    .elapsed = Diese Sitzung ist beendet.
+session-account-label = Ihr Konto
+session-signed-in-as = Angemeldet als { $address }
+session-sign-out = Abmelden
+
+## Session levels
+
+session-level-0 = Stufe 0 von 3: noch keine E-Mail-Adresse bestätigt.
+session-level-1 = Stufe 1 von 3: nur E-Mail.
+session-level-2 = Stufe 2 von 3: E-Mail und ein Code, oder ein vertrauter Browser.
+session-level-3 = Stufe 3 von 3: E-Mail und ein Sicherheitsschlüssel, oder ein Passkey.
+
+## Factors
+
+factor-email-code-name = E-Mail-Code
+factor-email-code-technical = E-Mail
+factor-email-code-summary = Ein Code an Ihre E-Mail-Adresse.
+factor-email-code-requirement = ein Code per E-Mail
+factor-email-code-set-up = E-Mail-Adresse bestätigen
+factor-email-code-continue = Weiter: E-Mail-Code
+factor-unknown-name = Anderer Faktor
+factor-unknown-technical = Unbekannt
+factor-unknown-requirement = ein Faktor, den diese Version des Portals nicht unterstützt
+factor-list = Methoden
+factor-verified-at = Bestätigt um { $time }
+factor-next = Nächster Schritt
+factor-not-set-up = Nicht eingerichtet
+factor-short-verified-at = bestätigt um { $time }
+factor-short-next = als Nächstes
+
+## Home page
+
+home-title = Startseite
+home-intro = { $portal } schützt Ihr Konto mit einem zweiten Faktor, zum Beispiel einer Authenticator-App oder einem Sicherheitsschlüssel. Ein gestohlenes Passwort oder Postfach reicht dann nicht, um sich anzumelden.
+home-sign-in = Anmelden
+home-account = Zu Ihrem Konto
+home-walkthrough = Ohne Konto ausprobieren
+
+## Walkthrough
+
+walkthrough-title = Rundgang
+walkthrough-heading = Vier Wege, Ihre Identität zu bestätigen
+walkthrough-intro = Probieren Sie jede Art von zweitem Faktor in diesem Browser aus. Was Sie hier einrichten, wird nach 60 Minuten gelöscht.
+walkthrough-intro-account = Das sind die zweiten Faktoren für Ihr Konto. Was Sie hier hinzufügen, wird in Ihrem Konto gespeichert.
+walkthrough-heading-verified = Alle vier Methoden funktionieren
+walkthrough-intro-verified = Sie haben jede Methode ausprobiert. Bis die Sitzung endet, können Sie jede noch einmal verwenden.
+walkthrough-keep = In einem Konto speichern
+walkthrough-keep-text = Sonst wird alles gelöscht, wenn die Sitzung endet.
+walkthrough-deletes = Alles, was Sie in dieser Sitzung eingerichtet haben, wird gelöscht.
+walkthrough-end-deleting = Löschen und beenden
+walkthrough-start-over-deleting = Löschen und neu beginnen
+walkthrough-continue = Weiter: Methoden vergleichen
+
+## Walkthrough: comparison of factors
+
+comparison-heading = Methoden im Vergleich
+comparison-caption = Sind Sie geschützt, wenn jemand …
+comparison-factor = Methode
+comparison-threat-phishing = diese Website fälscht (Phishing)
+comparison-threat-theft = Ihr Telefon entwendet
+comparison-threat-mailbox = Ihr Postfach mitliest
+comparison-threat-replay = einen Code abfängt (Replay)
+comparison-yes = Ja
+comparison-partly = Teilweise
+comparison-no = Nein
+comparison-email = E-Mail-Code
+    .phishing = Eine gefälschte Seite kann Ihren Code weitergeben, solange er gültig ist.
+    .theft = Auch Ihre E-Mails sind darauf. Es kommt auf die Displaysperre an.
+    .mailbox = Der Code steht in Ihrem Postfach.
+    .replay = Jeder Code gilt einmal und nur in dem Browser, der ihn angefordert hat.
+comparison-totp = Authenticator-App
+    .phishing = Eine gefälschte Seite kann Ihren Code innerhalb einer halben Minute weitergeben.
+    .theft = Es kommt auf die Displaysperre an.
+    .mailbox = Der Einrichtungsschlüssel wird nie per E-Mail gesendet.
+    .replay = Jeder Code gilt einmal.
+comparison-hotp = Zähler-Token
+    .phishing = Ein Code gilt, bis Sie einen späteren verwenden. Eine gefälschte Seite hat also viel Zeit.
+    .theft = Ein eigenes Token ist nicht auf dem Telefon. Bei einer App kommt es auf die Displaysperre an.
+    .mailbox = Der Einrichtungsschlüssel wird nie per E-Mail gesendet.
+    .replay = Jeder Code gilt einmal, und übersprungene Codes werden ungültig.
+comparison-webauthn = Sicherheitsschlüssel
+    .phishing = Er funktioniert nur auf dieser Website.
+    .theft = Ein eigener Schlüssel ist nicht auf dem Telefon. Bei einem Passkey kommt es auf die Displaysperre an.
+    .mailbox = Nichts wird per E-Mail gesendet.
+    .replay = Jede Antwort gilt einmal.
+
+## Walkthrough: save to an account
+
+save-account-title = In einem Konto speichern
+save-account-heading = In einem Konto speichern
+save-account-intro = Legen Sie ein Konto für { $address } an und behalten Sie die Faktoren, die Sie eingerichtet haben.
+    .no-address = Legen Sie ein Konto an und behalten Sie die Faktoren, die Sie eingerichtet haben.
+save-account-factors = Diese zweiten Faktoren speichern
+save-account-none = Sie haben keinen zweiten Faktor eingerichtet. Bis Sie einen hinzufügen, kann sich jeder anmelden, der Ihre E-Mails lesen kann.
+save-account-none-selected = Wählen Sie keinen aus, kann sich jeder anmelden, der Ihre E-Mails lesen kann, bis Sie einen hinzufügen.
+save-account-confirmed = bestätigt: { $time }
+save-account-not-confirmed = noch nicht bestätigt
+save-account-confirm-again = Zuerst erneut bestätigen
+save-account-keep = Konto anlegen
+save-account-back = Nicht jetzt
+save-account-sign-in = Anmelden
+save-account-confirm-address-again = E-Mail-Adresse erneut bestätigen
+save-account-confirm-address = E-Mail-Adresse bestätigen
+save-account-exists = Für diese E-Mail-Adresse gibt es schon ein Konto.
+    .text = Melden Sie sich dort an und richten Sie Ihre Faktoren dann neu ein.
+save-account-sign-up-closed = Neue Konten gibt es nur auf Einladung.
+save-account-no-address = Sie haben noch keine E-Mail-Adresse bestätigt.
+    .text = Sie brauchen eine, um sich in Ihrem Konto anzumelden. Bestätigen Sie sie und kommen Sie dann zurück.
+save-account-address-stale = Sie haben Ihre E-Mail-Adresse vor mehr als 10 Minuten bestätigt.
+    .text = Bestätigen Sie sie erneut, um das Konto anzulegen.
+save-account-factor-stale = Einen dieser Faktoren haben Sie vor mehr als 10 Minuten bestätigt.
+    .text = Bestätigen Sie ihn erneut, oder legen Sie das Konto ohne ihn an.
+
+## Demo outbox
+
+demo-outbox-title = Postausgang
+demo-outbox-intro = Die E-Mails, die Sie in dieser Sitzung angefordert haben. Die Demo zeigt sie hier, statt sie zu senden.
+demo-outbox-empty-heading = Noch keine E-Mails
+demo-outbox-empty = Fordern Sie einen E-Mail-Code an. Die E-Mail erscheint dann hier.
+demo-outbox-sent = An { $to }, um { $time }
+demo-outbox-go = Zum E-Mail-Code
+demo-outbox-back = Zurück zum E-Mail-Code
+
+## Demo authenticator
+
+demo-authenticator-title = Demo-Authenticator
+demo-authenticator-intro = Er ersetzt die Authenticator-App auf Ihrem Telefon, aber nur in dieser Sitzung.
+demo-authenticator-waiting = Auf der Seite der Authenticator-App steht ein QR-Code.
+demo-authenticator-scan = Code der Authenticator-App scannen
+demo-authenticator-waiting-hotp = Auf der Seite des Zähler-Tokens steht ein QR-Code.
+demo-authenticator-scan-hotp = Code des Zähler-Tokens scannen
+demo-authenticator-waiting-both = Auf den Seiten der Authenticator-App und des Zähler-Tokens steht je ein QR-Code.
+demo-authenticator-scan-both = Beide Codes scannen
+demo-authenticator-empty-heading = Noch keine Einträge
+demo-authenticator-empty = Lassen Sie sich auf der Seite der Authenticator-App oder des Zähler-Tokens einen QR-Code anzeigen. Scannen Sie ihn dann hier.
+demo-authenticator-to-totp = Zur Authenticator-App
+demo-authenticator-to-hotp = Zum Zähler-Token
+demo-authenticator-back-totp = Zurück zur Authenticator-App
+demo-authenticator-back-hotp = Zurück zum Zähler-Token
+demo-authenticator-entries = Einträge
+demo-authenticator-refresh = Nächste Codes anzeigen
+demo-authenticator-changes = Neuer Code in { $time }.
+    .elapsed = Der Code hat gewechselt.
+demo-authenticator-press = Nächsten Code erzeugen
+demo-authenticator-press-label = Nächsten Code erzeugen: { $issuer }, { $account }
+demo-authenticator-created-from = Erzeugt mit Zählerstand { $counter }. Er bleibt, bis Sie den nächsten erzeugen.
+demo-authenticator-remove = Entfernen
+demo-authenticator-remove-label = { $issuer }, { $account } entfernen
+demo-authenticator-scanned = Gescannt.
+    .text = Geben Sie den Code unten auf der Seite ein, die den QR-Code zeigt.
+demo-authenticator-nothing-to-scan = Es gibt keinen QR-Code zu scannen.
+    .text = Lassen Sie sich zuerst auf der Seite der Authenticator-App oder des Zähler-Tokens einen anzeigen.
+
+## Email code
+
+email-code-title = E-Mail-Code
+email-code-ask-heading = E-Mail-Adresse bestätigen
+email-code-ask-intro = Wir senden Ihnen per E-Mail einen Code, den Sie hier eingeben.
+email-code-address = E-Mail-Adresse
+email-code-address-hint = Wir verwenden sie nur für diesen Code und löschen sie, wenn die Sitzung endet.
+email-code-send = Code senden
+email-code-sent-heading = E-Mail-Code eingeben
+email-code-sent-to = Wir haben einen Code an { $address } gesendet. Sie können diese Seite verlassen, um Ihre E-Mails zu lesen.
+email-code-code = Code aus der E-Mail
+email-code-confirm = Bestätigen
+email-code-spaces = Leerzeichen stören nicht.
+email-code-attempts-left =
+    { $count ->
+        [one] Noch { $count } Versuch.
+       *[other] Noch { $count } Versuche.
+    }
+email-code-expires = Der Code läuft in { $time } ab.
+    .elapsed = Der Code ist abgelaufen. Fordern Sie einen neuen an.
+email-code-not-received = Keine E-Mail bekommen?
+email-code-check-spam = Sehen Sie im Spam-Ordner nach. Ein neuer Code ersetzt den alten.
+email-code-resend = Neuen Code senden
+email-code-resend-in = Einen neuen Code können Sie in { $time } anfordern.
+    .elapsed = Sie können jetzt einen neuen Code anfordern.
+email-code-another = Andere Adresse verwenden
+email-code-verified-heading = E-Mail-Adresse bestätigt
+email-code-verified-intro = Die Bestätigung gilt, bis die Sitzung endet.
+email-code-verified-address = Adresse
+email-code-verified-at = Bestätigt um
+email-code-again = Erneut bestätigen
+email-code-verified = Der Code ist richtig.
+    .text = Sie können die E-Mails an diese Adresse lesen.
+email-code-new-code = Wir haben einen neuen Code gesendet.
+    .text = Nur der neueste Code gilt.
+email-code-already-used = Dieser Code wurde schon verwendet.
+    .text = Die Adresse ist bestätigt, vielleicht in einem anderen Tab.
+email-code-no-address = Geben Sie Ihre E-Mail-Adresse ein.
+    .text = Zum Beispiel: ada@example.org.
+email-code-not-an-address = Das ist keine E-Mail-Adresse.
+    .text = Eine Adresse besteht aus einem Namen, einem @ und einer Domain, zum Beispiel ada@example.org.
+email-code-not-ascii = Viele Mailserver nehmen die Zeichen vor dem @ nicht an.
+    .text = Verwenden Sie eine Adresse, die vor dem @ nur die Buchstaben a bis z, Ziffern und übliche Satzzeichen hat.
+email-code-address-too-long = Diese Adresse ist zu lang.
+    .text = Eine Adresse hat höchstens 254 Zeichen, davon höchstens 64 vor dem @.
+email-code-no-code = Geben Sie den Code ein.
+    .text = Er steht in der E-Mail, die wir Ihnen gesendet haben.
+email-code-malformed = Das ist kein Code aus der E-Mail.
+    .text = Der Code besteht aus { $digits } Ziffern.
+email-code-wrong = Dieser Code ist nicht richtig.
+    .text = Vergleichen Sie ihn mit der neuesten E-Mail. Nach 5 falschen Versuchen brauchen Sie einen neuen Code.
+email-code-expired = Dieser Code ist abgelaufen.
+    .text = Ein Code gilt 5 Minuten. Fordern Sie einen neuen an.
+email-code-invalidated = Dieser Code gilt nicht mehr.
+    .text = Er wurde 5-mal falsch eingegeben. Fordern Sie einen neuen an.
+email-code-sent-too-soon = Wir haben gerade erst einen Code gesendet.
+email-code-too-many-to-address = An diese Adresse wurden zu viele E-Mails gesendet.
+email-code-too-many-from-network = Aus Ihrem Netzwerk wurden zu viele Codes angefordert.
+email-code-too-many-from-network-to-address = Aus Ihrem Netzwerk wurden zu viele Codes für diese Adresse angefordert.
+email-code-too-many-from-browser = Mit diesem Browser wurden zu viele Codes für diese Adresse angefordert.
+email-code-too-many-of-portal = Dieses Portal kann zurzeit keine weiteren E-Mails senden.
+email-code-try-later = Versuchen Sie es in { $time } noch einmal.
+    .elapsed = Sie können es jetzt noch einmal versuchen.
+email-code-try-later-or-other-network = An Ihrer Adresse liegt es nicht. Versuchen Sie es in { $time } noch einmal oder verwenden Sie ein anderes Netzwerk.
+    .elapsed = Sie können es jetzt noch einmal versuchen.
+email-code-try-later-or-other-address = Versuchen Sie es in { $time } noch einmal oder verwenden Sie eine andere Adresse.
+    .elapsed = Sie können es jetzt noch einmal versuchen.
+
+## TOTP and HOTP
+
+oath-show = QR-Code anzeigen
+oath-apps = Noch keine Authenticator-App? Suchen Sie im App-Store nach „Google Authenticator“, „2FAS Authenticator“ oder „FreeOTP Authenticator“.
+oath-algorithm = Algorithmus
+oath-digits = Ziffern
+oath-qr = QR-Code für Ihre Authenticator-App. Derselbe Schlüssel steht auf dieser Seite auch als Text.
+oath-no-camera = Scannen geht nicht? Geben Sie diesen Schlüssel in der App ein
+oath-copy = Schlüssel kopieren
+oath-copied = Kopiert.
+oath-not-copied = Ihr Browser hat es nicht erlaubt. Markieren Sie den Schlüssel und kopieren Sie ihn selbst.
+oath-open-in-app = In einer App auf diesem Gerät öffnen
+oath-code = Code aus der App
+oath-confirm = Bestätigen
+oath-try-in = Sie können es in { $time } noch einmal versuchen.
+    .elapsed = Sie können es jetzt noch einmal versuchen.
+oath-key-expires = Dieser Schlüssel läuft in { $time } ab, wenn Sie keinen Code eingeben.
+    .elapsed = Dieser Schlüssel ist abgelaufen. Beginnen Sie noch einmal.
+oath-restart = Einstellungen ändern oder von vorn beginnen
+oath-restart-text = Dieser Schlüssel wird gelöscht. Haben Sie ihn schon gescannt, löschen Sie den Eintrag auch in Ihrer App.
+oath-start-over = Von vorn beginnen
+oath-verify = Prüfen
+oath-name = Name
+oath-setting = Einstellungen
+oath-added = Hinzugefügt um
+oath-last-used = Zuletzt verwendet um
+oath-not-used = seit dem Hinzufügen nicht verwendet
+oath-rename = Umbenennen
+oath-new-name = Neuer Name
+oath-save-name = Namen speichern
+oath-remove = Entfernen
+oath-change = App umbenennen oder entfernen
+oath-remove-text = Die Codes gelten sofort nicht mehr. Löschen Sie den Eintrag auch in Ihrer App.
+oath-attempts-left =
+    { $count ->
+        [one] Noch { $count } Versuch, dann müssen Sie warten.
+       *[other] Noch { $count } Versuche, dann müssen Sie warten.
+    }
+oath-renamed = Der Name ist gespeichert.
+    .text = Er gilt nur in diesem Portal. Der Name in Ihrer App ändert sich nicht.
+oath-bad-setting = Diese Einstellungen sind nicht möglich.
+    .text = Wählen Sie 6 oder 8 Ziffern.
+oath-missing = Geben Sie den Code ein.
+    .text = Ihre App zeigt ihn an.
+oath-malformed = Das ist kein Code aus der App.
+    .text = Der Code besteht aus { $digits } Ziffern.
+oath-used = Dieser Code wurde schon verwendet.
+oath-used-wait = Jeder Code gilt einmal. Warten Sie noch etwa { $time } auf den nächsten.
+    .elapsed = Jeder Code gilt einmal. Geben Sie den ein, den Ihre App jetzt zeigt.
+oath-used-or-skipped = Dieser Code wurde schon verwendet oder übersprungen.
+    .text = Jeder Code gilt einmal, und mit ihm verfallen alle früheren. Erzeugen Sie den nächsten Code.
+oath-throttled = Zu viele falsche Codes.
+oath-throttled-wait = Warten Sie { $time }. Geben Sie dann den Code ein, den Ihre App zeigt.
+    .elapsed = Sie können es noch einmal versuchen. Geben Sie den Code ein, den Ihre App jetzt zeigt.
+oath-gone = Diesen Schlüssel gibt es nicht mehr.
+    .text = Er ist nach 10 Minuten ohne Code abgelaufen, oder Sie haben ihn in einem anderen Tab entfernt. Lassen Sie sich einen neuen QR-Code anzeigen und löschen Sie den alten Eintrag in Ihrer App.
+oath-count-digits = { $count } Ziffern
+oath-count-seconds = { $count } Sekunden
+oath-setting-ignored = Ihre App unterstützt diese Einstellungen nicht: { $ignored }.
+    .totp = Ihre Codes werden nicht funktionieren. Beginnen Sie noch einmal mit SHA1, 6 Ziffern und 30 Sekunden oder verwenden Sie eine andere App.
+    .hotp = Ihre Codes werden nicht funktionieren. Beginnen Sie noch einmal mit SHA1 und 6 Ziffern oder verwenden Sie eine andere App.
+oath-clock-ahead = Die Uhr Ihres Telefons geht etwa { $duration } vor.
+    .text = Schalten Sie auf dem Telefon die automatische Zeiteinstellung ein. Geben Sie dann den nächsten Code ein.
+oath-clock-behind = Die Uhr Ihres Telefons geht etwa { $duration } nach.
+    .text = Schalten Sie auf dem Telefon die automatische Zeiteinstellung ein. Geben Sie dann den nächsten Code ein.
+oath-ahead = Ihr Token ist { $codes } Codes voraus.
+    .text = So viele dürfen nicht übersprungen werden. Erzeugen Sie zwei weitere Codes und geben Sie beide unten ein.
+oath-counter-ignored = Ihre App unterstützt den Anfangszähler { $expected } nicht.
+    .text = Sie beginnt bei 0. Beginnen Sie noch einmal mit 0 als Anfangszähler oder verwenden Sie eine andere App.
+
+## TOTP
+
+totp-label-name = Authenticator-App
+totp-label-technical = TOTP
+totp-label-summary = Alle 30 Sekunden ein neuer Code auf Ihrem Telefon.
+totp-label-requirement = ein Code von Ihrem Telefon
+totp-label-set-up = Authenticator-App einrichten
+totp-label-continue = Weiter: Authenticator-App
+totp-label-after-removal = Löschen Sie den Eintrag auch in Ihrer App.
+totp-challenge = Code aus der App
+totp-choose-intro = Lassen Sie sich den QR-Code anzeigen, scannen Sie ihn mit einer App auf Ihrem Telefon und geben Sie den Code ein, den die App zeigt.
+totp-advanced = Erweitert: Algorithmus, Ziffern, Intervall
+totp-advanced-warning = Manche Apps unterstützen nur SHA1, 6 Ziffern und 30 Sekunden. Ändern Sie diese Einstellungen nur, wenn Ihre App sie sicher unterstützt.
+totp-interval = Sekunden zwischen zwei Codes
+totp-interval-hint = 30 bis 60.
+totp-scan-heading = Authenticator-App verbinden
+totp-scan-intro = Scannen Sie den QR-Code mit Ihrer App. Geben Sie dann den Code ein, den die App zeigt.
+totp-next-code = Leerzeichen stören nicht. Nächster Code in { $time }.
+    .elapsed = Leerzeichen stören nicht.
+totp-confirmed-heading = Ihre Authenticator-App ist eingerichtet
+totp-several-heading = Ihre Authenticator-Apps
+totp-confirmed-intro = Sie können beliebig oft Codes prüfen. Jeder Code gilt einmal.
+totp-another = Weitere App hinzufügen
+totp-another-text = Zum Beispiel auf einem zweiten Telefon, falls Sie das erste verlieren.
+totp-another-name = Name der App
+totp-remove-now = Authenticator-App entfernen
+totp-setting = { $algorithm }, { $digits } Ziffern, alle { $period } Sekunden
+totp-bad-setting = Diese Einstellungen sind nicht möglich.
+    .text = Wählen Sie 6 oder 8 Ziffern und ein Intervall von 30 bis 60 Sekunden.
+totp-wrong = Dieser Code ist nicht richtig.
+    .text = Geben Sie den Code ein, den Ihre App jetzt zeigt, bevor er wechselt.
+totp-confirmed = Der Code ist richtig.
+    .text = Ihre App erzeugt von nun an Codes für dieses Portal.
+totp-verified = Der Code ist richtig.
+    .text = Jeder Code gilt einmal. Verwenden Sie das nächste Mal einen neuen.
+totp-other-app = Dieser Code ist aus einer App, die schon eingerichtet ist.
+    .text = Geben Sie den Code ein, den Ihre App beim neuen Eintrag zeigt.
+totp-removed = Die Authenticator-App ist entfernt.
+    .text = Löschen Sie den Eintrag auch in Ihrer App.
+
+## HOTP
+
+hotp-label-name = Zähler-Token
+hotp-label-technical = HOTP
+hotp-label-summary = Bei jedem Drücken ein neuer Code.
+hotp-label-requirement = der nächste Code von Ihrem Token
+hotp-label-set-up = Zähler-Token einrichten
+hotp-label-continue = Weiter: Zähler-Token
+hotp-label-after-removal = Löschen Sie den Eintrag auch in Ihrer App.
+hotp-challenge = Nächster Code vom Token
+hotp-choose-intro = Ein Token oder eine App erzeugt bei jedem Drücken einen neuen Code. Lassen Sie sich den QR-Code anzeigen, scannen Sie ihn und geben Sie den ersten Code ein.
+hotp-advanced = Erweitert: Algorithmus, Ziffern, Zähler, übersprungene Codes
+hotp-advanced-warning = Manche Apps unterstützen nur SHA1, 6 Ziffern und einen Zähler, der bei 0 beginnt. Ändern Sie diese Einstellungen nur, wenn Ihre App sie sicher unterstützt.
+hotp-counter = Anfangszähler
+hotp-counter-hint = Eine ganze Zahl ab 0. Aus ihr entsteht der erste Code.
+hotp-check-spam-ahead = Codes, die übersprungen werden dürfen
+hotp-check-spam-ahead-hint = 5 bis 10. So viele Codes können Sie erzeugen, ohne sie einzugeben.
+hotp-scan-heading = Zähler-Token verbinden
+hotp-scan-intro = Scannen Sie den QR-Code mit einer App, die Zähler unterstützt. Erzeugen Sie dann einen Code und geben Sie ihn hier ein.
+hotp-next-code = Leerzeichen stören nicht. Der Code gilt, bis Sie ihn verwenden.
+hotp-confirmed-heading = Ihr Zähler-Token ist eingerichtet
+hotp-confirmed-intro = Sie können beliebig oft Codes prüfen. Jeder Code gilt einmal, und mit ihm verfallen alle früheren.
+hotp-counter-next = Nächster Zähler
+hotp-remove-now = Zähler-Token entfernen
+hotp-setting = { $algorithm }, { $digits } Ziffern, bis zu { $look_ahead } Codes dürfen übersprungen werden
+hotp-scan-setting = { $algorithm }, { $digits } Ziffern, ab Zähler { $counter }
+hotp-resync = Token nicht synchron?
+hotp-resync-text = Wenn Sie viele Codes erzeugen, ohne sie einzugeben, erkennt dieses Portal neue nicht mehr. Erzeugen Sie zwei Codes direkt nacheinander und geben Sie beide ein.
+hotp-resync-first = Erster Code
+hotp-resync-second = Zweiter Code
+hotp-resync-try = Beide Codes zählen als ein Versuch.
+hotp-resync-now = Synchronisieren
+hotp-bad-setting = Diese Einstellungen sind nicht möglich.
+    .text = Wählen Sie 6 oder 8 Ziffern, eine ganze Zahl als Anfangszähler und 5 bis 10 Codes, die übersprungen werden dürfen.
+hotp-wrong-first = Dieser Code ist nicht richtig.
+    .text = Geben Sie den neuesten Code ein, den Ihre App aus diesem Schlüssel erzeugt hat.
+hotp-wrong = Dieser Code ist nicht richtig.
+    .text = Geben Sie den neuesten Code ein. Haben Sie viele Codes erzeugt, ohne sie einzugeben, synchronisieren Sie Ihr Token unten.
+hotp-wrong-challenge = Dieser Code ist nicht richtig.
+    .text = Geben Sie den neuesten Code ein. Haben Sie viele Codes erzeugt, ohne sie einzugeben, verwenden Sie eine andere Methode und synchronisieren Sie Ihr Token später auf seiner Seite.
+hotp-not-in-a-row = Diese beiden Codes folgen nicht aufeinander.
+    .text = Erzeugen Sie zwei neue Codes direkt nacheinander und geben Sie sie in dieser Reihenfolge ein.
+hotp-confirmed = Der Code ist richtig.
+    .text = Ihr Token erzeugt von nun an Codes für dieses Portal.
+hotp-verified = Der Code ist richtig.
+    .text = Jeder Code gilt einmal. Erzeugen Sie das nächste Mal einen neuen.
+hotp-in-sync = Ihr Token ist synchronisiert.
+    .text = Erzeugen Sie das nächste Mal einen neuen Code.
+hotp-removed = Das Zähler-Token ist entfernt.
+    .text = Löschen Sie den Eintrag auch in Ihrer App.
+
+## Security keys and passkeys
+
+webauthn-label-name = Sicherheits­schlüssel
+webauthn-label-technical = WebAuthn
+webauthn-label-summary = Schlüssel berühren. Er funktioniert nur auf dieser Website und schützt so vor Phishing.
+webauthn-label-requirement = Schlüssel berühren
+webauthn-label-set-up = Sicherheitsschlüssel registrieren
+webauthn-label-continue = Weiter: Sicherheitsschlüssel
+webauthn-label-after-removal = Der Schlüssel führt diese Website vielleicht noch als Passkey. Mit der Software des Schlüssels können Sie den Passkey löschen.
+webauthn-challenge-text = Stecken Sie Ihren Sicherheitsschlüssel ein oder halten Sie ihn an dieses Gerät.
+webauthn-challenge = Sicherheitsschlüssel verwenden
+webauthn-passkey = Mit einem Passkey anmelden
+webauthn-no-scripts = JavaScript ist in diesem Browser ausgeschaltet.
+webauthn-no-scripts-others = Sicherheitsschlüssel brauchen JavaScript. Verwenden Sie eine der Methoden unten, oder schalten Sie JavaScript für diese Website ein und laden Sie die Seite neu.
+webauthn-no-scripts-alone = Sicherheitsschlüssel brauchen JavaScript. Schalten Sie es für diese Website ein und laden Sie die Seite neu.
+webauthn-no-scripts-text = Sicherheitsschlüssel brauchen JavaScript. Die anderen Methoden funktionieren ohne.
+webauthn-no-scripts-link = Andere Methode wählen
+webauthn-empty-intro = Ein Sicherheitsschlüssel funktioniert nur auf dieser Website. So kann ihn niemand mit einer gefälschten Seite missbrauchen.
+webauthn-kinds = Sie können einen Sicherheitsschlüssel mit USB oder NFC verwenden, Ihr Telefon oder Fingerabdruck, Gesicht oder PIN dieses Geräts.
+webauthn-unverified-heading = Sicherheitsschlüssel ausprobieren
+webauthn-unverified-intro = Der Schlüssel ist registriert. Berühren Sie ihn noch einmal, um zu prüfen, ob er funktioniert.
+webauthn-verified-heading = Ihre Sicherheitsschlüssel
+webauthn-verified-intro = Sie können jeden dieser Schlüssel verwenden.
+webauthn-name = Name des Schlüssels
+webauthn-name-hint = Daran erkennen Sie den Schlüssel. Nur Sie sehen ihn.
+webauthn-suggestion = Sicherheitsschlüssel { $number }
+webauthn-without-passkey = Diesen Schlüssel ohne PIN verwenden (nur Berühren)
+webauthn-register = Schlüssel registrieren
+webauthn-register-another = Weiteren Schlüssel registrieren
+webauthn-try-now = Jetzt ausprobieren
+webauthn-verify = Mit einem Schlüssel prüfen
+webauthn-list = Registrierte Schlüssel
+webauthn-second = Ein Schlüssel kann verloren gehen. Registrieren Sie einen zweiten und bewahren Sie ihn an einem anderen Ort auf.
+webauthn-connection = Verbindung
+webauthn-transports-smart-card = Kartenleser
+webauthn-transports-internal = in ein Gerät eingebaut
+webauthn-transports-hybrid = Telefon in der Nähe
+webauthn-transports-unknown = unbekannt
+webauthn-added = Hinzugefügt um
+webauthn-last-used = Zuletzt verwendet um
+webauthn-not-used = noch nicht verwendet
+webauthn-user-check = Prüfung der Person
+webauthn-user-verified = PIN, Fingerabdruck oder Gesicht
+webauthn-touched = nur Berühren
+webauthn-use = Verwendung
+webauthn-signs-in-alone = meldet ohne E-Mail an
+webauthn-second-factor-only = nur zweiter Faktor
+webauthn-rename = Umbenennen
+webauthn-new-name = Neuer Name
+webauthn-save-name = Namen speichern
+webauthn-save-name-label = Namen speichern: { $key }
+webauthn-remove = Entfernen
+webauthn-remove-text = Der Schlüssel funktioniert hier sofort nicht mehr. Sie können ihn jederzeit wieder registrieren.
+webauthn-remove-now = Schlüssel entfernen
+webauthn-remove-now-label = Schlüssel entfernen: { $key }
+webauthn-registered = { $key } ist registriert.
+    .text = Unter diesem Namen steht er in der Liste Ihrer Schlüssel.
+webauthn-verified = { $key } funktioniert.
+    .user-verified = Der Schlüssel hat auch PIN, Fingerabdruck oder Gesicht geprüft.
+    .user-present = Der Schlüssel hat nur geprüft, dass ihn jemand berührt.
+webauthn-renamed = Der Name ist gespeichert.
+    .text = Er gilt nur in diesem Portal.
+webauthn-removed = Der Schlüssel ist entfernt.
+    .text = Der Schlüssel führt diese Website vielleicht noch als Passkey. Mit der Software des Schlüssels können Sie den Passkey löschen.
+webauthn-this-key = diesem Schlüssel
+webauthn-missing = Wir haben keine Antwort von einem Schlüssel erhalten.
+    .text = Schalten Sie JavaScript ein und verwenden Sie dann die Schaltfläche auf dieser Seite.
+webauthn-locked = Ihre Sicherheitsschlüssel sind gesperrt.
+    .text = Es gab zu viele Fehlversuche hintereinander. Zum Entsperren verwenden Sie einen anderen Faktor oder einen Wiederherstellungscode, oder wenden Sie sich an den Betreiber dieses Portals.
+webauthn-gone = Diesen Schlüssel gibt es hier nicht mehr.
+    .text = Vielleicht haben Sie ihn in einem anderen Tab entfernt.
+webauthn-already-registered = Dieser Schlüssel ist schon registriert.
+    .text = Er steht unten in der Liste. Verwenden Sie einen anderen Schlüssel oder probieren Sie diesen aus.
+webauthn-unknown-key = Dieser Schlüssel ist hier nicht registriert.
+    .text = Verwenden Sie einen der Schlüssel unten oder registrieren Sie diesen.
+webauthn-unknown-key-in-challenge = Dieser Schlüssel gehört nicht zu diesem Konto.
+    .text = Verwenden Sie einen Schlüssel, den Sie diesem Konto hinzugefügt haben, oder eine andere Methode.
+webauthn-cloned = Von { $key } gibt es vielleicht eine Kopie.
+    .text = Der Signaturzähler des Schlüssels ist nicht gestiegen. Deshalb haben wir ihn nicht angenommen. Wenn Sie das nicht erklären können, entfernen Sie den Schlüssel und verwenden Sie einen anderen.
+webauthn-cloned-in-challenge = Von { $key } gibt es vielleicht eine Kopie.
+    .text = Der Signaturzähler des Schlüssels ist nicht gestiegen. Deshalb haben wir ihn nicht angenommen. Verwenden Sie eine andere Methode und entfernen Sie dann diesen Schlüssel.
+webauthn-browser-waiting = Ihr Browser fragt nach dem Schlüssel.
+    .text = Stecken Sie ihn ein oder halten Sie ihn an dieses Gerät. Berühren Sie ihn, wenn er blinkt.
+webauthn-browser-cancelled-new = Kein Schlüssel hat geantwortet.
+    .text = Die Anfrage wurde abgebrochen oder hat zu lange gedauert. Hat Ihr Schlüssel keine PIN, wählen Sie die Option unten und versuchen Sie es noch einmal. Nichts hat sich geändert.
+webauthn-browser-cancelled = Kein Schlüssel hat geantwortet.
+    .text = Die Anfrage wurde abgebrochen oder hat zu lange gedauert, oder der Schlüssel ist hier nicht registriert. Nichts hat sich geändert.
+webauthn-browser-pin = Der Schlüssel konnte Sie nicht prüfen.
+    .text = Vielleicht hat er noch keine PIN. Richten Sie in den Systemeinstellungen oder mit der Software des Schlüssels eine ein, oder verwenden Sie einen anderen Schlüssel.
+webauthn-browser-elsewhere = Unter dieser Adresse funktionieren Schlüssel nicht.
+    .text = Öffnen Sie { $origin } und versuchen Sie es dort noch einmal.
+webauthn-browser-unsupported = Dieser Browser unterstützt den Schlüssel nicht.
+    .text = Verwenden Sie einen neueren Browser oder eine andere Methode.
+webauthn-browser-rate-limited = Zu viele Versuche.
+    .text = Warten Sie einen Moment und versuchen Sie es noch einmal. Nichts hat sich geändert.
+webauthn-browser-unavailable = Das Portal hat nicht geantwortet.
+    .text = Prüfen Sie Ihre Internetverbindung und versuchen Sie es noch einmal. Nichts hat sich geändert.
+webauthn-browser-failed = Ihr Browser konnte die Anfrage nicht abschließen.
+    .text = Versuchen Sie es noch einmal oder verwenden Sie einen anderen Schlüssel. Nichts hat sich geändert.
+
+## Recovery codes
+
+recovery-codes-label-name = Wiederherstellungscode
+recovery-codes-label-technical = Codes
+recovery-codes-label-summary = Zehn Codes zum Anmelden, falls Sie Ihre anderen Faktoren verloren haben.
+recovery-codes-label-requirement = einer der Codes, die Sie gespeichert haben
+recovery-codes-code-hint = Fünf Gruppen mit je vier Zeichen, zum Beispiel k7qm-x3fp-9t2w-hc4v-b8nd. Jeder Code funktioniert einmal, und Sie erhalten eine E-Mail, wenn einer verwendet wird.
+recovery-codes-title = Wiederherstellungscodes
+recovery-codes-heading = Speichern Sie Ihre Codes
+recovery-codes-intro = Wir zeigen diese Codes nur einmal. Bewahren Sie sie auf Papier oder in einem Passwortmanager auf, nicht auf dem Telefon mit Ihrem zweiten Faktor.
+recovery-codes-intro-after-setup = { $factor } wurde hinzugefügt. Verlieren Sie diesen Faktor, brauchen Sie einen dieser Codes, um sich anzumelden. Wir zeigen sie nur einmal. Speichern Sie sie jetzt.
+recovery-codes-old-ones-work = Ihre alten Codes gelten noch. Die neuen ersetzen sie, wenn Sie „Ich habe sie gespeichert“ wählen.
+recovery-codes-list = Codes
+recovery-codes-copy = Codes kopieren
+recovery-codes-copied = Kopiert.
+recovery-codes-not-copied = Ihr Browser hat das Kopieren nicht erlaubt. Markieren Sie die Codes und kopieren Sie sie selbst.
+recovery-codes-download = Herunterladen
+recovery-codes-file = wiederherstellungscodes.txt
+recovery-codes-print = Drucken
+recovery-codes-saved = Ich habe sie gespeichert
+recovery-codes-sheet-title = Wiederherstellungscodes für { $portal }
+recovery-codes-of-account = Konto: { $address }
+recovery-codes-purpose = Geben Sie nach dem E-Mail-Code einen dieser Codes ein, wenn Sie Ihre anderen Faktoren nicht verwenden können. Jeder Code funktioniert einmal. Neue Codes ersetzen diese.
+recovery-codes-missing = Der Wiederherstellungscode fehlt.
+    .text = Geben Sie einen der Codes ein, die Sie gespeichert haben.
+recovery-codes-malformed = Das ist kein Wiederherstellungscode.
+    .text = Ein Wiederherstellungscode hat 20 Buchstaben und Ziffern in fünf Gruppen mit je vier Zeichen.
+recovery-codes-wrong = Dieser Wiederherstellungscode ist nicht richtig.
+    .text = Prüfen Sie jedes Zeichen. Haben Sie neuere Codes, gelten nur diese.
+recovery-codes-used = Dieser Wiederherstellungscode wurde schon verwendet.
+    .text = Jeder Code funktioniert einmal. Streichen Sie ihn durch und verwenden Sie den nächsten.
+
+## Sign-in
+
+sign-in-title = Anmelden
+sign-in-heading = Anmelden
+sign-in-intro = Wir senden Ihnen einen Code per E-Mail. Hat Ihr Konto einen zweiten Faktor, fragen wir danach.
+sign-in-to-open = Um { $host } zu öffnen, müssen Sie sich anmelden.
+sign-in-not-saved = Speichern Sie zuerst, was Sie eingerichtet haben.
+    .text = Wenn Sie sich jetzt anmelden, werden die Faktoren dieser Sitzung gelöscht. Speichern Sie sie stattdessen in einem neuen Konto.
+sign-in-creates-account = Noch kein Konto? Beim Anmelden wird eines angelegt.
+sign-in-address-hint = Die E-Mail-Adresse Ihres Kontos.
+sign-in-wrong-address = Falsche Adresse? Ändern
+sign-in-steps = Schritte
+sign-in-first-step = E-Mail-Code
+sign-in-second-step = Zweiter Faktor
+sign-in-step-now = jetzt
+sign-in-step-done = erledigt
+sign-in-step-if-any = falls vorhanden
+sign-in-second-heading = Zweiten Faktor bestätigen
+sign-in-second-intro = Sie melden sich als { $address } an. Ihr E-Mail-Code war richtig.
+sign-in-not-you = Das sind nicht Sie?
+sign-in-start-over = Von vorn beginnen
+sign-in-no-account-heading = Für diese E-Mail-Adresse gibt es kein Konto
+sign-in-no-account-intro = Sie haben { $address } bestätigt. Neue Konten gibt es nur auf Einladung.
+sign-in-ask-for-invitation = Eine Einladung erhalten Sie von { $contact }.
+    .no-contact = Eine Einladung erhalten Sie vom Betreiber dieses Portals.
+sign-in-other-address = Andere Adresse verwenden
+sign-in-signed-out = Sie sind abgemeldet.
+    .text = Dieser Browser hat keinen Zugriff mehr auf Ihr Konto.
+sign-in-account-deleted = Ihr Konto und alle seine Daten wurden gelöscht.
+    .text = Zur Bestätigung haben wir Ihnen eine E-Mail gesendet.
+sign-in-address-replaced = Ein Konto hat seine E-Mail-Adresse vor Kurzem von dieser auf eine andere geändert.
+    .text = Waren Sie das nicht? Dann öffnen Sie den Link in der E-Mail, die wir wegen der Änderung an diese Adresse gesendet haben. Bis { $time } kann niemand ein neues Konto mit dieser Adresse anlegen.
+sign-in-expired = Diese Anmeldung ist abgelaufen.
+    .text = Für den zweiten Faktor haben Sie 10 Minuten Zeit. Beginnen Sie noch einmal.
+sign-in-unknown-passkey = Kein Konto hat diesen Passkey.
+    .text = Vielleicht wurde er aus dem Konto entfernt. Melden Sie sich per E-Mail an oder verwenden Sie einen anderen.
+sign-in-address-taken = Für diese Adresse wird gerade ein Konto angelegt.
+    .text = Sind Sie das selbst, machen Sie im anderen Fenster weiter. Sonst warten Sie 10 Minuten und fordern Sie einen neuen Code an.
+
+## Challenge
+
+challenge-others = Andere Möglichkeiten
+challenge-locked-label = Gesperrt: zu viele falsche Versuche
+challenge-no-factor = Sie können nichts davon verwenden?
+challenge-no-factor-text = Mit Ihrer E-Mail-Adresse allein können Sie sich nicht anmelden. Haben Sie alle Ihre Faktoren verloren, wenden Sie sich an { $contact }.
+challenge-code-hint = Leerzeichen sind erlaubt.
+challenge-confirm = Bestätigen
+challenge-trust-browser =
+    { $count ->
+        [one] Diesem Browser einen Tag lang vertrauen
+       *[other] Diesem Browser { $count } Tage lang vertrauen
+    }
+challenge-trust-meaning = Zum Anmelden genügt hier dann ein Code per E-Mail. Wählen Sie das nicht auf einem gemeinsam genutzten Gerät.
+challenge-email-send = Code senden
+challenge-email-goes-to = Wir senden einen Code an { $address }, die E-Mail-Adresse dieses Kontos.
+challenge-locked = Dieser Faktor ist nach zu vielen falschen Versuchen gesperrt.
+    .text = Verwenden Sie unten einen anderen Faktor. Danach ist auch dieser wieder entsperrt.
+    .only-factor = Sie haben keinen anderen Faktor. Wenden Sie sich an den Betreiber dieses Portals, um ihn zu entsperren.
+challenge-unsupported = Ihr zweiter Faktor kann zurzeit nicht verwendet werden.
+    .text = Er wurde in einer neueren Version dieses Portals hinzugefügt, und diese Version kann ihn nicht prüfen. Versuchen Sie es später noch einmal, oder wenden Sie sich an { $contact }.
+
+## Step-up
+
+step-up-title = Identität bestätigen
+step-up-heading = Bestätigen Sie Ihre Identität
+step-up-intro-application = { $host } verlangt, dass Sie einen Faktor bestätigen.
+step-up-intro-change = Sie möchten Ihr Konto ändern. { step-up-reason }
+step-up-intro-add-factor = Sie möchten einen Faktor hinzufügen. { step-up-reason }
+step-up-intro-rename-factor = Sie möchten einen Faktor umbenennen. { step-up-reason }
+step-up-intro-remove-factor = Sie möchten einen Faktor entfernen. { step-up-reason }
+step-up-intro-recovery-codes = Sie möchten neue Wiederherstellungscodes abrufen. { step-up-reason }
+step-up-intro-change-address = Sie möchten Ihre E-Mail-Adresse ändern. { step-up-reason }
+step-up-intro-end-session = Sie möchten eine Sitzung beenden. { step-up-reason }
+step-up-intro-end-other-sessions = Sie möchten Ihre anderen Sitzungen beenden. { step-up-reason }
+step-up-intro-keep-factor = Sie möchten diesen Faktor behalten. { step-up-reason }
+step-up-intro-approve-key = Sie möchten diesen Schlüssel freigeben. { step-up-reason }
+step-up-intro-release-address = Sie möchten diese Adresse freigeben. { step-up-reason }
+step-up-intro-export = Sie möchten Ihre Daten exportieren. { step-up-reason }
+step-up-intro-delete-account = Sie möchten Ihr Konto löschen. { step-up-reason }
+step-up-intro-disable-key = Sie möchten einen API-Schlüssel deaktivieren. { step-up-reason }
+step-up-intro-create-app-password = Sie möchten ein App-Passwort erstellen. { step-up-reason }
+step-up-intro-remove-app-password = Sie möchten ein App-Passwort entfernen. { step-up-reason }
+step-up-reason = Liegt Ihre letzte Bestätigung mehr als 10 Minuten zurück, fragen wir noch einmal nach einem Faktor.
+step-up-back = Abbrechen und nichts ändern
+step-up-confirmed-heading = Identität bestätigt
+step-up-confirmed-intro = In den nächsten 10 Minuten fragen wir nicht noch einmal. Sie können jetzt abschließen, was Sie begonnen haben.
+step-up-submit-continue = Weiter
+step-up-submit-rename-factor-named = Faktor in „{ $name }“ umbenennen
+step-up-submit-rename-factor = Faktor umbenennen
+step-up-submit-remove-factor-named = „{ $name }“ entfernen
+step-up-submit-remove-factor = Faktor entfernen
+step-up-submit-recovery-codes = Neue Wiederherstellungscodes abrufen
+step-up-submit-send-code = Code an { $address } senden
+step-up-submit-resend-code = Neuen Code senden
+step-up-submit-end-session = Sitzung beenden
+step-up-submit-end-other-sessions = Andere Sitzungen beenden
+step-up-submit-keep-factor = Faktor behalten
+step-up-submit-approve-key = Schlüssel freigeben
+step-up-submit-release-address = Adresse freigeben
+step-up-submit-export = Daten exportieren
+step-up-submit-delete-account = Konto löschen
+step-up-submit-disable-key = API-Schlüssel deaktivieren
+step-up-submit-create-app-password-named = App-Passwort „{ $name }“ erstellen
+step-up-submit-create-app-password = App-Passwort erstellen
+step-up-submit-remove-app-password = App-Passwort entfernen
+step-up-confirmed = Identität bestätigt.
+    .text = In den nächsten 10 Minuten fragen wir nicht noch einmal. Sie können jetzt abschließen, was Sie begonnen haben.
+
+## Account recovery
+
+recovery-review-title = Ausgesetzte Faktoren prüfen
+recovery-review-text = Diese Faktoren wurden durch die Meldung „Das war ich nicht“ ausgesetzt. Niemand kann sie verwenden. Behalten Sie einen Faktor nur, wenn Sie ihn selbst hinzugefügt haben.
+recovery-keep = Behalten
+recovery-approve = Freigeben
+recovery-fingerprint = Fingerabdruck:
+recovery-used-here = Sie haben diesen Schlüssel in dieser Sitzung verwendet.
+recovery-needs-approval = Dieser Schlüssel erreicht Stufe 2, bis er freigegeben ist. Für Stufe 3 geben Sie ihn mit einem freigegebenen Schlüssel frei oder nennen dem Betreiber dieses Portals seinen Fingerabdruck. Geben Sie nur Schlüssel frei, die Sie selbst verwendet haben.
+recovery-use-approved-key = Verwenden Sie einen freigegebenen Sicherheitsschlüssel. Ein Schlüssel, der auf die Freigabe wartet, genügt nicht.
+recovery-approved = Der Schlüssel wurde freigegeben.
+    .text = Bei der nächsten Verwendung erreicht er Stufe 3.
+recovery-approved-key-needed = Dafür brauchen Sie einen freigegebenen Sicherheitsschlüssel.
+    .text = Fügen Sie einen Schlüssel hinzu, falls Sie keinen haben. Nennen Sie dann dem Betreiber dieses Portals den Fingerabdruck von Ihrer Kontoseite, damit er ihn freigibt.
+recovery-last-approved-key = Das ist Ihr letzter freigegebener Sicherheitsschlüssel.
+    .text = Ohne ihn kann jeder, der Ihre Codes abfängt, einen eigenen Schlüssel hinzufügen und Stufe 3 erreichen.
+recovery-last-usable-factor = Ohne diesen Faktor könnten Sie sich nicht mehr anmelden.
+    .text = Fügen Sie zuerst einen anderen zweiten Faktor hinzu.
+recovery-suspended = Dieser Faktor ist ausgesetzt.
+    .text = Behalten oder entfernen Sie ihn zuerst auf Ihrer Kontoseite. Verwenden Sie zum Anmelden einen E-Mail-Code und einen älteren Faktor.
+recovery-address-reserved = Diese E-Mail-Adresse ist reserviert.
+    .text = Sie gehörte zu einem Konto mit zweitem Faktor. Bitten Sie den Betreiber dieses Portals, sie freizugeben, oder verwenden Sie eine andere Adresse.
+recovery-address-not-reserved = Das ist keine reservierte frühere Adresse Ihres Kontos.
+    .text = Prüfen Sie die Adresse und versuchen Sie es erneut.
+recovery-address-released = Die Adresse wurde freigegeben.
+    .text = Sie kann jetzt für ein neues Konto verwendet werden.
+recovery-release-former = Frühere E-Mail-Adresse freigeben
+recovery-former-address = Frühere E-Mail-Adresse
+recovery-release = Adresse freigeben
+recovery-release-own = Neues Konto mit dieser Adresse erlauben
+recovery-release-text = Die Adressen eines Kontos mit zweitem Faktor bleiben reserviert. Geben Sie eine frei, kann jeder, der ihr Postfach lesen kann, damit ein Konto anlegen.
+recovery-restore-title = E-Mail-Adresse wiederherstellen
+recovery-restore = Adresse wiederherstellen
+recovery-restore-text = Ihr Konto verwendet die Adresse, an die dieser Link ging, nicht mehr. Das Wiederherstellen beendet alle Sitzungen und setzt Faktoren aus, die seit der Änderung hinzugefügt wurden.
+recovery-restore-needs-factor = Sie brauchen dafür einen zweiten Faktor, den Sie vor der Änderung hatten.
+recovery-restore-needs-operator = Ihr Konto verwendet die Adresse, an die dieser Link ging, nicht mehr, und kein Faktor von vor der Änderung kann sie wiederherstellen. Bitten Sie den Betreiber dieses Portals, sie zurückzusetzen.
+recovery-address-restored = Ihre E-Mail-Adresse wurde wiederhergestellt.
+    .text = Melden Sie sich an und fügen Sie einen zweiten Faktor hinzu.
+recovery-link-needed = Sie brauchen einen Link zur Wiederherstellung
+recovery-ask-for-link = Ihr Konto hat keinen nutzbaren zweiten Faktor, und ein E-Mail-Code allein genügt nicht zum Anmelden. Wenden Sie sich an { $contact } und bitten Sie um einen Link zur Wiederherstellung.
+recovery-title = Konto wiederherstellen
+recovery-intro = Wir senden einen Code an { $address }. Danach können Sie neue Faktoren hinzufügen.
+recovery-have-factor-ready = Halten Sie Ihren Sicherheitsschlüssel oder Ihre Authenticator-App bereit. Sie haben 10 Minuten Zeit.
+recovery-ends-sessions = Alle anderen Sitzungen enden. App-Passwörter und ausgesetzte Faktoren werden entfernt.
+recovery-single-use = Dieser Link funktioniert einmal.
+recovery-link-invalid = Er wurde verwendet, ersetzt oder ist abgelaufen. Bitten Sie den Betreiber dieses Portals um einen neuen.
+recovery-enrol-intro = Fügen Sie innerhalb von 10 Minuten einen zweiten Faktor hinzu, um Ihr Konto wiederherzustellen.
+
+## Account
+
+account-title = Konto
+account-heading = Ihr Konto
+account-contents = Auf dieser Seite
+account-address = E-Mail-Adresse
+account-level = Diese Sitzung
+account-level-1 = So kann sich jeder anmelden, der Ihre E-Mails lesen kann.
+account-level-2 = Der Zugriff auf Ihr Postfach allein genügt nicht, um sich so anzumelden.
+account-level-3 = Ihr Schlüssel funktioniert nur auf dieser Website und schützt so vor Phishing.
+account-created = Konto angelegt
+account-factors = Faktoren
+account-factors-text = Zum Anmelden brauchen Sie einen E-Mail-Code und einen dieser Faktoren.
+account-no-factors = Sie haben noch keinen zweiten Faktor. Jeder, der Ihre E-Mails lesen kann, kann sich anmelden.
+account-add = Weiteren Faktor hinzufügen
+account-add-first = Faktor hinzufügen
+account-added = hinzugefügt am { $time }
+account-used = zuletzt verwendet: { $time }
+account-not-used = noch nicht verwendet
+account-change = Umbenennen oder entfernen
+account-new-name = Neuer Name
+account-save-name = Namen speichern
+account-save-name-label = Namen speichern: { $name }
+account-remove = Faktor entfernen
+account-remove-label = Faktor entfernen: { $name }
+account-codes = Wiederherstellungscodes
+account-codes-text = Haben Sie Ihre anderen Faktoren verloren, melden Sie sich mit einem Wiederherstellungscode an. Jeder Code funktioniert einmal.
+account-no-codes = Sie haben keine Wiederherstellungscodes.
+account-codes-later = Sie erhalten sie, wenn Sie einen zweiten Faktor hinzufügen.
+account-get-codes = Wiederherstellungscodes abrufen
+account-renew = Neue Codes abrufen
+account-renew-text = Sie erhalten 10 neue Codes. Ihre alten Codes gelten, bis Sie bestätigen, dass Sie die neuen gespeichert haben.
+account-renew-now = 10 neue Codes anzeigen
+account-codes-created = Erstellt am { $time }.
+account-codes-left =
+    { $count ->
+        [0] Sie haben keine Codes mehr.
+       *[other] Noch { $count } von { $total } Codes übrig.
+    }
+account-few-codes = Rufen Sie neue Codes ab, bevor Sie keine mehr haben.
+account-sessions = Sitzungen
+account-sessions-text = Hier sind Sie angemeldet. Eine Sitzung endet nach einer Stunde ohne Nutzung, spätestens nach 12 Stunden.
+account-this-session = diese Sitzung
+account-started = begonnen: { $time }
+account-last-active = zuletzt aktiv: { $time }
+account-end = Sitzung beenden
+account-end-label = Sitzung beenden: { $browser }, { $network }
+account-end-others = Alle anderen Sitzungen beenden
+account-from = von { $network }
+account-trusted = Vertraute Browser
+account-trusted-text = Hier genügt zum Anmelden ein Code per E-Mail. Das endet, wenn Sie Ihre Faktoren oder Ihre Adresse ändern.
+account-trusted-until = vertraut bis { $time }
+account-revoke-trust = Vertrauen beenden
+account-revoke-trust-label = Vertrauen beenden: { $browser }
+account-revoke-trust-all = Allen das Vertrauen entziehen
+account-activity = Aktivitäten
+account-activity-text = Die neuesten zuerst. Waren Sie etwas nicht selbst, beenden Sie Ihre anderen Sitzungen und prüfen Sie Ihre Faktoren.
+account-older = { $count } weitere
+account-data = Ihre Daten
+account-data-text = Laden Sie alle Daten, die wir über Sie gespeichert haben, als JSON-Datei herunter. Geheimnisse sind nicht enthalten.
+account-export = Daten exportieren
+account-change-address = E-Mail-Adresse ändern
+account-delete = Konto löschen
+account-offer-factor = Zweiten Faktor hinzufügen
+    .text = Jeder, der Ihre E-Mails lesen kann, kann sich in Ihrem Konto anmelden. Ein zweiter Faktor verhindert das. Die Einrichtung dauert etwa zwei Minuten.
+account-offer-codes = Wiederherstellungscodes abrufen
+    .text = Verlieren Sie Ihren zweiten Faktor, können Sie sich ohne Wiederherstellungscode nicht mehr anmelden.
+account-required-heading = Fügen Sie einen zweiten Faktor hinzu
+account-required-intro = Dieses Portal verlangt einen zweiten Faktor. Wählen Sie einen aus; weitere können Sie später hinzufügen.
+account-fixed-name = Dieser Faktor kann nicht umbenannt werden.
+    .text = Ein E-Mail-Faktor heißt wie seine Adresse. Ändern Sie stattdessen die E-Mail-Adresse Ihres Kontos.
+account-second-factor-needed = Dafür brauchen Sie einen zweiten Faktor.
+    .text = Fügen Sie Ihrem Konto zuerst einen Faktor hinzu und versuchen Sie es dann noch einmal.
+account-factor-gone = Diesen Faktor gibt es nicht mehr.
+    .text = Er wurde entfernt, oder seine Einrichtung ist abgelaufen. Prüfen Sie die Faktoren in Ihrem Konto.
+account-codes-not-replaced = Ihre neuen Wiederherstellungscodes wurden nicht aktiviert.
+    .text = Sie haben seitdem neuere abgerufen, oder es ist mehr als eine Stunde vergangen. Ihre bisherigen Codes gelten weiterhin.
+account-already-signed-in = Sie sind schon bei diesem Konto angemeldet.
+    .text = Melden Sie sich zuerst ab, um eine andere E-Mail-Adresse zu verwenden.
+account-recovery-used = Sie haben sich mit einem Wiederherstellungscode angemeldet.
+    .text =
+        { $count ->
+            [0] Das war Ihr letzter Code. Rufen Sie jetzt neue ab.
+            [one] Sie haben noch { $count } Code. Streichen Sie den verwendeten durch.
+           *[other] Sie haben noch { $count } Codes. Streichen Sie den verwendeten durch.
+        }
+account-too-many-renewals = Sie haben zu oft neue Wiederherstellungscodes abgerufen.
+    .text = Ihre jetzigen Codes gelten weiterhin. Versuchen Sie es in { $duration } noch einmal.
+account-account-created = Ihr Konto wurde angelegt.
+    .text = Melden Sie sich ab jetzt mit dieser E-Mail-Adresse an.
+account-renamed = Der neue Name wurde gespeichert.
+    .text = Sie sehen ihn hier und beim Anmelden.
+account-codes-renewed = Ihre neuen Wiederherstellungscodes sind aktiv.
+    .text = Ihre alten Codes gelten nicht mehr. Sie können sie wegwerfen.
+account-session-ended = Die Sitzung wurde beendet.
+    .text = Wer jenen Browser benutzt, muss sich neu anmelden.
+account-trust-ended = Vertrauen beendet.
+    .text = Die nächste Anmeldung dort braucht wieder Ihren zweiten Faktor.
+account-others-ended = Alle anderen Sitzungen wurden beendet.
+    .text = Sie sind nur noch hier angemeldet.
+account-factor-added = { $name } wurde hinzugefügt.
+    .text = Bei der nächsten Anmeldung fragen wir danach. Sie erhalten dazu auch eine E-Mail.
+account-factor-removed = { $name } wurde entfernt.
+    .text = Sie können sich damit nicht mehr anmelden. Andere Sitzungen, die damit geöffnet wurden, sind beendet.
+account-address-changed = Ihre E-Mail-Adresse ist jetzt { $address }.
+    .text = Melden Sie sich ab jetzt damit an. Die alte Adresse gilt nicht mehr.
+
+## Activity
+
+activity-account-created = Konto angelegt
+activity-signed-in-email-only = Nur mit E-Mail angemeldet
+activity-signed-in = Angemeldet: { $name }
+activity-signed-out = Abgemeldet
+activity-confirmed = Identität bestätigt: { $name }
+activity-factor-added = { $name } hinzugefügt
+activity-factor-renamed = { $name } umbenannt
+activity-factor-removed = { $name } entfernt
+activity-key-cloned = { $name } abgelehnt: möglicherweise gibt es eine Kopie
+activity-key-synced = { $name } kann jetzt mit anderen Geräten synchronisiert werden
+activity-key-counter-unchanged = { $name } akzeptiert, aber der Signaturzähler ist nicht gestiegen
+activity-codes-created = Neue Wiederherstellungscodes erstellt
+activity-address-changed = E-Mail-Adresse geändert
+activity-sessions-ended = Andere Sitzungen beendet
+activity-exported = Daten exportiert
+activity-reported = „Das war ich nicht“: Sitzungen beendet, neuere Faktoren ausgesetzt
+activity-factors-reset = Alle zweiten Faktoren von einem Betreiber entfernt
+activity-unlocked = Konto von einem Betreiber entsperrt
+activity-deleted = Konto gelöscht
+activity-address-restored = E-Mail-Adresse wiederhergestellt
+activity-key-approved = Sicherheitsschlüssel freigegeben
+activity-recovery-link-issued = Link zur Wiederherstellung von einem Betreiber erstellt
+activity-recovery-link-redeemed = Mit einem Link zur Wiederherstellung angemeldet
+activity-address-released = Frühere E-Mail-Adresse freigegeben
+activity-failed-attempts = Fünf falsche Versuche in Folge: { $name }
+activity-factor-locked = Nach zu vielen falschen Versuchen gesperrt: { $name }
+activity-app-password-created = App-Passwort erstellt
+activity-app-password-removed = App-Passwort entfernt
+
+## App password
+
+app-password-section = App-Passwörter
+app-password-section-text = Für Programme, die sich nicht mit einem Browser anmelden können, zum Beispiel Kalender-Apps und Git.
+app-password-none = Sie haben keine App-Passwörter.
+app-password-created = erstellt am { $time }
+app-password-valid-until = gültig bis { $time }
+app-password-expired = abgelaufen am { $time }
+app-password-create = App-Passwort erstellen
+app-password-remove = Entfernen
+app-password-remove-label = App-Passwort entfernen: { $name }
+app-password-heading = App-Passwort erstellen
+app-password-intro = Verwenden Sie für jedes Programm ein eigenes. Dann können Sie es entfernen, ohne dass es die anderen betrifft.
+app-password-name = Name
+app-password-name-hint = Zum Beispiel das Programm und das Gerät.
+app-password-applications = Anwendungen, die das Programm öffnen darf
+app-password-protected = Auch geschützte Bereiche öffnen
+app-password-protected-hint = Einige Teile dieser Anwendungen verlangen einen zweiten Faktor oder einen Sicherheitsschlüssel. Wählen Sie das nur aus, wenn das Programm sie braucht.
+app-password-duration = Gültig für
+app-password-duration-30-days = 30 Tage
+app-password-duration-90-days = 90 Tage
+app-password-duration-1-year = 1 Jahr
+app-password-duration-unlimited = Unbegrenzt
+app-password-back = Abbrechen
+app-password-no-application = Es gibt keine Anwendung, die Sie mit einem App-Passwort öffnen können.
+    .text = Einige Anwendungen verlangen einen Sicherheitsschlüssel oder einen kürzlich bestätigten Faktor.
+app-password-created-heading = App-Passwort für { $name }
+app-password-created-intro = Geben Sie es im Programm ein, wo es nach einem Passwort fragt.
+app-password-shown-once = Dieses App-Passwort wird nur einmal angezeigt.
+    .text = Kopieren Sie es jetzt. Verlieren Sie es, entfernen Sie es aus Ihrem Konto und erstellen Sie ein neues.
+app-password-password = App-Passwort
+app-password-copy = App-Passwort kopieren
+app-password-copied = Kopiert.
+app-password-not-copied = Ihr Browser hat das Kopieren nicht erlaubt. Markieren Sie den Text und kopieren Sie ihn selbst.
+app-password-user = Benutzername
+app-password-any-user = Beliebig, zum Beispiel Ihre E-Mail-Adresse
+app-password-opens = Öffnet
+app-password-saved = Ich habe es gespeichert
+app-password-choose-applications = Wählen Sie die Anwendungen aus.
+    .text = Das Programm kann 1 bis 10 Anwendungen öffnen.
+app-password-choose-duration = Wählen Sie aus, wie lange es gültig ist.
+    .text = Es gibt vier Möglichkeiten.
+app-password-too-many = Sie können kein weiteres App-Passwort erstellen.
+    .text = Sie haben 20. Entfernen Sie eines, das Sie nicht mehr verwenden.
+app-password-removed = Das App-Passwort wurde entfernt.
+    .text = Programme, die es verwenden, brauchen ein neues.
+
+## Change address
+
+change-address-title = E-Mail-Adresse ändern
+change-address-heading = E-Mail-Adresse ändern
+change-address-intro = Sie melden sich mit { $current } an. Das ändert sich erst, wenn Sie die neue Adresse bestätigt haben.
+change-address-address = Neue E-Mail-Adresse
+change-address-hint = Wir senden einen Code an die neue Adresse. Auch Ihre alte Adresse erhält eine E-Mail über die Änderung.
+change-address-sent-heading = Geben Sie den Code aus dem neuen Postfach ein
+change-address-back = Abbrechen und Adresse behalten
+change-address-address-taken = Diese E-Mail-Adresse gehört zu einem anderen Konto.
+    .text = Verwenden Sie eine andere Adresse, oder melden Sie sich in jenem Konto an und löschen Sie es zuerst.
+change-address-same-address = Das ist Ihre jetzige E-Mail-Adresse.
+    .text = Geben Sie die Adresse ein, die Sie stattdessen verwenden möchten.
+change-address-not-accepted = Dieses Portal nimmt diese E-Mail-Adresse nicht an.
+    .text = Verwenden Sie eine Adresse Ihrer Organisation, oder fragen Sie den Betreiber des Portals.
+
+## Delete account
+
+delete-account-title = Konto löschen
+delete-account-heading = Möchten Sie Ihr Konto löschen?
+delete-account-intro = Sie können das nicht rückgängig machen. Auch der Betreiber dieses Portals kann das Konto nicht wiederherstellen.
+delete-account-deleted-data-title = Das wird gelöscht
+delete-account-deletes-factors = Alle Ihre Faktoren und Wiederherstellungscodes.
+delete-account-deletes-sessions = Alle Ihre Sitzungen, auch diese.
+delete-account-deletes-activity = Ihre Aktivitäten und alle anderen Daten, die wir über Sie gespeichert haben.
+delete-account-deletes-address = Ihre E-Mail-Adresse. Bleibt sie reserviert, behalten wir nur einen Hashwert.
+delete-account-export-first = Zuerst Daten exportieren
+delete-account-type-address = Geben Sie zur Bestätigung { $address } ein
+delete-account-delete = Konto löschen
+delete-account-back = Konto behalten
+delete-account-missing = Die E-Mail-Adresse fehlt.
+    .text = Geben Sie die E-Mail-Adresse dieses Kontos ein, um das Löschen zu bestätigen.
+delete-account-other-address = Das ist nicht die E-Mail-Adresse dieses Kontos.
+    .text = Geben Sie die Adresse genau so ein, wie sie über dem Feld steht.
+
+## End sessions
+
+end-sessions-title = Alle anderen Sitzungen beenden
+end-sessions-heading = Alle anderen Sitzungen beenden?
+end-sessions-intro =
+    { $count ->
+        [0] Sie sind nur hier angemeldet.
+        [one] Sie sind in einem weiteren Browser angemeldet. Hier bleiben Sie angemeldet.
+       *[other] Sie sind in { $count } weiteren Browsern angemeldet. Hier bleiben Sie angemeldet.
+    }
+end-sessions-consequence = Wer diese Browser benutzt, muss sich neu anmelden. Sie erhalten dazu eine E-Mail.
+end-sessions-end = Andere Sitzungen beenden
+end-sessions-back = Abbrechen
+end-sessions-back-to-account = Zurück zu Ihrem Konto
+
+## Remove factor
+
+remove-factor-title = Faktor entfernen
+remove-factor-heading = { $name } entfernen?
+remove-factor-back = Abbrechen
+remove-factor-remove = Faktor entfernen
+remove-factor-consequence = Sie können sich damit nicht mehr anmelden. Andere Sitzungen, die damit geöffnet wurden, enden.
+remove-factor-is-last = Das ist Ihr letzter zweiter Faktor.
+    .text = Ohne ihn kann sich jeder in Ihrem Konto anmelden, der Ihre E-Mails lesen kann.
+remove-factor-opened-this = Sie haben sich mit diesem Faktor angemeldet und müssen sich danach neu anmelden.
+remove-factor-email-follows = Sie erhalten dazu eine E-Mail.
+
+## “This wasn’t me” reports
+
+report-unnamed-factor = Zweiter Faktor
+report-title = Waren Sie das?
+report-heading = Waren Sie das?
+report-intro = Das ist in Ihrem Konto geschehen. Waren Sie es selbst, schließen Sie diese Seite; es ändert sich nichts.
+report-what = Was
+report-at = Wann
+report-from = Von
+report-consequence = Waren Sie es nicht, verwenden Sie diese Schaltfläche. Sie funktioniert einmal:
+report-removes-app-passwords = Alle App-Passwörter werden entfernt. Programme, die sie verwenden, brauchen neue.
+report-not-me = Das war ich nicht
+report-done-heading = Alle wurden abgemeldet
+report-done-intro = Sie erhalten dazu auch eine E-Mail.
+report-done-title = Das haben wir getan
+report-sessions-ended =
+    { $count ->
+        [0] Niemand war angemeldet. Alle begonnenen Anmeldungen wurden beendet.
+        [one] Eine Sitzung und alle begonnenen Anmeldungen wurden beendet.
+       *[other] { $count } Sitzungen und alle begonnenen Anmeldungen wurden beendet.
+    }
+report-app-passwords-removed =
+    { $count ->
+        [one] Ihr App-Passwort wurde entfernt.
+       *[other] Ihre { $count } App-Passwörter wurden entfernt.
+    }
+report-next-title = Das sollten Sie jetzt tun
+report-secure-mailbox = Sichern Sie zuerst Ihr Postfach und ändern Sie sein Passwort. Wer es lesen kann, kann Ihre Codes verwenden.
+report-ask-support = Wird bei der Anmeldung ein zweiter Faktor verlangt, der nicht Ihnen gehört, oder können Sie sich etwas nicht erklären, wenden Sie sich an { $contact }.
+report-sign-in = Anmelden
+report-used = Dieser Link wurde schon verwendet
+    .text = „Das war ich nicht“ wurde für dieses Konto verwendet, nachdem wir diese E-Mail gesendet haben. Jeder Link funktioniert einmal.
+    .next = Waren Sie etwas anderes nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
+report-expired = Dieser Link funktioniert nicht mehr
+    .text = Er ist abgelaufen oder unvollständig.
+    .next = Waren Sie etwas nicht, verwenden Sie den Link in der neuesten E-Mail dazu, oder melden Sie sich an und beenden Sie Ihre anderen Sitzungen.
+report-ends-sessions = Alle Sitzungen und begonnenen Anmeldungen enden, auch in diesem Browser. Keinem Browser wird mehr vertraut.
+report-will-suspend = „{ $name }“ wird ausgesetzt, bis Sie es prüfen.
+report-will-need-recovery = Sie haben danach keinen nutzbaren zweiten Faktor. Zum Anmelden brauchen Sie einen Link zur Wiederherstellung vom Betreiber dieses Portals.
+report-factor-suspended = „{ $name }“ wurde ausgesetzt.
+report-check-account = Melden Sie sich an und prüfen Sie Ihre Faktoren und die letzten Aktivitäten.
+
+## Gate
+
+gate-opening = Sie sind angemeldet
+gate-opens = { $host } öffnet sich von selbst. Wenn nicht, folgen Sie dem Link.
+gate-open = { $host } öffnen
+gate-try-again = Noch einmal versuchen
+gate-account = Zu Ihrem Konto
+gate-add-key = Sicherheitsschlüssel hinzufügen
+gate-home = Zur Startseite
+gate-expired = Öffnen Sie die Anwendung noch einmal
+gate-expired-text = Dieser Link ist zu alt oder unvollständig. Öffnen Sie die Anwendung über ihre eigene Adresse. Wenn Sie sich anmelden müssen, kommen Sie hierher zurück.
+gate-not-allowed = Sie haben keinen Zugang zu { $host }
+gate-ask-for-access = Ihr Konto darf { $host } nicht verwenden. Wenden Sie sich für den Zugang an { $contact }.
+gate-needs-factor = { $host } verlangt einen zweiten Faktor
+gate-add-factor = Fügen Sie Ihrem Konto eine Authenticator-App, einen Zähler-Token oder einen Sicherheitsschlüssel hinzu. Öffnen Sie { $host } dann noch einmal.
+gate-needs-key = { $host } verlangt einen Sicherheitsschlüssel
+gate-add-key-first = Fügen Sie Ihrem Konto einen Sicherheitsschlüssel oder Passkey hinzu. Öffnen Sie { $host } dann noch einmal.
+gate-no-rule = Diese Seite ist nicht verfügbar
+gate-no-rule-text = Keine Regel erlaubt diese Anfrage an { $host }. Wenn Sie die Seite brauchen, wenden Sie sich an { $contact }.
+    .no-contact = Keine Regel erlaubt diese Anfrage an { $host }. Wenn Sie die Seite brauchen, wenden Sie sich an den Betreiber von { $host }.
+gate-ambiguous-path = Die Adresse enthält Zeichen, die Programme verschieden lesen. Prüfen Sie sie auf Tippfehler.
+gate-cookie-missing = { $host } erkennt Sie nicht
+gate-without-https = Sie sind angemeldet, aber { $host } wurde ohne https geöffnet, und Browser senden das Cookie für die Anmeldung nur über https. Öffnen Sie die Adresse mit https. Wenn Sie das getan haben, meldet der Reverse Proxy das falsche Schema.
+gate-other-cookie = Sie sind angemeldet, aber eine andere Anwendung hat ein Cookie mit demselben Namen gesetzt. Löschen Sie in Ihrem Browser die Cookies dieser Domain und versuchen Sie es noch einmal.
+gate-cookie-refused = Sie sind angemeldet, aber Ihr Browser hat das Cookie für die Anmeldung nicht behalten. Erlauben Sie Cookies und versuchen Sie es noch einmal. Sind sie erlaubt, nehmen Browser für die Domain, die der Betreiber eingestellt hat (gate.cookie_domains), keine Cookies an.
+gate-cookie-not-verified-on = Sie sind angemeldet, und Ihr Browser hat das Cookie für die Anmeldung, aber es kommt nicht an. Der Reverse Proxy von { $host } muss die Kopfzeile Cookie weitergeben, wenn er dieses Portal fragt.
+
+## API clients
+
+clients-title = API-Schlüssel
+clients-verify-first = Mit einem API-Schlüssel kann Ihr eigener Dienst die zweiten Faktoren seiner Nutzer über dieses Portal prüfen. Wir senden Schlüssel per E-Mail. Bestätigen Sie deshalb zuerst Ihre E-Mail-Adresse.
+clients-address-hint = An diese Adresse senden wir Ihre Schlüssel. Sie wird mit jedem aktivierten Schlüssel gespeichert.
+clients-has-account-heading = Melden Sie sich an, um diese Schlüssel zu verwalten
+clients-has-account = Für { $address } gibt es ein Konto. Melden Sie sich dort an. Danach kommen Sie auf diese Seite zurück.
+clients-sign-in = Anmelden
+clients-another = Andere Adresse verwenden
+clients-intro = Mit einem API-Schlüssel kann Ihr eigener Dienst die zweiten Faktoren seiner Nutzer über dieses Portal prüfen. Diese Schlüssel gehören zu { $address }.
+clients-keys = Ihre Schlüssel
+clients-no-keys = Sie haben keine aktiven Schlüssel.
+clients-show-key = Ganzen Schlüssel anzeigen
+clients-show-key-and-disable = Ganzen Schlüssel anzeigen oder sperren
+clients-key = API-Schlüssel
+clients-requested = angefordert: { $time }
+clients-activated = aktiviert: { $time }
+clients-last-used = zuletzt verwendet: { $time }
+clients-disabled-at = gesperrt: { $time }
+clients-not-used = nie verwendet
+clients-user-counts = Personen mit Authenticator-App: { $apps }, mit Sicherheitsschlüssel: { $keys }
+clients-failure-count =
+    { $count ->
+        [0] keine Fehlversuche
+        [one] { $count } Fehlversuch
+       *[other] { $count } Fehlversuche
+    }
+clients-waiting =
+    { $count ->
+        [one] { $count } Person muss nach 50 oder mehr falschen Codes warten. Der Dienst kann erfahren, wer es ist, und das Warten beenden.
+       *[other] { $count } Personen müssen nach 50 oder mehr falschen Codes warten. Der Dienst kann erfahren, wer sie sind, und das Warten beenden.
+    }
+clients-status-of-refusals =
+    { $status ->
+        [401] Muss jemand nach falschen Codes warten, bekommen Anfragen den Status 401.
+       *[other] Muss jemand nach falschen Codes warten, bekommen Anfragen den Status { $status }. Manche Dienste verstehen nur 401.
+    }
+clients-use-status = Status { $status } verwenden
+clients-disable = Schlüssel sperren
+clients-disable-label = Schlüssel sperren: { $key }
+clients-active = aktiv
+clients-unsaved = Secret nicht gespeichert
+clients-unsaved-text = Sie haben nicht bestätigt, dass Sie das Secret dieses Schlüssels gespeichert haben, und es wurde noch nicht verwendet. Haben Sie es nicht, erstellen Sie ein neues.
+clients-new-secret = Neues Secret erstellen
+clients-rotating = wird ersetzt
+clients-rotated = ersetzt
+clients-disabled = gesperrt
+clients-ask = Schlüssel anfordern
+clients-ask-text = Wir senden Ihnen einen Schlüssel per E-Mail. Aktivieren Sie ihn innerhalb von 24 Stunden.
+clients-ask-elsewhere = Auf dieser Seite können Sie keine Schlüssel anfordern. Wenden Sie sich an den Betreiber dieses Portals. Sie erhalten den Schlüssel per E-Mail.
+clients-ask-now = Schlüssel per E-Mail senden
+clients-activate = Schlüssel aktivieren
+clients-activate-text = Danach sehen Sie das Secret des Schlüssels. Es wird nur einmal angezeigt. Halten Sie sich bereit, es zu speichern.
+clients-key-from-email = Schlüssel aus der E-Mail
+clients-key-hint = 40 Zeichen: Ziffern und die Buchstaben a bis f.
+clients-activate-now = Aktivieren und Secret anzeigen
+clients-by-secret = Wenn Sie einen Schlüssel und sein Secret haben
+clients-by-secret-text = Dafür brauchen Sie keinen Zugriff auf Ihre E-Mails.
+clients-rotate = Schlüssel ersetzen
+clients-disable-by-secret = Schlüssel sperren
+clients-secret-title = API-Secret
+clients-secret-heading = Speichern Sie Ihr API-Secret
+clients-secret-intro = Ihr Dienst braucht den Schlüssel und das Secret. Speichern Sie das Secret jetzt dort, wo Ihr Dienst seine Passwörter aufbewahrt.
+clients-secret-warning = Dieses Secret wird nur einmal angezeigt.
+    .text = Es verschlüsselt die Daten Ihrer Nutzer. Geht es verloren, kann niemand diese Daten wiederherstellen, auch nicht der Betreiber dieses Portals.
+clients-secret = API-Secret
+clients-copy-secret = Secret kopieren
+clients-copy-key = Schlüssel kopieren
+clients-copied = Kopiert.
+clients-not-copied = Ihr Browser hat das Kopieren nicht erlaubt. Markieren Sie den Text und kopieren Sie ihn selbst.
+clients-example = Schlüssel testen
+clients-example-text = Senden Sie Schlüssel und Secret als Header mit jeder Anfrage. In diesem Beispiel steht das Secret in einer Variablen, damit Ihre Shell es nicht aufzeichnet:
+clients-saved = Ich habe es gespeichert
+clients-saved-hint = Bis Sie das bestätigen oder das Secret verwenden, können Sie ein neues erstellen.
+clients-disable-title = API-Schlüssel sperren
+clients-disable-heading = Schlüssel sperren: { $key }
+clients-disable-what = Ihr Dienst kann die zweiten Faktoren seiner Nutzer mit diesem Schlüssel dann nicht mehr prüfen. Sie können das nicht rückgängig machen.
+clients-disable-instead = Brauchen Sie ein neues Secret und wollen Ihre Nutzer behalten? Dann { $link }.
+    .link = ersetzen Sie den Schlüssel
+clients-disable-now = Schlüssel endgültig sperren
+clients-back = Abbrechen
+clients-again-heading = Bestätigen Sie Ihre E-Mail-Adresse noch einmal
+clients-again-intro = Sie haben { $address } vor mehr als 10 Minuten bestätigt. Bevor Sie einen Schlüssel sperren können, müssen Sie das wiederholen.
+clients-send = Code senden
+clients-by-secret-title = API-Schlüssel sperren
+clients-by-secret-heading = Schlüssel mit seinem Secret sperren
+clients-by-secret-intro = Geben Sie den Schlüssel und sein Secret ein. Sie brauchen keinen Zugriff auf Ihre E-Mails.
+clients-secret-hint = 44 Zeichen, mit dem = am Ende.
+clients-rotate-title = API-Schlüssel ersetzen
+clients-rotate-intro = Tun Sie das, wenn jemand anderes das Secret kennen könnte oder wenn Sie Secrets regelmäßig wechseln. Ihre Nutzer behalten ihre zweiten Faktoren und bemerken nichts davon.
+clients-rotate-first = Aktivieren Sie zuerst einen neuen Schlüssel. Sobald Sie beginnen, muss Ihr Dienst den neuen Schlüssel und das neue Secret verwenden: Die alten funktionieren dann nicht mehr.
+clients-rotate-old = Alter Schlüssel
+clients-rotate-new = Neuer Schlüssel
+clients-old-key = Alter API-Schlüssel
+clients-old-secret = Altes API-Secret
+clients-new-key = Neuer API-Schlüssel
+clients-new-secret-field = Neues API-Secret
+clients-rotate-now = Schlüssel ersetzen
+clients-rotated-title = API-Schlüssel ersetzt
+clients-rotated-heading = Ihr Schlüssel wurde ersetzt
+clients-rotated-note = Ab jetzt funktionieren nur noch der neue Schlüssel und das neue Secret.
+    .text = Der alte Schlüssel bleibt 30 Tage in Ihrer Liste und wird dann gelöscht.
+clients-partly-heading = Einige Personen müssen noch übertragen werden
+clients-partly-note = Der neue Schlüssel und das neue Secret funktionieren bereits für alle Ihre Nutzer.
+    .text = Geben Sie zum Abschluss dieselben Schlüssel und Secrets noch einmal ein.
+clients-moved-apps = Mit Authenticator-App
+clients-moved-keys = Mit Sicherheitsschlüssel
+clients-moved =
+    { $count ->
+        [one] { $count } Person übertragen
+       *[other] { $count } Personen übertragen
+    }
+clients-remaining =
+    { $count ->
+        [0] keine übrig
+       *[other] { $count } übrig
+    }
+clients-rotate-again = Fortfahren
+clients-to-keys = Zu Ihren Schlüsseln
+clients-address-verified = E-Mail-Adresse bestätigt.
+    .text = Sie können jetzt einen Schlüssel anfordern oder Ihre Schlüssel verwalten.
+clients-key-sent = Wir haben Ihnen einen Schlüssel gesendet.
+    .text = Sehen Sie unter { $address } nach und geben Sie den Schlüssel innerhalb von 24 Stunden unten ein.
+clients-secret-saved = Ihr API-Schlüssel ist bereit.
+    .text = Ihr Dienst kann ihn zusammen mit dem Secret verwenden.
+clients-key-disabled = Der Schlüssel wurde gesperrt.
+    .text = Anfragen mit diesem Schlüssel werden jetzt abgelehnt.
+clients-confirmed = Identität bestätigt.
+    .text = Sie können den Schlüssel jetzt sperren.
+clients-sent-too-soon-title = Wir haben Ihnen gerade erst einen Schlüssel gesendet.
+clients-sent-too-soon = Sie können in { $time } einen weiteren anfordern.
+    .elapsed = Sie können jetzt einen weiteren anfordern.
+clients-too-many-refusals-title = Zu viele Fehlversuche aus Ihrem Netzwerk.
+clients-too-many-refusals = Versuchen Sie es in { $time } noch einmal.
+    .elapsed = Sie können es jetzt noch einmal versuchen.
+clients-no-key-typed = Geben Sie einen Schlüssel ein.
+    .text = Kopieren Sie alle 40 Zeichen aus der E-Mail.
+clients-no-such-key = Dieser Schlüssel ist für Ihre E-Mail-Adresse nicht gültig.
+    .text = Vergleichen Sie ihn mit der neuesten E-Mail. Schlüssel verfallen, wenn sie nicht innerhalb von 24 Stunden aktiviert werden. Fordern Sie dann einen neuen an.
+clients-already-activated = Dieser Schlüssel ist bereits aktiv.
+    .text = Sein Secret kann nicht noch einmal angezeigt werden. Haben Sie es verloren, fordern Sie einen neuen Schlüssel an.
+clients-secret-replaced = Dieses Secret funktioniert nicht.
+    .text = Ein anderes Secret desselben Schlüssels wurde zuerst gespeichert oder verwendet. Verwenden Sie jenes, oder fordern Sie einen neuen Schlüssel an.
+clients-not-issued-here = Auf dieser Seite können Sie keine Schlüssel anfordern.
+    .text = Bitten Sie den Betreiber dieses Portals um einen Schlüssel.
+clients-owned-by-account = Für Ihre E-Mail-Adresse gibt es ein Konto.
+    .text = Melden Sie sich an, um diese Schlüssel zu verwalten.
+clients-too-many-keys = Sie haben die Grenze von 50 Schlüsseln erreicht.
+    .text = Verwenden Sie für weitere Schlüssel eine andere E-Mail-Adresse.
+clients-key-gone = Diesen Schlüssel gibt es nicht mehr.
+    .text = Es wurde nichts geändert.
+clients-not-verified = Bestätigen Sie zuerst Ihre E-Mail-Adresse.
+    .text = Fordern Sie einen Code an und geben Sie ihn ein. Danach können Sie den Schlüssel sperren.
+clients-fields-missing = Füllen Sie alle Felder aus.
+    .text = Zu Ihrer Sicherheit müssen Sie Secrets jedes Mal neu eingeben.
+clients-wrong-pair = Der Schlüssel oder das Secret ist falsch.
+    .text = Kopieren Sie beide noch einmal. Der Schlüssel muss aktiv sein und darf nicht gesperrt oder ersetzt sein. Es wurde nichts geändert.
+clients-wrong-pairs = Einer der Schlüssel oder eines der Secrets ist falsch.
+    .text = Kopieren Sie alle noch einmal. Beide Schlüssel müssen aktiv sein. Es wurde nichts geändert.
+clients-rotated-elsewhere = Dieser Schlüssel kann nicht durch den anderen ersetzt werden.
+    .text = Entweder sind beide gleich, oder einer von ihnen wird bereits durch einen dritten ersetzt. Es wurde nichts geändert.
+clients-rotation-unfinished = Einer dieser Schlüssel ersetzt gerade noch einen dritten.
+    .text = Schließen Sie das zuerst ab: Geben Sie den dritten Schlüssel noch einmal als alten ein. Es wurde nichts geändert.
+
+## API reference
+
+api-reference-title = API-Referenz
+api-reference-intro = So verwenden Sie dieses Portal aus eigenen Programmen. Die Beschreibungen sind auf Englisch. Das OpenAPI-Dokument können Sie auch in Ihre eigenen Werkzeuge laden.
+api-reference-document = OpenAPI-Dokument
+
+## Vault
+
+vault-title = Tresor
+vault-heading = Ihr Tresor
+vault-intro = Hier bewahren Sie die Schlüssel Ihrer Authenticator-Codes auf. Dieser Browser verschlüsselt sie, der Server kann sie nicht lesen. Mit der Tresor-ID öffnen Sie den Tresor in jedem Browser.
+vault-unused = Dieses Portal löscht einen Tresor, den { $days } Tage lang niemand geöffnet hat. Mit jedem Öffnen beginnt die Frist neu.
+vault-no-scripts = Der Tresor braucht JavaScript
+    .text = Nur Ihr Browser kann den Tresor entschlüsseln, und dafür braucht er JavaScript. Erlauben Sie JavaScript für diese Website, oder verwenden Sie das Programm open2fa, das mit demselben Tresor arbeitet.
+vault-id = Tresor-ID
+vault-id-hint = 32 Buchstaben und Ziffern, mit oder ohne Bindestriche. Die ID bleibt in diesem Browser-Tab.
+vault-open = Tresor öffnen
+vault-scan = QR-Code scannen
+vault-with-key = Mit einem Sicherheitsschlüssel öffnen
+vault-with-key-text = Wenn Sie angemeldet sind, kann ein Sicherheitsschlüssel oder Passkey Ihren Tresor auf jedem Gerät öffnen. Richten Sie das im Menü des offenen Tresors ein.
+vault-use-key = Sicherheitsschlüssel verwenden
+vault-none-yet = Noch kein Tresor?
+vault-none-yet-text = Legen Sie in diesem Browser einen an. Sie brauchen dafür kein Konto.
+vault-create = Tresor anlegen
+vault-created-heading = Speichern Sie Ihre Tresor-ID
+vault-created-text = Wir zeigen diese ID nur einmal. Wer sie hat, kann Ihren Tresor lesen. Ohne sie kann ihn niemand öffnen, auch Sie nicht.
+vault-id-qr = QR-Code der Tresor-ID
+vault-copy = Kopieren
+vault-copied = Kopiert.
+vault-not-copied = Ihr Browser hat das nicht erlaubt. Markieren Sie den Text und kopieren Sie ihn selbst.
+vault-download = Herunterladen
+vault-id-file = tresor-id.txt
+vault-print = Drucken
+vault-saved = Ich habe sie gespeichert
+vault-sheet-title = Tresor bei { $portal }
+vault-sheet-for = Geben Sie diese ID auf der Seite „Tresor“ oder im Programm open2fa ein.
+vault-search = Suchen
+vault-add = Neu
+vault-new-entry = Neuer Eintrag
+vault-more = Mehr
+vault-order = Sortieren
+vault-by-issuer = Nach Dienst
+vault-by-account = Nach Konto
+vault-newest-first = Neueste zuerst
+vault-reload = Aktualisieren
+vault-add-key = Mit Sicherheitsschlüssel öffnen
+vault-offline = Auf diesem Gerät offline verwenden
+vault-close = Tresor schließen
+vault-list = Einträge
+vault-empty = Ihr Tresor ist leer. Mit „Neu“ legen Sie den ersten Eintrag an.
+vault-none-found = Keine Einträge gefunden
+vault-one-entry = 1 Eintrag
+vault-all-entries = { $count } Einträge
+vault-some-entries = { $count } von { $all } Einträgen
+vault-copy-code = Code { $code } für { $name } kopieren
+vault-next = danach: { $code }
+vault-press = Nächster Code
+vault-press-label = Nächster Code für { $name }
+vault-edit = Bearbeiten
+vault-edit-label = { $name } bearbeiten
+vault-no-name = Ohne Namen
+vault-broken = Dieser Eintrag ist nicht lesbar
+vault-entry-error-changed = Jemand hat ihn nach dem Speichern verändert, oder er gehört zu einem anderen Tresor. Vertrauen Sie ihm nicht.
+vault-entry-error-shape = Sein Format ist unbekannt, oder ein Teil fehlt.
+vault-entry-error-content = Er enthält keinen Schlüssel für Codes. Vielleicht stammt er aus einer neueren Version.
+vault-entry-error-superseded = Er ist eine frühere Fassung eines anderen Eintrags.
+vault-key = Einrichtungsschlüssel
+vault-key-hint = Der Dienst zeigt ihn neben seinem QR-Code an. Leerzeichen stören nicht. Sie können auch einen otpauth-Link einfügen.
+vault-picture = QR-Code aus einem Bild lesen
+vault-picture-hint = Sie können einen Screenshot auch an beliebiger Stelle dieser Seite einfügen. Das Bild bleibt in diesem Browser.
+vault-issuer = Dienst
+vault-account = Konto
+vault-settings = Erweiterte Einstellungen
+vault-settings-hint = Ändern Sie diese nur, wenn der Dienst es verlangt.
+vault-kind = Art des Codes
+vault-type-totp = Wechselt mit der Zeit (TOTP)
+vault-type-hotp = Wechselt auf Knopfdruck (HOTP)
+vault-steam = Steam-Code
+vault-algorithm = Algorithmus
+vault-digits = Stellen
+vault-period = Sekunden je Code
+vault-counter = Zähler
+vault-open2fa-format = Für das Programm open2fa speichern
+vault-open2fa-format-hint = Das Format dieses Programms ist schwächer: Der Server kann den Namen des Eintrags lesen, und Sie sehen nicht, ob jemand den Schlüssel verändert hat.
+vault-save-new = Hinzufügen
+vault-save = Speichern
+vault-cancel = Abbrechen
+vault-delete = Löschen
+vault-undo = Rückgängig machen
+vault-show-qr = QR-Code anzeigen
+vault-show-qr-text = Scannen Sie diesen Code mit einer Authenticator-App, um den Eintrag auch dort zu verwenden. Wer ihn scannt, kann Ihre Codes erzeugen.
+vault-entry-qr = QR-Code dieses Eintrags
+vault-convert = Umwandeln
+vault-convert-text = Dieser Eintrag ist für das Programm open2fa gespeichert. Umgewandelt ist er besser geschützt, und das Programm sieht ihn nicht mehr.
+vault-convert-all = Alle umwandeln
+vault-convert-all-text = Einige Einträge sind für das Programm open2fa gespeichert. Der Server kann ihre Namen lesen, und Sie sehen nicht, ob jemand ihre Schlüssel verändert hat. Umgewandelt sind sie besser geschützt, und das Programm sieht sie nicht mehr.
+vault-transfer = Import und Export
+vault-import = Importieren
+vault-file = Export einer anderen App oder Bilder von QR-Codes
+vault-file-hint = Möglich mit 2FAS, 2FAuth, Aegis, andOTP, Bitwarden, Ente Auth, FreeOTP+, Google Authenticator, KeePassXC, Proton Authenticator und Stratum und mit verschlüsselten Dateien, die hier entstanden sind. Die Dateien bleiben in diesem Browser.
+vault-file-password = Passwort der Datei
+vault-lines = otpauth-Links
+vault-lines-hint = Oder fügen Sie hier Links ein, einen je Zeile.
+vault-found = Einträge zum Importieren: { $count }
+vault-refused = Nicht importierbare Einträge: { $count }
+vault-position = Nummer { $count }
+vault-export = Exportieren
+vault-export-text = Zeigt jeden Eintrag als otpauth-Link oder als QR-Code, für eine andere App oder auf Papier. Wer sie liest, kann Ihre Codes erzeugen.
+vault-show-all = Alle Schlüssel anzeigen
+vault-exported = Alle Einträge
+vault-copy-all = Alle kopieren
+vault-export-file = tresor.txt
+vault-encrypted-text = Laden Sie als Sicherung alle Einträge in einer verschlüsselten Datei herunter. Sie können sie hier wieder importieren oder mit dem Programm age öffnen.
+vault-new-password = Neues Passwort für die Datei
+vault-new-password-hint = Mindestens 15 Zeichen, zum Beispiel vier zufällige Wörter. Ohne das Passwort kann niemand die Datei öffnen.
+vault-save-encrypted = Verschlüsselte Datei herunterladen
+vault-encrypted-file = tresor.txt.age
+vault-show-codes = QR-Codes anzeigen
+vault-codes-heading = QR-Codes aller Einträge
+vault-codes-text = Scannen Sie sie mit einer anderen Authenticator-App, oder drucken Sie sie. Wer sie scannt, kann Ihre Codes erzeugen.
+vault-back = Zurück zum Tresor
+vault-done = Schließen
+vault-note-unsupported = Dieser Browser kann keinen Tresor öffnen.
+    .text = Er ist zu alt, oder die Adresse dieser Seite beginnt nicht mit https. Verwenden Sie einen aktuellen Browser und eine sichere Adresse.
+vault-note-opening = Ihr Tresor wird geöffnet.
+    .text = Ihr Browser entschlüsselt die Einträge.
+vault-note-no-id = Das ist keine Tresor-ID.
+    .text = Eine Tresor-ID hat 32 Zeichen: die Ziffern 0 bis 9 und die Buchstaben a bis f. Prüfen Sie die Eingabe.
+vault-note-mistyped = Diese Tresor-ID enthält einen Tippfehler.
+    .text = Vergleichen Sie sie mit der ID, die Sie gespeichert haben, und korrigieren Sie sie.
+vault-note-nothing-stored = Unter dieser ID ist nichts gespeichert.
+    .text = Prüfen Sie die ID auf Tippfehler. Ist sie richtig und möchten Sie damit einen neuen Tresor, legen Sie ihn an.
+vault-note-copied = Kopiert.
+    .text = Sie können den Code für { $name } jetzt einfügen.
+vault-note-not-copied = Der Code wurde nicht kopiert.
+    .text = Ihr Browser hat das nicht erlaubt. Tippen Sie den Code ab.
+vault-note-added = Hinzugefügt.
+    .text = Neue Einträge: { $count }.
+vault-note-added-some = Hinzugefügt.
+    .text = Neue Einträge: { $count }. Schon im Tresor: { $doubles }.
+vault-note-nothing-new = Nichts hinzugefügt.
+    .text = Alle diese Einträge sind schon in Ihrem Tresor.
+vault-note-changed = Gespeichert.
+    .text = { $name } wurde geändert.
+vault-note-deleted = Gelöscht.
+    .text = { $name } wurde gelöscht.
+vault-note-restored = Wiederhergestellt.
+    .text = { $name } ist wieder in Ihrem Tresor.
+vault-note-converted = Umgewandelt.
+    .text = Umgewandelte Einträge: { $count }.
+vault-note-reloaded = Aktualisiert.
+    .text = Sie sehen die aktuellen Einträge Ihres Tresors.
+vault-note-conflict = Dieser Eintrag wurde auf einem anderen Gerät geändert.
+    .text = Sie sehen jetzt die aktuelle Fassung. Wiederholen Sie Ihre Änderung, falls Sie sie noch brauchen.
+vault-note-clock-ahead = Die Uhr dieses Geräts geht { $span } vor.
+    .text = Ihre Codes stimmen trotzdem, denn sie richten sich nach der Uhr des Servers.
+vault-note-clock-behind = Die Uhr dieses Geräts geht { $span } nach.
+    .text = Ihre Codes stimmen trotzdem, denn sie richten sich nach der Uhr des Servers.
+vault-note-no-key = Das ist kein gültiger Einrichtungsschlüssel.
+    .text = Er besteht nur aus den Buchstaben A bis Z und den Ziffern 2 bis 7. Kopieren Sie ihn noch einmal.
+vault-note-missing = Geben Sie einen Einrichtungsschlüssel ein.
+    .text = Der Dienst zeigt ihn neben seinem QR-Code an.
+vault-note-setting = Eine Einstellung ist ungültig.
+    .text = Codes haben 6 bis 8 Stellen, wechseln alle 15 bis 60 Sekunden und verwenden SHA1, SHA256 oder SHA512. Ein Zähler ist mindestens 0.
+vault-note-kind = Diese Art von Code wird nicht unterstützt.
+    .text = Ein Tresor kann TOTP-, HOTP- und Steam-Codes enthalten.
+vault-note-scheme = Das ist kein gültiger otpauth-Link.
+    .text = Er beginnt mit otpauth://totp/ oder otpauth://hotp/. Kopieren Sie ihn noch einmal.
+vault-note-too-long = Der Name ist zu lang.
+    .text = Dienst und Konto haben jeweils höchstens 200 Zeichen.
+vault-note-migration = Dieser Link ist nicht lesbar.
+    .text = Ein Teil des Exports aus Google Authenticator fehlt. Exportieren Sie die Einträge noch einmal.
+vault-note-not-for-open2fa = Das Programm open2fa kann diesen Eintrag nicht verwenden.
+    .text = Es unterstützt nur Codes mit 6 Stellen, 30 Sekunden und SHA1. Entfernen Sie das Häkchen, um den Eintrag ohne das Programm zu speichern.
+vault-note-no-lines = Es gibt nichts zu importieren.
+    .text = Wählen Sie eine Datei mit Schlüsseln für Codes, oder fügen Sie otpauth-Links ein.
+vault-note-read = Gelesen.
+    .text = Prüfen Sie die Angaben und fügen Sie sie dann hinzu.
+vault-note-no-code = Es wurde kein QR-Code gefunden.
+    .text = Verwenden Sie ein Bild, das den ganzen Code mit weißem Rand zeigt.
+vault-note-other-code = Dieser QR-Code ist nicht für eine Authenticator-App.
+    .text = Verwenden Sie den Code, den der Dienst beim Einrichten der Zwei-Faktor-Authentisierung anzeigt.
+vault-note-no-camera = Die Kamera ist nicht verfügbar.
+    .text = Erlauben Sie dieser Website in den Einstellungen Ihres Browsers, sie zu verwenden, und versuchen Sie es noch einmal.
+vault-note-heic = Dieser Browser kann keine HEIC-Bilder lesen.
+    .text = Machen Sie einen Screenshot des Bildes, oder speichern Sie es als JPEG oder PNG.
+vault-note-pdf = Diese Datei ist ein PDF.
+    .text = Machen Sie einen Screenshot des QR-Codes darin, und wählen Sie den Screenshot.
+vault-note-too-large = Die Datei ist zu groß.
+    .text = Dateien dürfen höchstens 16 MB haben.
+vault-note-several-files = Wählen Sie nur eine Datei auf einmal.
+    .text = Nur Bilder können zusammen gelesen werden.
+vault-note-unknown-file = Wir erkennen diesen Inhalt nicht.
+    .text = Wählen Sie einen Export einer der unten genannten Apps, oder fügen Sie otpauth-Links ein.
+vault-note-damaged = Diese Datei ist beschädigt.
+    .text = Exportieren Sie sie noch einmal aus der App.
+vault-note-too-many = Diese Datei hat zu viele Einträge.
+    .text = Ein Tresor fasst bis zu 1.000 Einträge. Exportieren Sie weniger auf einmal.
+vault-note-locked = Dieser Export aus { $app } ist verschlüsselt.
+    .text = Geben Sie sein Passwort ein, und wählen Sie dann „Importieren“.
+vault-note-decrypting = Die Datei wird entschlüsselt.
+    .text = Bei manchen Apps dauert das eine Minute.
+vault-note-wrong-password = Das Passwort ist falsch.
+    .text = Geben Sie das Passwort ein, das Sie beim Exportieren der Datei gewählt haben.
+vault-note-too-costly = Dieser Browser kann die verschlüsselte Datei nicht verarbeiten.
+    .text = Das würde zu viel Speicher oder Zeit brauchen. Exportieren Sie eine Datei ohne Passwort, und löschen Sie sie nach dem Import.
+vault-note-account-bound = Nur Ihr Bitwarden-Konto kann diese Datei öffnen.
+    .text = Exportieren Sie Ihren Tresor noch einmal. Wählen Sie als Exporttyp „Passwortgeschützt“.
+vault-note-parts = Gelesene Teile: { $read } von { $all }.
+    .text = Wählen oder fügen Sie auch die Bilder der anderen QR-Codes ein, und importieren Sie dann alle zusammen.
+vault-note-some-refused = Es wurde nichts importiert.
+    .text = Einige Einträge lassen sich nicht importieren. Wählen Sie noch einmal „Importieren“, um die anderen zu importieren.
+vault-note-all-refused = Es wurde nichts importiert.
+    .text = Keiner der Einträge lässt sich importieren. Die Gründe stehen unten.
+vault-note-short-password = Das Passwort ist zu kurz.
+    .text = Wer die Datei hat, kann beliebig viele Passwörter ausprobieren. Verwenden Sie mindestens 15 Zeichen.
+vault-note-encrypting = Die Datei wird verschlüsselt.
+    .text = Das kann einige Sekunden dauern.
+vault-note-encrypted = Die verschlüsselte Datei wurde heruntergeladen.
+    .text = Bewahren Sie ihr Passwort auf. Ohne das Passwort kann niemand die Datei öffnen.
+vault-note-no-keys = Sie brauchen ein Konto mit einem Sicherheitsschlüssel.
+    .text = Melden Sie sich an, fügen Sie Ihrem Konto einen Sicherheitsschlüssel oder Passkey hinzu, und versuchen Sie es noch einmal.
+vault-note-no-vault-key = Keiner Ihrer Sicherheitsschlüssel öffnet einen Tresor.
+    .text = Melden Sie sich an, öffnen Sie den Tresor mit seiner ID, und wählen Sie in seinem Menü „Mit Sicherheitsschlüssel öffnen“.
+vault-note-key-waiting = Verwenden Sie Ihren Sicherheitsschlüssel.
+    .text = Folgen Sie den Anweisungen Ihres Browsers.
+vault-note-key-cancelled = Es wurde kein Sicherheitsschlüssel verwendet.
+    .text = Sie haben abgebrochen, es hat zu lange gedauert, oder der Schlüssel hat keine PIN. Versuchen Sie es noch einmal.
+vault-note-key-unsuitable = Dieser Sicherheitsschlüssel kann keinen Tresor öffnen.
+    .text = Manche Schlüssel können das erst, wenn Sie sie aus Ihrem Konto entfernen und neu hinzufügen. Oder verwenden Sie einen anderen.
+vault-note-key-added = Dieser Sicherheitsschlüssel öffnet jetzt Ihren Tresor.
+    .text = Melden Sie sich auf anderen Geräten zuerst an. Bewahren Sie auch die Tresor-ID auf, falls Sie den Schlüssel verlieren.
+vault-note-copy = Der Server ist nicht erreichbar.
+    .text = Sie sehen die Einträge, die zuletzt auf diesem Gerät gespeichert wurden. Ändern können Sie sie jetzt nicht.
+vault-note-offline-on = Sie können diesen Tresor jetzt offline öffnen.
+    .text = Dieses Gerät speichert eine verschlüsselte Kopie, bis Sie das Häkchen entfernen oder sich abmelden. Zum Öffnen brauchen Sie weiterhin die Tresor-ID oder einen Sicherheitsschlüssel.
+vault-note-offline-off = Die Kopie auf diesem Gerät wurde gelöscht.
+    .text = Mit Internetverbindung können Sie Ihren Tresor weiterhin öffnen.
+vault-note-no-offline = Dieser Browser kann den Tresor nicht speichern.
+    .text = Prüfen Sie Ihre Internetverbindung. In einem privaten Fenster oder in einem alten Browser ist das nicht möglich.
+vault-note-offline = Der Server ist nicht erreichbar.
+    .text = Es wurde nichts geändert. Prüfen Sie Ihre Internetverbindung und versuchen Sie es noch einmal.
+vault-note-unconfirmed = Wir wissen nicht, ob Ihre Änderung gespeichert wurde.
+    .text = Der Server hat sie nicht bestätigt. Wählen Sie im Menü „Aktualisieren“ und prüfen Sie Ihre Einträge, bevor Sie es noch einmal versuchen.
+vault-note-busy = Zu viele Anfragen aus Ihrem Netzwerk.
+    .text = Es wurde nichts geändert. Versuchen Sie es in { $span } noch einmal.
+vault-note-full = Der Speicherplatz reicht nicht aus.
+    .text = Es wurde nichts geändert. Ein Tresor fasst bis zu 1.000 Einträge. Hat Ihrer weniger, wenden Sie sich an den Betreiber dieses Portals.
+vault-note-unavailable = Der Dienst ist vorübergehend nicht verfügbar.
+    .text = Es wurde nichts geändert. Versuchen Sie es in einer Minute noch einmal.
+vault-note-failed = Etwas ist schiefgegangen.
+    .text = Laden Sie die Seite neu und versuchen Sie es noch einmal.
+vault-start = Tresor mit dieser ID anlegen
+
+## Quorum
+
+quorum-deal-title = Quorum
+quorum-deal-heading = Einen Schlüssel auf mehrere Personen verteilen
+quorum-deal-intro = Für ein Konto, das niemand allein nutzen können soll: Teilen Sie seinen Einrichtungsschlüssel in Anteile auf, einen für jede Person. Codes zum Anmelden können dann nur mehrere Personen gemeinsam erzeugen.
+quorum-ask-instead = Sie haben einen Anteil und brauchen einen Code?
+quorum-ask-link = Code anfordern
+quorum-key = Einrichtungsschlüssel
+quorum-key-hint = Geben Sie die Buchstaben und Ziffern des Schlüssels ein oder den otpauth://-Link aus dem QR-Code. Der Schlüssel wird nicht gespeichert.
+quorum-check = Schlüssel prüfen
+quorum-size = Personen
+quorum-size-hint = 2 bis { $max }
+quorum-threshold = Nötig für einen Code
+quorum-threshold-hint = mindestens 2 davon
+quorum-names = Namen der Personen (optional)
+quorum-names-hint = Ein Name pro Zeile. Die Namen stehen nur auf den Anteilen.
+quorum-unnamed = Person { $index }
+quorum-age = Jeden Anteil für seine Person verschlüsseln
+quorum-age-keys = Öffentliche Schlüssel
+quorum-age-hint = Ein age- oder SSH-Schlüssel pro Zeile (age1…, ssh-ed25519 … oder ssh-rsa …), in der Reihenfolge der Namen. Zum Entschlüsseln braucht jede Person das Programm age.
+quorum-by-portal = Das Portal erstellt die Anteile. Dabei sieht es den Schlüssel, speichert ihn aber nicht.
+quorum-by-browser = Ihr Browser erstellt die Anteile. Das Portal sieht den Schlüssel nicht.
+quorum-deal = Anteile erstellen
+quorum-checked = Aktueller Code zu diesem Schlüssel
+quorum-checked-text = Vergleichen Sie ihn mit dem Code in Ihrer Authenticator-App. Erstellen Sie die Anteile nur, wenn beide gleich sind.
+quorum-checked-left = Noch { $time } gültig.
+    .elapsed = Dieser Code ist abgelaufen. Prüfen Sie den Schlüssel erneut, um den nächsten zu sehen.
+quorum-picture = Aus einem Bild lesen
+quorum-no-picture = In diesem Bild wurde kein QR-Code gefunden. Versuchen Sie es mit einem schärferen Bild.
+quorum-shares-title = Anteile
+quorum-shares-heading = Verteilen Sie diese Anteile jetzt
+quorum-not-stored = Diese Anteile werden nur einmal angezeigt und nicht gespeichert.
+    .text = Geben Sie jeden der { $size } Anteile der Person, für die er bestimmt ist. Je { $threshold } davon erzeugen gemeinsam Codes. Löschen Sie danach den ursprünglichen Schlüssel aus Ihrer Authenticator-App und alle Kopien davon.
+quorum-created-by-browser = Ihr Browser hat diese Anteile erstellt. Das Portal hat weder sie noch den Schlüssel gesehen.
+quorum-print = Drucken, ein Anteil pro Seite
+quorum-share = Anteil
+quorum-share-of = Anteil { $index } von { $size } der Gruppe { $prefix }
+quorum-copy = Anteil kopieren
+quorum-copied = Kopiert.
+quorum-not-copied = Ihr Browser hat das Kopieren nicht erlaubt. Markieren Sie den Text und kopieren Sie ihn selbst.
+quorum-download = Datei herunterladen
+quorum-qr-label = QR-Code dieses Anteils
+quorum-group = Gruppe
+quorum-needed = Nötig für einen Code
+quorum-needed-of = { $threshold } von { $size } Anteilen
+quorum-portal = Portal
+quorum-dealt = Erstellt
+quorum-how-to = Bewahren Sie diesen Anteil so auf, dass nur Sie darauf zugreifen können. Fordert jemand einen Code an, öffnen Sie den Link, den Sie erhalten, und geben Sie den Anteil dort ein. Brauchen Sie selbst einen Code, öffnen Sie { $origin }/quorum/ask.
+quorum-how-to-decrypt = Dieser Anteil ist mit Ihrem öffentlichen Schlüssel verschlüsselt. Um ihn zu verwenden, führen Sie { $command } aus und geben Sie die ausgegebene Zeile ein.
+quorum-deal-another = Weiteren Schlüssel verteilen
+quorum-drills-offer = Prüfen Sie von Zeit zu Zeit, ob noch alle ihren Anteil haben
+quorum-drills-offer-text = In einer Übung zeigt jede Person, dass sie ihren Anteil noch hat. Die Anteile bleiben bei ihnen, und es wird kein Code erzeugt. Das Portal speichert dafür die Namen und zu jedem Anteil einen öffentlichen Schlüssel.
+quorum-create-drill = Übungen einrichten
+quorum-drill-title = Übung
+quorum-drill-heading = Haben Sie Ihren Anteil noch?
+quorum-drill-intro = Jede Person antwortet mit ihrem eigenen Anteil. Er verlässt dieses Gerät nicht, und es wird kein Code erzeugt.
+quorum-drill-began = Begonnen
+quorum-drill-answered = Geantwortet
+quorum-drill-count = { $answered } von { $size } Personen
+quorum-answer-drill = Mit diesem Anteil antworten
+quorum-drill-command = In der Befehlszeile antworten
+quorum-drill-command-text = Führen Sie ohne JavaScript diesen Befehl dort aus, wo Ihr Anteil gespeichert ist. Er sendet eine Signatur, aber nicht den Anteil:
+quorum-answers = Antworten
+quorum-waits-for-answer = Noch nicht
+quorum-last-answer = Noch nicht. Letzte Antwort: { $day }
+quorum-restart-drill = Neue Übung beginnen
+quorum-restart-drill-text = Danach müssen alle noch einmal antworten.
+quorum-drill-done = Ihre Antwort wurde gespeichert.
+    .text = Sie können diese Seite schließen. Legen Sie Ihren Anteil wieder an seinen Platz.
+quorum-wrong-signature = Ihre Antwort wurde nicht angenommen.
+    .text = Möglicherweise hat inzwischen eine neue Übung begonnen. Antworten Sie noch einmal.
+quorum-no-drill = Übung nicht gefunden
+    .text = Der Link ist möglicherweise unvollständig, oder er wurde seit 400 Tagen nicht benutzt. Fragen Sie die Person, die Ihnen den Link gesendet hat.
+quorum-redeal-instead = Ist jemand ausgeschieden oder hat den Anteil verloren?
+quorum-redeal-title = Neue Personen
+quorum-redeal-heading = Die Personen ersetzen
+quorum-redeal-intro = Erstellen Sie neue Anteile desselben Schlüssels für andere oder dieselben Personen. Sobald genügend der jetzigen Personen zugestimmt haben, gelten die alten Anteile nicht mehr. Das Konto und seine Codes bleiben gleich.
+quorum-new-names = Namen der neuen Personen
+quorum-new-keys = Öffentliche Schlüssel der neuen Personen
+quorum-new-keys-hint = Ein age- oder SSH-Schlüssel pro Zeile, in der Reihenfolge der Namen. Jeder neue Anteil wird verschlüsselt, sodass nur seine Person ihn lesen kann.
+quorum-redeal-ask = Die jetzigen Personen fragen
+quorum-redeal-custodian-heading = Jemand möchte die Personen ersetzen
+quorum-redeal-custodian-intro = Wenn Sie zustimmen, erhalten die unten genannten Personen neue Anteile, und Ihrer gilt nicht mehr. Rufen Sie jede davon an und vergleichen Sie den Fingerabdruck, bevor Sie zustimmen.
+quorum-redeal-requester-heading = Ihre Anfrage für neue Personen
+quorum-redeal-requester-intro = Senden Sie den Link den jetzigen Personen. Sobald genügend von ihnen zugestimmt haben, können Sie auf dieser Seite die neuen Anteile erstellen.
+quorum-fingerprint-hint = Die neuen Personen sehen ihren Fingerabdruck mit einem dieser Befehle, für einen age-Schlüssel oder einen SSH-Schlüssel:
+quorum-redeal = Anteile ersetzen
+quorum-redeal-text = Genügend Personen haben zugestimmt. Die alten Anteile gelten sofort nicht mehr.
+quorum-redeal-complete = Genügend Personen haben zugestimmt. Wer gefragt hat, kann die Anteile jetzt ersetzen.
+quorum-new-shares-heading = Die Anteile wurden ersetzt
+quorum-new-shares-kept = Die alten Anteile gelten nicht mehr.
+    .text = Senden Sie diesen Link den neuen Personen. Jede kann ihren Anteil hier bis { $day } kopieren oder herunterladen. Nur sie kann ihn lesen.
+quorum-retired = Dieser Anteil wurde ersetzt.
+    .text = Die Personen seiner Gruppe haben neuen Anteilen zugestimmt. Verwenden Sie den neuen.
+quorum-replaces-shares = Diese Anfrage erzeugt keine Codes.
+    .text = Sie ersetzt die Personen der Gruppe.
+quorum-ask-title = Code anfordern
+quorum-ask-heading = Code anfordern
+quorum-ask-intro = Geben Sie Ihren Anteil ein. Sie erhalten einen Link für die anderen Personen. Sobald genügend von ihnen zugestimmt haben, sehen Sie den Code in diesem Browser.
+quorum-your-share = Ihr Anteil
+quorum-your-share-hint = Geben Sie die ganze Zeile von Ihrer Karte ein.
+quorum-reason-field = Grund
+quorum-reason-field-hint = Die anderen sehen ihn, bevor sie zustimmen. Höchstens 200 Zeichen.
+quorum-duration = Die Anfrage endet nach
+quorum-duration-10-minutes = 10 Minuten
+quorum-duration-1-hour = 1 Stunde
+quorum-duration-4-hours = 4 Stunden
+quorum-duration-24-hours = 24 Stunden
+quorum-ask = Code anfordern
+quorum-session-title = Code-Anfrage
+quorum-custodian-heading = Jemand fordert einen Code an
+quorum-custodian-intro = Wir können nicht prüfen, wer das ist. Rufen Sie die Person an, die Ihnen den Link gesendet hat, bevor Sie zustimmen.
+quorum-who = Angefordert von
+quorum-who-text = der Person, die Ihnen den Link gesendet hat
+quorum-unverified = Nicht geprüft
+quorum-reason = Grund
+quorum-no-reason = Keiner
+quorum-agreed = Zugestimmt
+quorum-agreed-count =
+    { $waiting ->
+        [0] { $provided } von { $threshold }
+        [one] { $provided } von { $threshold }, { $waiting } verschlüsselter Anteil wartet
+       *[other] { $provided } von { $threshold }, { $waiting } verschlüsselte Anteile warten
+    }
+quorum-until = Endet
+quorum-expires-in = (in { $duration })
+quorum-share-to-give = Ihr Anteil dieser Gruppe
+quorum-share-to-give-hint = Geben Sie die ganze Zeile von Ihrer Karte ein oder den verschlüsselten Text, der unten beschrieben ist.
+quorum-agree = Mit diesem Anteil zustimmen
+quorum-encrypt = Anteil verschlüsselt senden
+quorum-encrypt-text = Das Portal kann Ihren Anteil dann erst lesen, wenn die anfragende Person auf diese Seite zurückkommt. Führen Sie diesen Befehl dort aus, wo Ihr Anteil gespeichert ist, und fügen Sie das Ergebnis oben in das Feld ein:
+quorum-public-key = Öffentlicher Schlüssel dieser Anfrage
+quorum-copy-public-key = Schlüssel kopieren
+quorum-complete = Genügend Personen haben zugestimmt. Den Code sieht nur, wer ihn angefordert hat.
+quorum-joined = Ihr Anteil wurde angenommen.
+    .text = Sie können diese Seite schließen.
+quorum-waits = Ihr verschlüsselter Anteil ist eingegangen.
+    .text = Er wird geprüft, sobald die anfragende Person auf diese Seite zurückkommt.
+quorum-requester-heading = Ihre Code-Anfrage
+quorum-requester-intro = Senden Sie den anderen den Link. Sobald genügend von ihnen zugestimmt haben, sehen Sie den Code auf dieser Seite.
+quorum-reason-of-yours = Grund
+quorum-link = Link für die anderen
+quorum-link-qr-label = QR-Code des Links
+quorum-copy-link = Link kopieren
+quorum-code-heading = Ihre Anfrage wurde genehmigt
+quorum-code-intro = Nur dieser Browser zeigt den Code. Bis die Anfrage endet, erhalten Sie hier auch neue Codes.
+quorum-code = Code
+quorum-code-left = Noch { $time } gültig. Danach sehen Sie den nächsten.
+    .elapsed = Dieser Code ist abgelaufen.
+quorum-new-code = Nächsten Code anzeigen
+quorum-live = Diese Seite aktualisiert sich von selbst, wenn JavaScript eingeschaltet ist.
+quorum-refresh = Aktualisieren
+quorum-dropped = Nicht angenommene Anteile
+quorum-end = Anfrage beenden
+quorum-end-text = Alle eingegebenen Anteile werden gelöscht. Für eine neue Anfrage müssen die Personen noch einmal zustimmen.
+quorum-ended-title = Anfrage beendet
+quorum-expired = Diese Anfrage ist beendet
+    .text = Sie ist abgelaufen oder wurde von der anfragenden Person beendet. Alle eingegebenen Anteile wurden gelöscht.
+quorum-ended = Sie haben diese Anfrage beendet
+    .text = Alle eingegebenen Anteile wurden gelöscht. Brauchen Sie einen weiteren Code, stellen Sie eine neue Anfrage.
+quorum-unknown = Anfrage nicht gefunden
+    .text = Der Link ist möglicherweise unvollständig, oder die Anfrage ist seit mehr als einem Tag beendet. Fragen Sie die Person, die Ihnen den Link gesendet hat.
+quorum-to-quorum = Zu Quorum
+quorum-too-many-title = Zu viele Anfragen aus Ihrem Netzwerk.
+quorum-too-many = Versuchen Sie es in { $time } noch einmal.
+    .elapsed = Sie können es jetzt noch einmal versuchen.
+quorum-too-many-names = Prüfen Sie die Namen.
+    .text = Geben Sie einen Namen pro Zeile ein, nicht mehr Namen als Personen und höchstens 60 Zeichen pro Name.
+quorum-invalid-numbers = Prüfen Sie die Zahlen.
+    .text = Es müssen mindestens 2 Personen sein, und für einen Code müssen mindestens 2 davon nötig sein.
+quorum-too-many-shares = Dieses Portal erlaubt höchstens { $max } Personen.
+    .text = Geben Sie eine kleinere Zahl ein, oder bitten Sie den Betreiber dieses Portals, die Grenze zu erhöhen.
+quorum-recipient-count = Die Anzahl der öffentlichen Schlüssel passt nicht zur Anzahl der Personen.
+    .text = Geben Sie für jede Person einen Schlüssel ein, oder lassen Sie das Feld leer.
+quorum-invalid-recipient = Der Schlüssel in Zeile { $line } ist ungültig.
+    .text = Geben Sie einen öffentlichen Schlüssel pro Zeile ein. Er beginnt mit age1, ssh-ed25519 oder ssh-rsa.
+quorum-unsupported-age-key = Der age-Schlüssel in Zeile { $line } wird nicht unterstützt.
+    .text = Bitten Sie die Person um einen SSH-Schlüssel oder um einen age-Schlüssel, der mit age-keygen ohne weitere Optionen erstellt wurde.
+quorum-duplicate-recipient = Der Schlüssel in Zeile { $line } steht schon in der Liste.
+    .text = Geben Sie für jede neue Person einen eigenen öffentlichen Schlüssel ein.
+quorum-pgp-key = PGP-Schlüssel werden nicht unterstützt.
+    .text = Bitten Sie die Person um einen SSH-Schlüssel oder um einen age-Schlüssel. Der Befehl age-keygen erstellt einen.
+quorum-invalid-duration = Prüfen Sie die Dauer.
+    .text = Wählen Sie eine Dauer zwischen 10 Minuten und 24 Stunden.
+quorum-invalid-reason = Der Grund ist zu lang.
+    .text = Schreiben Sie eine Zeile mit höchstens 200 Zeichen.
+quorum-other-group = Dieser Anteil gehört zu einer anderen Gruppe.
+    .text = Verwenden Sie den Anteil, der mit dem Namen der Gruppe auf dieser Seite beginnt.
+quorum-duplicate-share = Anteil { $index } wurde für diese Anfrage bereits verwendet.
+    .text = Eine andere Person muss zustimmen.
+quorum-forged-share = Anteil { $index } ist nicht echt.
+    .text = Er weicht von dem Anteil ab, der erstellt wurde. Bitten Sie seine Besitzerin oder seinen Besitzer um das Original.
+quorum-forged = Es konnte kein Code erzeugt werden.
+    .text = Mindestens einer der Anteile ist nicht echt. Bitten Sie eine weitere Person um ihre Zustimmung.
+quorum-not-encrypted = Dieser verschlüsselte Anteil ist nicht lesbar.
+    .text = Verschlüsseln Sie Ihren Anteil mit dem öffentlichen Schlüssel dieser Anfrage. Fügen Sie dann das ganze Ergebnis ein, auch die erste und die letzte Zeile.
+quorum-too-many-waiting = Es warten zu viele verschlüsselte Anteile.
+    .text = Versuchen Sie es noch einmal, wenn die anfragende Person auf diese Seite zurückgekommen ist, oder geben Sie Ihren Anteil unverschlüsselt ein.
+quorum-not-possible = Das ist im Moment nicht möglich.
+    .text = Öffnen Sie den Link noch einmal.
+quorum-script-failed = Ihr Browser konnte das nicht abschließen.
+    .text = Es wurde nichts gesendet. Prüfen Sie Ihre Verbindung und versuchen Sie es noch einmal.
+quorum-secret-refused = Dieser Schlüssel kann nicht verteilt werden.
+quorum-secret-form = Geben Sie einen Einrichtungsschlüssel oder einen otpauth://-Link ein. Einrichtungsschlüssel bestehen nur aus den Buchstaben A bis Z und den Ziffern 2 bis 7.
+quorum-secret-length = Einrichtungsschlüssel haben 16 bis 205 Zeichen. Prüfen Sie, ob Sie den ganzen Schlüssel kopiert haben.
+quorum-secret-counter = Er erzeugt zählerbasierte Codes (HOTP). Verwenden Sie einen Schlüssel für zeitbasierte Codes.
+quorum-secret-type = Er erzeugt besondere Codes, zum Beispiel für Steam Guard. Verwenden Sie einen Schlüssel für gewöhnliche zeitbasierte Codes.
+quorum-secret-export = Dieser Link enthält mehrere Schlüssel. Geben Sie den Einrichtungsschlüssel oder den Link eines einzelnen ein.
+quorum-secret-name = Der Anbieter- oder Kontoname in seinem Link hat mehr als 200 Zeichen.
+quorum-secret-algorithm = Sein Link verwendet einen anderen Algorithmus als SHA1, SHA256 oder SHA512.
+quorum-secret-digits = Seine Codes müssen 6, 7 oder 8 Ziffern haben.
+quorum-secret-period = Seine Codes müssen 15 bis 255 Sekunden gültig sein.
+quorum-share-form = Das ist kein Anteil.
+    .text = Ein Anteil ist eine einzelne Zeile: 8 Buchstaben oder Ziffern, ein $, eine Zahl, noch ein $ und ein langer Text.
+quorum-share-index = Die Zahl in diesem Anteil ist ungültig.
+    .text = Kopieren Sie die ganze Zeile noch einmal von der Karte.
+quorum-share-cut = Dieser Anteil ist anscheinend unvollständig.
+    .text = Kopieren Sie die ganze Zeile vom ersten bis zum letzten Zeichen.
+quorum-share-damaged = Dieser Anteil enthält einen Fehler.
+    .text = Ein Zeichen ist falsch oder fehlt. Kopieren Sie die ganze Zeile noch einmal von der Karte.
+quorum-share-version = Dieser Anteil wurde mit einer neueren Version des Portals erstellt.
+    .text = Bitten Sie den Betreiber dieses Portals, es zu aktualisieren.
+
+## Emails
+
+mail-sender = Diese E-Mail wurde automatisch gesendet von { $portal } ({ $origin }).
+mail-code-confirm-address = E-Mail-Adresse bestätigen
+    .text = Geben Sie diesen Code ein, um Ihre E-Mail-Adresse zu bestätigen.
+mail-code-sign-in = Anmelden
+    .text = Geben Sie diesen Code ein, um sich anzumelden.
+mail-code-step-up = Änderung an Ihrem Konto bestätigen
+    .text = Geben Sie diesen Code ein, um zu bestätigen, dass Sie selbst Ihr Konto ändern.
+mail-code-change-address = E-Mail-Adresse ändern
+    .text = Geben Sie diesen Code ein, um diese E-Mail-Adresse für Ihr Konto zu verwenden.
+mail-code-api-keys = API-Schlüssel verwalten
+    .text = Geben Sie diesen Code auf der Seite für API-Schlüssel ein, um Schlüssel für diese E-Mail-Adresse anzufordern und zu verwalten.
+mail-code-disable-api-key = API-Schlüssel deaktivieren
+    .text = Geben Sie diesen Code ein, um zu bestätigen, dass Sie einen API-Schlüssel deaktivieren möchten.
+mail-code-subject = { $code } ist Ihr Code
+mail-code-button = Code eingeben
+mail-code-validity =
+    { $count ->
+        [one] Der Code gilt { $count } Minute lang, für eine einzige Eingabe und nur in dem Browser, in dem Sie ihn angefordert haben.
+       *[other] Der Code gilt { $count } Minuten lang, für eine einzige Eingabe und nur in dem Browser, in dem Sie ihn angefordert haben.
+    }
+mail-code-unexpected = Haben Sie ihn nicht angefordert, hat vielleicht jemand versehentlich Ihre E-Mail-Adresse eingegeben. Ohne diesen Code erhält niemand Zugriff. Geben Sie ihn nicht weiter.
+mail-api-key = Ihr API-Schlüssel
+    .subject = Ihr API-Schlüssel
+    .text = Dieser API-Schlüssel wurde für Ihre E-Mail-Adresse angefordert. Er ist wirkungslos, bis Sie ihn aktivieren.
+    .button = Schlüssel aktivieren
+    .note = Sie haben { $hours } Stunden Zeit, ihn zu aktivieren. Danach zeigen wir Ihnen einmalig das zugehörige API-Secret.
+    .unexpected = Hat Ihr Team ihn nicht angefordert, ignorieren Sie diese E-Mail. Der Schlüssel wird dann gelöscht.
+mail-invitation = Einladung zu { $portal }
+    .subject = Sie sind eingeladen, ein Konto anzulegen
+    .text = Sie haben { $days } Tage Zeit, mit dieser E-Mail-Adresse ein Konto anzulegen.
+    .button = Konto anlegen
+    .note = Geben Sie auf der Seite diese E-Mail-Adresse ein. Wir senden Ihnen dann einen Code.
+    .unexpected = Haben Sie keine Einladung erwartet, ignorieren Sie diese E-Mail. Ohne Sie wird kein Konto angelegt.
+mail-restored = Prüfen Sie Ihr Konto
+    .subject = Prüfen Sie Ihr Konto nach einer Wiederherstellung
+    .text = Dieses Portal wurde aus einer Sicherung wiederhergestellt (Stand: { $as_of }). Spätere Änderungen können verloren gegangen sein.
+    .question = Melden Sie sich an und prüfen Sie Ihre Faktoren. Entfernen Sie nicht mehr verwendete und fügen Sie fehlende hinzu.
+    .button = Anmelden
+    .note = Fehlen auf Ihrer Kontoseite Wiederherstellungscodes oder App-Passwörter, erstellen Sie neue.
+mail-test = Test-E-Mail
+    .subject = Test-E-Mail
+    .text = E-Mails dieses Portals werden zugestellt. Sie müssen nichts tun.
+    .button = Zum Portal
+
+## Notification emails
+
+notification-enrolled = Ihrem Konto wurde ein Faktor hinzugefügt
+    .text = Sie können „{ $name }“ ab jetzt beim Anmelden verwenden.
+notification-renamed = Ein Faktor Ihres Kontos wurde umbenannt
+    .text = Er heißt jetzt „{ $name }“.
+notification-removed = Ein Faktor wurde aus Ihrem Konto entfernt
+    .text = „{ $name }“ kann nicht mehr zum Anmelden verwendet werden. Sitzungen in anderen Browsern, die damit begonnen wurden, sind beendet.
+notification-cloned = Ein Sicherheitsschlüssel Ihres Kontos wurde möglicherweise kopiert
+    .text = Wir haben „{ $name }“ abgelehnt, weil der Signaturzähler nicht gestiegen ist. Das kann vorkommen, wenn es eine Kopie des Schlüssels gibt. Können Sie es sich nicht erklären, entfernen Sie den Schlüssel aus Ihrem Konto.
+notification-became-synced = Ein Sicherheitsschlüssel Ihres Kontos kann jetzt synchronisiert werden
+    .text = Der Schlüssel „{ $name }“ war an ein Gerät gebunden. Ihr Passwortmanager kann ihn jetzt auf Ihre anderen Geräte übertragen.
+notification-account-created = Ihr Konto wurde angelegt
+    .text = Sie melden sich mit dieser E-Mail-Adresse an. Fügen Sie einen zweiten Faktor hinzu, damit der Zugriff auf Ihre E-Mails allein nicht zum Anmelden genügt.
+notification-signed-in = Jemand hat sich in einem neuen Browser angemeldet
+    .text = Dieser Browser wurde bisher nicht mit Ihrem Konto verwendet.
+notification-codes-renewed = Sie haben neue Wiederherstellungscodes
+    .text = Ältere Codes funktionieren nicht mehr.
+notification-recovery-used = Ein Wiederherstellungscode wurde verwendet
+    .text =
+        { $count ->
+            [0] Es war der letzte. Erstellen Sie auf Ihrer Kontoseite neue Codes.
+            [one] Sie haben noch { $count } Code. Erstellen Sie auf Ihrer Kontoseite neue Codes.
+           *[other] Sie haben noch { $count } Codes.
+        }
+notification-address-changed = Die E-Mail-Adresse Ihres Kontos wurde geändert
+    .text = Die neue Adresse ist { $address }. Alle anderen Sitzungen sind beendet.
+notification-address-replaced = Die E-Mail-Adresse Ihres Kontos wurde geändert
+    .text = Die neue Adresse ist { $address }. Mit der Adresse, an die diese E-Mail geht, können Sie sich nicht mehr anmelden.
+notification-address-restored = Die Änderung der E-Mail-Adresse Ihres Kontos wurde rückgängig gemacht
+    .text = Die Adresse ist wieder { $address }, denn jemand hat den Link „Das war ich nicht“ in einer E-Mail an diese Adresse verwendet. Mit der Adresse, an die diese E-Mail geht, können Sie sich nicht mehr anmelden, und alle Sitzungen sind beendet.
+notification-wrong-answers = Fünf fehlgeschlagene Versuche, sich bei Ihrem Konto anzumelden
+    .text = Jemand hat einen richtigen Code aus Ihren E-Mails eingegeben und danach fünfmal in Folge eine falsche Antwort für „{ $name }“. Waren Sie das nicht, kann jemand anderes Ihre E-Mails lesen: Ändern Sie das Passwort Ihres Postfachs.
+notification-factor-locked = Ein zweiter Faktor Ihres Kontos ist gesperrt
+    .text = Für „{ $name }“ gab es zu viele falsche Antworten in Folge, jeweils nach einem richtigen Code aus Ihren E-Mails. Um ihn zu entsperren, melden Sie sich mit einem anderen Faktor oder einem Wiederherstellungscode an. Waren Sie das nicht, kann jemand anderes Ihre E-Mails lesen: Ändern Sie das Passwort Ihres Postfachs.
+notification-sessions-ended = Sitzungen Ihres Kontos wurden beendet
+    .text = In den betroffenen Browsern ist eine neue Anmeldung nötig.
+notification-exported = Die Daten Ihres Kontos wurden exportiert
+    .text = Die Datei enthält die Namen Ihrer Faktoren und Ihre Aktivität, aber keine Geheimnisse.
+notification-deleted = Ihr Konto wurde gelöscht
+    .text = Auch alle seine Daten wurden gelöscht.
+notification-reported = Alle wurden von Ihrem Konto abgemeldet
+    .text = Jemand hat den Link „Das war ich nicht“ in einer unserer E-Mails verwendet. { $done }
+notification-key-approved = Ein Sicherheitsschlüssel Ihres Kontos wurde freigegeben
+    .text = „{ $name }“ erreicht jetzt Stufe 3.
+notification-recovery-link-issued = Ein Betreiber hat einen Link zur Wiederherstellung erstellt
+    .text = Sie erhalten ihn vom Betreiber. Wir senden ihn nie per E-Mail. Er funktioniert einmal, 24 Stunden lang.
+notification-recovery-link-redeemed = Jemand hat einen Link zur Wiederherstellung verwendet
+    .text = Alle anderen Sitzungen sind beendet. App-Passwörter und ausgesetzte Faktoren wurden entfernt.
+notification-address-released = Eine frühere E-Mail-Adresse Ihres Kontos wurde freigegeben
+    .text = { $name } kann jetzt für ein neues Konto verwendet werden.
+notification-reset = Ein Betreiber hat die zweiten Faktoren Ihres Kontos entfernt
+    .text = Alle Sitzungen sind beendet. Hatten Sie einen zweiten Faktor, bitten Sie den Betreiber um einen Link zur Wiederherstellung. Öffnen Sie ihn, geben Sie den Code aus unserer E-Mail ein und fügen Sie einen neuen Faktor hinzu.
+notification-unblocked = Ein Betreiber hat Ihr Konto entsperrt
+    .text = Frühere Fehlversuche zählen nicht mehr.
+notification-app-password-created = Für Ihr Konto wurde ein App-Passwort erstellt
+    .text = Programme können mit „{ $name }“ jetzt Anwendungen in Ihrem Namen öffnen.
+notification-app-password-removed = Ein App-Passwort Ihres Kontos wurde entfernt
+    .text = Programme, die „{ $name }“ verwenden, brauchen ein neues.
+notification-used = Ihr Konto wurde verwendet
+notification-digest = Weitere Änderungen an Ihrem Konto
+    .text = Seit unseren letzten E-Mails zu Ihrem Konto ist außerdem Folgendes geschehen:
+notification-occurrences = { $title }: { $count }-mal
+notification-when = Wann
+notification-period = { $since } bis { $until }
+notification-from = Von
+notification-operator = einem Betreiber des Portals
+notification-browser = { $browser } unter { $system }
+notification-and-others = { $networks } und weiteren
+notification-was-it-you = Waren Sie das, müssen Sie nichts tun. Wenn nicht, schützen Sie Ihr Konto:
+notification-not-me = Das war ich nicht
+notification-sign-in = Anmelden
+notification-not-me-effect = Die Schaltfläche auf der nächsten Seite beendet alle Sitzungen und setzt Faktoren und Wiederherstellungscodes aus, die mit dieser Änderung oder später hinzugefügt wurden. Der Link funktioniert einmal, { $days } Tage lang.
+notification-can-restore = Dort können Sie auch diese E-Mail-Adresse wiederherstellen.
+notification-contact-support = Haben Sie das nicht erwartet oder brauchen Sie Hilfe, wenden Sie sich an { $contact }.

@@ -1,0 +1,1957 @@
+### The texts of all pages and emails, in Fluent syntax: https://projectfluent.org/fluent/guide/
+###
+### A message with `.text` is a note: the value says what happened, `.text` what to do.
+### A message with `.elapsed` has a countdown at `$time`; `.elapsed` replaces it at zero.
+
+## Page layout
+
+layout-title = { $page } · { $portal }
+layout-title-refused = Error: { $page } · { $portal }
+layout-description = { $portal }: sign in with a second factor.
+layout-skip = Skip to main content
+layout-home = { $portal }, home
+layout-menu = Menu
+layout-nav = Main
+layout-account-nav = Account
+layout-walkthrough = Walkthrough
+layout-vault = Vault
+layout-quorum = Quorum
+layout-api = API
+layout-sign-in = Sign in
+layout-account = Account
+layout-sign-out = Sign out
+layout-footer = About
+layout-api-reference = API reference
+layout-language = Language
+layout-scripts = Works without JavaScript, except for security keys and the vault.
+layout-created = Created at { $origin } on { $day }
+layout-enlarge = Enlarge
+layout-shrink = Make smaller
+layout-submit-at = Submit automatically after { $digits } digits
+layout-demo = Demo
+layout-demo-text = Demo: emails go to the { $outbox }. If you have no phone at hand, use the { $authenticator }. Nothing leaves this computer.
+    .outbox = outbox
+    .authenticator = demo authenticator
+
+## Error pages
+
+error-home = Go to the home page
+error-begin = Start a new session
+error-sign-in = Sign in again
+error-try-again = Try again
+error-reference = Reference: { $reference }
+error-support = If you need help, contact { $contact }.
+error-wait = Try again in { $duration }.
+error-not-found = Page not found
+    .text = Check the address for typing mistakes. The page may also have been removed.
+error-cross-origin = This request did not come from this portal
+    .text = Another site or program sent the form, so we did nothing. Open the page on this portal and try again.
+error-unreadable = We could not read this form
+    .text = Something was missing or sent twice, so we did nothing. Open the page again and fill in the form.
+error-too-large = The form contains too much data
+    .text = It is larger than this page accepts, so we did nothing. Shorten your text and try again.
+error-already-submitted = You have already submitted this form
+    .text = We did not repeat it, and its result cannot be shown again. Open the page again to see the current state.
+error-page-too-old = This page is too old
+    .text = You opened it more than an hour ago, so we did nothing. Open the page again.
+error-session-expired = Your session has ended
+    .text = A session lasts 60 minutes. Everything you set up in it has been deleted. You can start again.
+error-signed-out = You are signed out
+    .text = Sessions end after 60 minutes without activity and after 12 hours at the latest. They also end when you end them in another browser or remove the factor you signed in with. Your account has not changed.
+error-ended = You ended this session
+    .text = Everything you set up in it has been deleted. You can start again.
+error-rate-limited = Too many requests
+    .text = Your network sent too many requests in a short time.
+error-internal = Something went wrong
+    .text = This is our fault, and nothing was saved. If it happens again, send the reference below to the operator of this portal.
+error-unavailable = The service is temporarily unavailable
+    .text = Your last change may not have been saved.
+error-busy = The service is busy
+    .text = Nothing was saved, and this attempt does not count.
+error-other-host = This portal has a different address
+error-answers-at = This portal answers at { $origin }.
+error-go-to = Go to { $origin }
+# The value of `$contact` if the operator has configured none. Always the object of “contact”.
+default-contact = the operator of this portal
+
+## Refused forms
+
+refusal-try-in = Try again in { $time }.
+    .elapsed = You can try again now.
+refusal-missing = A field is empty.
+    .text = Fill it in and send the form again.
+refusal-malformed = That is not a valid code.
+    .text = A code has 6 or 8 digits.
+refusal-wrong = That code is not correct.
+    .text = Check it and try again.
+refusal-used = That code has already been used.
+    .text = Each code works once. Use the next one.
+refusal-throttled = Too many wrong attempts.
+refusal-locked = This factor is locked after too many wrong attempts.
+    .text = To unlock it, confirm another factor or use a recovery code, or contact the operator of this portal.
+refusal-exists = You have already added this factor.
+    .text = To replace it, remove it first.
+refusal-bad-name = That name can’t be used.
+    .text = Use 1 to 40 characters on one line, without characters that change the direction of text.
+refusal-cloned = This key was refused because there may be a copy of it.
+    .text = Its signature counter did not increase. Use another factor, then remove this key.
+refusal-unknown-key = That key is not registered here.
+    .text = Use one of your registered keys, or register this one.
+refusal-address-of-account = You are signed in with a different email address.
+    .text = You can change the email address on your account page.
+refusal-session-ended = Your session has ended.
+    .text = Sign in again.
+refusal-too-many-keys = You can’t register another security key.
+    .text = You have reached the maximum number. Remove a key to register another one.
+refusal-too-many-challenges = You have used security keys too often in a short time.
+refusal-step-up = Confirm it’s you first.
+    .text = Use one of your factors, then try again.
+refusal-too-many-sessions = Too many sessions were started from your network.
+    .text = Try again in { $duration }.
+refusal-key-too-late = That request to your security key has expired.
+    .text = A request is valid for 5 minutes and can be answered once. Try again.
+refusal-key-of-other-site = Your security key answered for a different site.
+    .text = Check that you are using the correct address of this portal, then try again.
+refusal-key-unsupported = This security key is not supported.
+    .text = It uses a signature type that this portal can’t check. Use another key.
+refusal-key-backup-withdrawn = This security key can no longer be synced, so it was refused.
+    .text = It could be synced before, so this may be a different key. Use another factor, remove this key, and register it again.
+refusal-key-untouched = You did not touch your security key.
+    .text = Try again, and touch the key when it blinks.
+refusal-key-unverified = This key can’t sign you in on its own yet.
+    .text = It has to ask for a PIN, your fingerprint or your face. Set one up, then sign in once with an email code and the key.
+refusal-key-signature = The signature of your security key is not valid.
+    .text = Try again, or use another key.
+refusal-key-malformed = The answer of your security key could not be read.
+    .text = Try again. If it keeps happening, use another browser or another key.
+
+## Dates
+
+date-month =
+    { $month ->
+        [1] January
+        [2] February
+        [3] March
+        [4] April
+        [5] May
+        [6] June
+        [7] July
+        [8] August
+        [9] September
+        [10] October
+        [11] November
+       *[12] December
+    }
+date-month-short =
+    { $month ->
+        [1] Jan
+        [2] Feb
+        [3] Mar
+        [4] Apr
+        [5] May
+        [6] Jun
+        [7] Jul
+        [8] Aug
+        [9] Sep
+        [10] Oct
+        [11] Nov
+       *[12] Dec
+    }
+date-format = { $day } { $month } { $year }
+date-just-now = just now
+date-minutes-ago =
+    { $count ->
+        [one] { $count } minute ago
+       *[other] { $count } minutes ago
+    }
+date-hours-ago =
+    { $count ->
+        [one] { $count } hour ago
+       *[other] { $count } hours ago
+    }
+
+## Durations
+
+# Scripts that count down use the form for 1 and the default form of seconds and minutes.
+duration-seconds =
+    { $count ->
+        [one] { $count } second
+       *[other] { $count } seconds
+    }
+duration-minutes =
+    { $count ->
+        [one] { $count } minute
+       *[other] { $count } minutes
+    }
+duration-seconds-short = { $count } s
+duration-minutes-short = { $count } min
+duration-hours =
+    { $count ->
+        [one] { $count } hour
+       *[other] { $count } hours
+    }
+
+## Session
+
+session-label = Your session
+session-bar = Time left in this session
+session-end = End this session
+session-start-over = Start over
+session-ends = Session ends in { $time }
+    .elapsed = This session has ended.
+session-account-label = Your account
+session-signed-in-as = Signed in as { $address }
+session-sign-out = Sign out
+
+## Session levels
+
+session-level-0 = Level 0 of 3: no email address confirmed yet.
+session-level-1 = Level 1 of 3: email only.
+session-level-2 = Level 2 of 3: email and a code, or a trusted browser.
+session-level-3 = Level 3 of 3: email and a security key, or a passkey.
+
+## Factors
+
+factor-email-code-name = Email code
+factor-email-code-technical = Email
+factor-email-code-summary = A code sent to your email address.
+factor-email-code-requirement = a code by email
+factor-email-code-set-up = Confirm your email address
+factor-email-code-continue = Continue: email code
+factor-unknown-name = Another factor
+factor-unknown-technical = Unknown
+factor-unknown-requirement = a factor that this version of the portal does not support
+factor-list = Methods
+factor-verified-at = Verified at { $time }
+factor-next = Next step
+factor-not-set-up = Not set up
+factor-short-verified-at = verified at { $time }
+factor-short-next = next
+
+## Home page
+
+home-title = Home
+home-intro = { $portal } protects your account with a second factor, such as an authenticator app or a security key, so that a stolen password or mailbox is not enough to sign in.
+home-sign-in = Sign in
+home-account = Go to your account
+home-walkthrough = Try it without an account
+
+## Walkthrough
+
+walkthrough-title = Walkthrough
+walkthrough-heading = Four ways to prove it’s you
+walkthrough-intro = Try each kind of second factor in this browser. What you set up here is deleted after 60 minutes.
+walkthrough-intro-account = These are the second factors for your account. What you add here is saved to your account.
+walkthrough-heading-verified = All four methods work
+walkthrough-intro-verified = You’ve tried every method. You can use each one again until the session ends.
+walkthrough-keep = Save to an account
+walkthrough-keep-text = Otherwise, everything is deleted when the session ends.
+walkthrough-deletes = Everything you set up in this session will be deleted.
+walkthrough-end-deleting = Delete and end
+walkthrough-start-over-deleting = Delete and start over
+walkthrough-continue = Continue: compare the methods
+
+## Walkthrough: comparison of factors
+
+comparison-heading = Compare the methods
+comparison-caption = Does it protect you if someone …
+comparison-factor = Method
+comparison-threat-phishing = fakes this site (phishing)
+comparison-threat-theft = takes your phone
+comparison-threat-mailbox = reads your mailbox
+comparison-threat-replay = overhears a code (replay)
+comparison-yes = Yes
+comparison-partly = Partly
+comparison-no = No
+comparison-email = Email code
+    .phishing = A fake page can pass on your code while it is valid.
+    .theft = Your email is on it too, so you depend on the phone’s lock.
+    .mailbox = The code is in your mailbox.
+    .replay = Each code works once, and only in the browser that requested it.
+comparison-totp = Authenticator app
+    .phishing = A fake page can pass on your code within half a minute.
+    .theft = You depend on the phone’s lock.
+    .mailbox = The setup key is never sent by email.
+    .replay = Each code works once.
+comparison-hotp = Counter token
+    .phishing = A code stays valid until you use a later one, so a fake page has plenty of time.
+    .theft = A separate token is not on the phone. For an app, you depend on the phone’s lock.
+    .mailbox = The setup key is never sent by email.
+    .replay = Each code works once, and skipped codes stop working.
+comparison-webauthn = Security key
+    .phishing = It works only on this site.
+    .theft = A separate key is not on the phone. For a passkey, you depend on the phone’s lock.
+    .mailbox = Nothing is sent by email.
+    .replay = Each answer works once.
+
+## Walkthrough: save to an account
+
+save-account-title = Save to an account
+save-account-heading = Save to an account
+save-account-intro = Create an account for { $address } and keep the factors you have set up.
+    .no-address = Create an account and keep the factors you have set up.
+save-account-factors = Second factors to save
+save-account-none = You have not set up a second factor. Until you add one, anyone who can read your mailbox can sign in.
+save-account-none-selected = If you select none, anyone who can read your mailbox can sign in until you add one.
+save-account-confirmed = confirmed { $time }
+save-account-not-confirmed = not confirmed yet
+save-account-confirm-again = Confirm again first
+save-account-keep = Create account
+save-account-back = Not now
+save-account-sign-in = Sign in
+save-account-confirm-address-again = Confirm your email address again
+save-account-confirm-address = Confirm your email address
+save-account-exists = An account with this email address already exists.
+    .text = Sign in to it, then set up your factors again there.
+save-account-sign-up-closed = New accounts are by invitation only.
+save-account-no-address = You have not confirmed an email address yet.
+    .text = You need one to sign in to your account. Confirm it, then come back.
+save-account-address-stale = You confirmed your email address more than 10 minutes ago.
+    .text = Confirm it again to create the account.
+save-account-factor-stale = You confirmed one of these factors more than 10 minutes ago.
+    .text = Confirm it again, or create the account without it.
+
+## Demo outbox
+
+demo-outbox-title = Outbox
+demo-outbox-intro = The emails that you requested in this session. The demo shows them here instead of sending them.
+demo-outbox-empty-heading = No emails yet
+demo-outbox-empty = Request an email code, and the email appears here.
+demo-outbox-sent = To { $to }, at { $time }
+demo-outbox-go = Go to the email code page
+demo-outbox-back = Back to the email code page
+
+## Demo authenticator
+
+demo-authenticator-title = Demo authenticator
+demo-authenticator-intro = Use this instead of an authenticator app on your phone. It works in this session only.
+demo-authenticator-waiting = The authenticator app page shows a QR code.
+demo-authenticator-scan = Scan the code on the authenticator app page
+demo-authenticator-waiting-hotp = The counter token page shows a QR code.
+demo-authenticator-scan-hotp = Scan the code on the counter token page
+demo-authenticator-waiting-both = The authenticator app page and the counter token page each show a QR code.
+demo-authenticator-scan-both = Scan both codes
+demo-authenticator-empty-heading = No entries yet
+demo-authenticator-empty = Show a QR code on the authenticator app page or the counter token page. Then come back and scan it.
+demo-authenticator-to-totp = Go to the authenticator app page
+demo-authenticator-to-hotp = Go to the counter token page
+demo-authenticator-back-totp = Back to the authenticator app page
+demo-authenticator-back-hotp = Back to the counter token page
+demo-authenticator-entries = Entries
+demo-authenticator-refresh = Show the next codes
+demo-authenticator-changes = Changes in { $time }.
+    .elapsed = This code has changed.
+demo-authenticator-press = Create the next code
+demo-authenticator-press-label = Create the next code for { $issuer }, { $account }
+demo-authenticator-created-from = Created from counter { $counter }. It stays until you create the next one.
+demo-authenticator-remove = Remove
+demo-authenticator-remove-label = Remove { $issuer }, { $account }
+demo-authenticator-scanned = Scanned.
+    .text = Enter the code below on the page that shows the QR code.
+demo-authenticator-nothing-to-scan = There is no QR code to scan.
+    .text = Show one on the authenticator app page or the counter token page first.
+
+## Email code
+
+email-code-title = Email code
+email-code-ask-heading = Confirm your email address
+email-code-ask-intro = We will email you a code to enter here.
+email-code-address = Email address
+email-code-address-hint = We use it only to send the code, and delete it when the session ends.
+email-code-send = Send code
+email-code-sent-heading = Enter the code from the email
+email-code-sent-to = We sent a code to { $address }. You can leave this page to check your email.
+email-code-code = Code from the email
+email-code-confirm = Confirm
+email-code-spaces = You can include spaces.
+email-code-attempts-left =
+    { $count ->
+        [one] { $count } attempt left.
+       *[other] { $count } attempts left.
+    }
+email-code-expires = The code expires in { $time }.
+    .elapsed = The code has expired. Send a new one.
+email-code-not-received = Didn’t get the email?
+email-code-check-spam = Check your spam folder. A new code replaces the old one.
+email-code-resend = Send a new code
+email-code-resend-in = You can send a new code in { $time }.
+    .elapsed = You can send a new code now.
+email-code-another = Use a different address
+email-code-verified-heading = Email address confirmed
+email-code-verified-intro = It stays confirmed until the session ends.
+email-code-verified-address = Address
+email-code-verified-at = Confirmed at
+email-code-again = Confirm again
+email-code-verified = Code accepted.
+    .text = You can read the emails sent to this address.
+email-code-new-code = We sent a new code.
+    .text = Only the newest code works.
+email-code-already-used = This code has already been used.
+    .text = The address is confirmed, perhaps from another tab.
+email-code-no-address = Enter your email address.
+    .text = For example: ada@example.org.
+email-code-not-an-address = That is not an email address.
+    .text = Enter an address with a name, an @ and a domain, such as ada@example.org.
+email-code-not-ascii = Many mail servers do not accept the letters before the @.
+    .text = Use an address with only the letters a to z, digits and common punctuation before the @.
+email-code-address-too-long = That address is too long.
+    .text = An address has at most 254 characters, and at most 64 before the @.
+email-code-no-code = Enter the code.
+    .text = You find it in the email that we sent you.
+email-code-malformed = That is not a code from the email.
+    .text = The code has { $digits } digits and nothing else.
+email-code-wrong = That code is not correct.
+    .text = Compare it with the newest email. After 5 wrong attempts, you need a new code.
+email-code-expired = That code has expired.
+    .text = A code is valid for 5 minutes. Send a new one.
+email-code-invalidated = That code can no longer be used.
+    .text = There were 5 wrong attempts. Send a new code.
+email-code-sent-too-soon = We sent a code a moment ago.
+email-code-too-many-to-address = Too many emails were sent to this address.
+email-code-too-many-from-network = Too many codes were requested from your network.
+email-code-too-many-from-network-to-address = Too many codes for this address were requested from your network.
+email-code-too-many-from-browser = Too many codes for this address were requested from this browser.
+email-code-too-many-of-portal = This portal has reached its limit for emails.
+email-code-try-later = Try again in { $time }.
+    .elapsed = You can try again now.
+email-code-try-later-or-other-network = Your address is not the reason. Try again in { $time }, or use another network.
+    .elapsed = You can try again now.
+email-code-try-later-or-other-address = Try again in { $time }, or use a different address.
+    .elapsed = You can try again now.
+
+## TOTP and HOTP
+
+oath-show = Show QR code
+oath-apps = No authenticator app yet? Search your app store for “Google Authenticator”, “2FAS Authenticator” or “FreeOTP Authenticator”.
+oath-algorithm = Algorithm
+oath-digits = Digits
+oath-qr = QR code for your authenticator app. The same key is also on this page as text.
+oath-no-camera = Can’t scan it? Enter this key in your app
+oath-copy = Copy key
+oath-copied = Copied.
+oath-not-copied = Your browser did not allow it. Select the key and copy it yourself.
+oath-open-in-app = Open in an app on this device
+oath-code = Code from the app
+oath-confirm = Confirm
+oath-try-in = You can try again in { $time }.
+    .elapsed = You can try again now.
+oath-key-expires = This key expires in { $time } unless you enter a code.
+    .elapsed = This key has expired. Start over.
+oath-restart = Change settings or start over
+oath-restart-text = This key will be deleted. If you have already scanned it, also delete the entry from your app.
+oath-start-over = Start over
+oath-verify = Verify
+oath-name = Name
+oath-setting = Settings
+oath-added = Added at
+oath-last-used = Last used at
+oath-not-used = not used since it was added
+oath-rename = Rename
+oath-new-name = New name
+oath-save-name = Save name
+oath-remove = Remove
+oath-change = Rename or remove an app
+oath-remove-text = Its codes stop working immediately. Also delete the entry from your app.
+oath-attempts-left =
+    { $count ->
+        [one] { $count } attempt left before you have to wait.
+       *[other] { $count } attempts left before you have to wait.
+    }
+oath-renamed = Name saved.
+    .text = Only this portal uses it. The name in your app does not change.
+oath-bad-setting = Those settings are not possible.
+    .text = Choose 6 or 8 digits.
+oath-missing = Enter the code.
+    .text = Your app shows it.
+oath-malformed = That is not a code from the app.
+    .text = The code has { $digits } digits and nothing else.
+oath-used = That code has already been used.
+oath-used-wait = Each code works once. Wait about { $time } for the next one.
+    .elapsed = Each code works once. Enter the one that your app shows now.
+oath-used-or-skipped = That code has already been used or skipped.
+    .text = Each code works once, and using it cancels all earlier ones. Create the next code.
+oath-throttled = Too many wrong codes.
+oath-throttled-wait = Wait { $time }, then enter the code that your app shows.
+    .elapsed = You can try again. Enter the code that your app shows now.
+oath-gone = That key is no longer here.
+    .text = It expired after 10 minutes without a code, or you removed it in another tab. Show a new QR code, and delete the old entry from your app.
+oath-count-digits = { $count } digits
+oath-count-seconds = { $count } seconds
+oath-setting-ignored = Your app does not support these settings: { $ignored }.
+    .totp = Its codes will not work. Start over with SHA1, 6 digits and 30 seconds, or use another app.
+    .hotp = Its codes will not work. Start over with SHA1 and 6 digits, or use another app.
+oath-clock-ahead = Your phone’s clock is about { $duration } ahead.
+    .text = Turn on automatic date and time on your phone. Then enter the next code.
+oath-clock-behind = Your phone’s clock is about { $duration } behind.
+    .text = Turn on automatic date and time on your phone. Then enter the next code.
+oath-ahead = Your token is { $codes } codes ahead.
+    .text = That is more than may be skipped. Create two more codes and enter both below.
+oath-counter-ignored = Your app does not support the first counter { $expected }.
+    .text = It starts at 0. Start over with 0 as the first counter, or use another app.
+
+## TOTP
+
+totp-label-name = Authenticator app
+totp-label-technical = TOTP
+totp-label-summary = A new code every 30 seconds on your phone.
+totp-label-requirement = a code from your phone
+totp-label-set-up = Set up an authenticator app
+totp-label-continue = Continue: authenticator app
+totp-label-after-removal = Also delete the entry from your app.
+totp-challenge = Code from the app
+totp-choose-intro = Show the QR code, scan it with an app on your phone, and enter the code that the app shows.
+totp-advanced = Advanced: algorithm, digits, interval
+totp-advanced-warning = Some apps support only SHA1, 6 digits and 30 seconds. Change these settings only if you know that your app supports them.
+totp-interval = Seconds between codes
+totp-interval-hint = 30 to 60.
+totp-scan-heading = Connect your authenticator app
+totp-scan-intro = Scan the QR code with your app. Then enter the code that the app shows.
+totp-next-code = You can include spaces. Next code in { $time }.
+    .elapsed = You can include spaces.
+totp-confirmed-heading = Your authenticator app is set up
+totp-several-heading = Your authenticator apps
+totp-confirmed-intro = You can verify codes as often as you like. Each code works once.
+totp-another = Add another app
+totp-another-text = For example on a second phone, in case you lose the first.
+totp-another-name = Name of the app
+totp-remove-now = Remove authenticator app
+totp-setting = { $algorithm }, { $digits } digits, every { $period } seconds
+totp-bad-setting = Those settings are not possible.
+    .text = Choose 6 or 8 digits and an interval of 30 to 60 seconds.
+totp-wrong = That code is not correct.
+    .text = Enter the code that your app shows now, before it changes.
+totp-confirmed = Code accepted.
+    .text = From now on, your app creates codes for this portal.
+totp-verified = Code accepted.
+    .text = Each code works once. The next one is a new code.
+totp-other-app = That code is from an app that you have already set up.
+    .text = Enter the code that your app shows for the new entry.
+totp-removed = Authenticator app removed.
+    .text = Also delete the entry from your app.
+
+## HOTP
+
+hotp-label-name = Counter token
+hotp-label-technical = HOTP
+hotp-label-summary = A new code each time you press.
+hotp-label-requirement = the next code from your token
+hotp-label-set-up = Set up a counter token
+hotp-label-continue = Continue: counter token
+hotp-label-after-removal = Also delete the entry from your app.
+hotp-challenge = Next code from the token
+hotp-choose-intro = A token or an app creates a new code each time you press. Show the QR code, scan it, and enter the first code.
+hotp-advanced = Advanced: algorithm, digits, counter, skipped codes
+hotp-advanced-warning = Some apps support only SHA1, 6 digits and a counter that starts at 0. Change these settings only if you know that your app supports them.
+hotp-counter = First counter
+hotp-counter-hint = A whole number, 0 or more. The first code is created from it.
+hotp-check-spam-ahead = Codes that may be skipped
+hotp-check-spam-ahead-hint = 5 to 10. How many codes you can create without entering them.
+hotp-scan-heading = Connect your counter token
+hotp-scan-intro = Scan the QR code with an app that supports counters. Then create a code and enter it here.
+hotp-next-code = You can include spaces. The code is valid until you use it.
+hotp-confirmed-heading = Your counter token is set up
+hotp-confirmed-intro = You can verify codes as often as you like. Each code works once, and using it cancels all earlier ones.
+hotp-counter-next = Next counter
+hotp-remove-now = Remove counter token
+hotp-setting = { $algorithm }, { $digits } digits, up to { $look_ahead } codes may be skipped
+hotp-scan-setting = { $algorithm }, { $digits } digits, from counter { $counter }
+hotp-resync = Token out of sync?
+hotp-resync-text = If you create many codes without entering them, this portal no longer recognises new ones. Create two codes, one directly after the other, and enter both.
+hotp-resync-first = First code
+hotp-resync-second = Second code
+hotp-resync-try = Both codes count as one attempt.
+hotp-resync-now = Synchronize
+hotp-bad-setting = Those settings are not possible.
+    .text = Choose 6 or 8 digits, a whole number as the first counter, and 5 to 10 codes that may be skipped.
+hotp-wrong-first = That code is not correct.
+    .text = Enter the newest code that your app created from this key.
+hotp-wrong = That code is not correct.
+    .text = Enter the newest code. If you created many codes without entering them, synchronize your token below.
+hotp-wrong-challenge = That code is not correct.
+    .text = Enter the newest code. If you created many codes without entering them, use another method and synchronize your token later on its page.
+hotp-not-in-a-row = Those two codes do not follow each other.
+    .text = Create two new codes, one directly after the other, and enter them in that order.
+hotp-confirmed = Code accepted.
+    .text = From now on, your token creates codes for this portal.
+hotp-verified = Code accepted.
+    .text = Each code works once. Create a new one next time.
+hotp-in-sync = Your token is synchronized.
+    .text = Create a new code next time.
+hotp-removed = Counter token removed.
+    .text = Also delete the entry from your app.
+
+## Security keys and passkeys
+
+webauthn-label-name = Security key
+webauthn-label-technical = WebAuthn
+webauthn-label-summary = Touch your key. It works only on this site, so it resists phishing.
+webauthn-label-requirement = touch your key
+webauthn-label-set-up = Register a security key
+webauthn-label-continue = Continue: security key
+webauthn-label-after-removal = The key may still list this site as a passkey. You can delete the passkey with the key’s own software.
+webauthn-challenge-text = Plug in your security key or hold it near this device.
+webauthn-challenge = Use security key
+webauthn-passkey = Sign in with a passkey
+webauthn-no-scripts = JavaScript is turned off in this browser.
+webauthn-no-scripts-others = Security keys need JavaScript. Use one of the methods below, or turn on JavaScript for this site and reload the page.
+webauthn-no-scripts-alone = Security keys need JavaScript. Turn it on for this site and reload the page.
+webauthn-no-scripts-text = Security keys need JavaScript. The other methods work without it.
+webauthn-no-scripts-link = Choose another method
+webauthn-empty-intro = A security key works only on this site, so you can’t be tricked into giving it away.
+webauthn-kinds = You can use a USB or NFC security key, your phone, or the fingerprint, face or PIN of this device.
+webauthn-unverified-heading = Try your security key
+webauthn-unverified-intro = The key is registered. Touch it once more to check that it works.
+webauthn-verified-heading = Your security keys
+webauthn-verified-intro = You can use any of these keys.
+webauthn-name = Name of the key
+webauthn-name-hint = Helps you recognise the key. Only you can see it.
+webauthn-suggestion = Security key { $number }
+webauthn-without-passkey = Use this key without a PIN (touch only)
+webauthn-register = Register key
+webauthn-register-another = Register another key
+webauthn-try-now = Try it now
+webauthn-verify = Verify with a key
+webauthn-list = Registered keys
+webauthn-second = You can lose a key. Register a second one and keep it in another place.
+webauthn-connection = Connection
+webauthn-transports-smart-card = card reader
+webauthn-transports-internal = built into a device
+webauthn-transports-hybrid = nearby phone
+webauthn-transports-unknown = unknown
+webauthn-added = Added at
+webauthn-last-used = Last used at
+webauthn-not-used = not used yet
+webauthn-user-check = User check
+webauthn-user-verified = PIN, fingerprint or face
+webauthn-touched = touch only
+webauthn-use = Use
+webauthn-signs-in-alone = signs in without an email
+webauthn-second-factor-only = second factor only
+webauthn-rename = Rename
+webauthn-new-name = New name
+webauthn-save-name = Save name
+webauthn-save-name-label = Save name of { $key }
+webauthn-remove = Remove
+webauthn-remove-text = The key stops working here immediately. You can register it again at any time.
+webauthn-remove-now = Remove key
+webauthn-remove-now-label = Remove key { $key }
+webauthn-registered = { $key } is registered.
+    .text = It appears under this name in your list of keys.
+webauthn-verified = { $key } works.
+    .user-verified = The key also checked your PIN, fingerprint or face.
+    .user-present = The key checked only that someone touched it.
+webauthn-renamed = Name saved.
+    .text = Only this portal uses it.
+webauthn-removed = Key removed.
+    .text = The key may still list this site as a passkey. You can delete the passkey with the key’s own software.
+webauthn-this-key = this key
+webauthn-missing = We received no answer from a key.
+    .text = Turn on JavaScript, then use the button on this page.
+webauthn-locked = Your security keys are locked.
+    .text = There were too many wrong attempts in a row. To unlock them, use another factor or a recovery code, or contact the operator of this portal.
+webauthn-gone = That key is no longer here.
+    .text = You may have removed it in another tab.
+webauthn-already-registered = That key is already registered.
+    .text = You find it in the list below. Use another key, or try this one.
+webauthn-unknown-key = That key is not registered here.
+    .text = Use one of the keys below, or register this one.
+webauthn-unknown-key-in-challenge = That key does not belong to this account.
+    .text = Use a key that you have added to this account, or another method.
+webauthn-cloned = There may be a copy of { $key }.
+    .text = The key’s signature counter did not increase, so we did not accept it. If you cannot explain this, remove the key and use another one.
+webauthn-cloned-in-challenge = There may be a copy of { $key }.
+    .text = The key’s signature counter did not increase, so we did not accept it. Use another method, then remove this key.
+webauthn-browser-waiting = Your browser is asking for the key.
+    .text = Plug it in or hold it near this device, and touch it when it blinks.
+webauthn-browser-cancelled-new = No key answered.
+    .text = The request was cancelled or timed out. If your key has no PIN, select the option below and try again. Nothing has changed.
+webauthn-browser-cancelled = No key answered.
+    .text = The request was cancelled or timed out, or the key is not registered here. Nothing has changed.
+webauthn-browser-pin = The key could not verify you.
+    .text = It may not have a PIN yet. Set one in your system settings or with the key’s own software, or use another key.
+webauthn-browser-elsewhere = Keys do not work at this address.
+    .text = Open { $origin } and try again there.
+webauthn-browser-unsupported = This browser does not support that key.
+    .text = Use a newer browser, or another method.
+webauthn-browser-rate-limited = Too many attempts.
+    .text = Wait a moment, then try again. Nothing has changed.
+webauthn-browser-unavailable = The portal did not respond.
+    .text = Check your internet connection and try again. Nothing has changed.
+webauthn-browser-failed = Your browser could not complete the request.
+    .text = Try again, or use another key. Nothing has changed.
+
+## Recovery codes
+
+recovery-codes-label-name = Recovery code
+recovery-codes-label-technical = Codes
+recovery-codes-label-summary = Ten codes to sign in with when you have lost your other factors.
+recovery-codes-label-requirement = one of the codes you saved
+recovery-codes-code-hint = Five groups of four characters, such as k7qm-x3fp-9t2w-hc4v-b8nd. Each code works once, and we email you when one is used.
+recovery-codes-title = Recovery codes
+recovery-codes-heading = Save your recovery codes
+recovery-codes-intro = We show these codes only once. Keep them on paper or in a password manager, not on the phone that has your second factor.
+recovery-codes-intro-after-setup = { $factor } has been added. If you lose it, you need one of these codes to sign in. We show them only once, so save them now.
+recovery-codes-old-ones-work = Your old codes still work. The new codes replace them when you select “I’ve saved them”.
+recovery-codes-list = Codes
+recovery-codes-copy = Copy codes
+recovery-codes-copied = Copied.
+recovery-codes-not-copied = Your browser did not allow copying. Select the codes and copy them yourself.
+recovery-codes-download = Download
+recovery-codes-file = recovery-codes.txt
+recovery-codes-print = Print
+recovery-codes-saved = I’ve saved them
+recovery-codes-sheet-title = Recovery codes for { $portal }
+recovery-codes-of-account = Account: { $address }
+recovery-codes-purpose = Use one of these codes after your email code when you can’t use your other factors. Each code works once. New codes replace these.
+recovery-codes-missing = The recovery code is missing.
+    .text = Enter one of the codes you saved.
+recovery-codes-malformed = That is not a recovery code.
+    .text = A recovery code has 20 letters and digits, in five groups of four.
+recovery-codes-wrong = That recovery code is not correct.
+    .text = Check every character. If you have newer codes, only those work.
+recovery-codes-used = That recovery code has already been used.
+    .text = Each code works once. Cross it out and use the next one.
+
+## Sign-in
+
+sign-in-title = Sign in
+sign-in-heading = Sign in
+sign-in-intro = We will email you a code. If your account has a second factor, we will ask for it next.
+sign-in-to-open = You need to sign in to open { $host }.
+sign-in-not-saved = Save what you have set up first.
+    .text = If you sign in now, the factors of this session are deleted. Save them to a new account instead.
+sign-in-creates-account = No account yet? Signing in creates one.
+sign-in-address-hint = The email address of your account.
+sign-in-wrong-address = Wrong address? Change it
+sign-in-steps = Steps
+sign-in-first-step = Email code
+sign-in-second-step = Second factor
+sign-in-step-now = now
+sign-in-step-done = done
+sign-in-step-if-any = if you have one
+sign-in-second-heading = Confirm your second factor
+sign-in-second-intro = You are signing in as { $address }. Your email code was correct.
+sign-in-not-you = Not you?
+sign-in-start-over = Start over
+sign-in-no-account-heading = There is no account for this email address
+sign-in-no-account-intro = You have confirmed { $address }. New accounts are by invitation only.
+sign-in-ask-for-invitation = To get an invitation, contact { $contact }.
+    .no-contact = To get an invitation, contact the operator of this portal.
+sign-in-other-address = Use a different address
+sign-in-signed-out = You are signed out.
+    .text = This browser no longer has access to your account.
+sign-in-account-deleted = Your account and all its data have been deleted.
+    .text = We sent you an email to confirm this.
+sign-in-address-replaced = An account recently changed its email address from this one to another.
+    .text = If that wasn’t you, open the link in the email that we sent to this address about the change. Nobody can create a new account with this address until { $time }.
+sign-in-expired = This sign-in has expired.
+    .text = You have 10 minutes to confirm your second factor. Start again.
+sign-in-unknown-passkey = No account has this passkey.
+    .text = It may have been removed from the account. Sign in by email, or use another passkey.
+sign-in-address-taken = An account for this address is being created.
+    .text = If that is you, continue in the other window. Otherwise, wait 10 minutes and request a new code.
+
+## Challenge
+
+challenge-others = Other ways to confirm
+challenge-locked-label = Locked: too many wrong attempts
+challenge-no-factor = Can’t use any of these?
+challenge-no-factor-text = You can’t sign in with your email alone. If you have lost all your factors, contact { $contact }.
+challenge-code-hint = You can include spaces.
+challenge-confirm = Confirm
+challenge-trust-browser =
+    { $count ->
+        [one] Trust this browser for a day
+       *[other] Trust this browser for { $count } days
+    }
+challenge-trust-meaning = An email code will then be enough to sign in here. Don’t select this on a shared device.
+challenge-email-send = Send code
+challenge-email-goes-to = We will email a code to { $address }, the address of this account.
+challenge-locked = This factor is locked after too many wrong attempts.
+    .text = Use another factor below. That unlocks this one.
+    .only-factor = You have no other factor. Contact the operator of this portal to unlock it.
+challenge-unsupported = You can’t use your second factor right now.
+    .text = It was added in a newer version of this portal, and this version can’t check it. Try again later, or contact { $contact }.
+
+## Step-up
+
+step-up-title = Confirm it’s you
+step-up-heading = Confirm it’s you
+step-up-intro-application = { $host } asks you to confirm a factor before it opens.
+step-up-intro-change = You are about to change your account. { step-up-reason }
+step-up-intro-add-factor = You are about to add a factor. { step-up-reason }
+step-up-intro-rename-factor = You are about to rename a factor. { step-up-reason }
+step-up-intro-remove-factor = You are about to remove a factor. { step-up-reason }
+step-up-intro-recovery-codes = You are about to get new recovery codes. { step-up-reason }
+step-up-intro-change-address = You are about to change your email address. { step-up-reason }
+step-up-intro-end-session = You are about to end a session. { step-up-reason }
+step-up-intro-end-other-sessions = You are about to end your other sessions. { step-up-reason }
+step-up-intro-keep-factor = You are about to keep this factor. { step-up-reason }
+step-up-intro-approve-key = You are about to approve this key. { step-up-reason }
+step-up-intro-release-address = You are about to release this address. { step-up-reason }
+step-up-intro-export = You are about to export your data. { step-up-reason }
+step-up-intro-delete-account = You are about to delete your account. { step-up-reason }
+step-up-intro-disable-key = You are about to disable an API key. { step-up-reason }
+step-up-intro-create-app-password = You are about to create an app password. { step-up-reason }
+step-up-intro-remove-app-password = You are about to remove an app password. { step-up-reason }
+step-up-reason = We ask for a factor again when you last confirmed one more than 10 minutes ago.
+step-up-back = Cancel and change nothing
+step-up-confirmed-heading = Identity confirmed
+step-up-confirmed-intro = You will not be asked again for 10 minutes. You can now finish what you started.
+step-up-submit-continue = Continue
+step-up-submit-rename-factor-named = Rename factor to “{ $name }”
+step-up-submit-rename-factor = Rename factor
+step-up-submit-remove-factor-named = Remove “{ $name }”
+step-up-submit-remove-factor = Remove factor
+step-up-submit-recovery-codes = Get new recovery codes
+step-up-submit-send-code = Send a code to { $address }
+step-up-submit-resend-code = Send a new code
+step-up-submit-end-session = End session
+step-up-submit-end-other-sessions = End other sessions
+step-up-submit-keep-factor = Keep factor
+step-up-submit-approve-key = Approve key
+step-up-submit-release-address = Release address
+step-up-submit-export = Export data
+step-up-submit-delete-account = Delete account
+step-up-submit-disable-key = Disable API key
+step-up-submit-create-app-password-named = Create app password “{ $name }”
+step-up-submit-create-app-password = Create app password
+step-up-submit-remove-app-password = Remove app password
+step-up-confirmed = Identity confirmed.
+    .text = You will not be asked again for 10 minutes. You can now finish what you started.
+
+## Account recovery
+
+recovery-review-title = Review suspended factors
+recovery-review-text = These factors were suspended by a “This wasn’t me” report. Nobody can use them. Keep a factor only if you added it yourself.
+recovery-keep = Keep
+recovery-approve = Approve
+recovery-fingerprint = Fingerprint:
+recovery-used-here = You used this key in this session.
+recovery-needs-approval = This key gives level 2 until it is approved. For level 3, approve it with an approved key, or give its fingerprint to the operator of this portal. Only approve a key that you have used yourself.
+recovery-use-approved-key = Use an approved security key. A key that is waiting for approval is not enough.
+recovery-approved = The key has been approved.
+    .text = It gives level 3 the next time you use it.
+recovery-approved-key-needed = You need an approved security key for this.
+    .text = Add a key if you have none. Then give its fingerprint from your account page to the operator of this portal, who can approve it.
+recovery-last-approved-key = This is your last approved security key.
+    .text = Without it, anyone who tricks you into entering your codes can add their own key and reach level 3.
+recovery-last-usable-factor = You could not sign in without this factor.
+    .text = Add another second factor first.
+recovery-suspended = This factor is suspended.
+    .text = Keep or remove it on your account page first. To sign in, use an email code and an older factor.
+recovery-address-reserved = This email address is reserved.
+    .text = It belonged to an account with a second factor. Ask the operator of this portal to release it, or use another address.
+recovery-address-not-reserved = This is not a reserved former address of your account.
+    .text = Check the address and try again.
+recovery-address-released = The address has been released.
+    .text = It can now be used for a new account.
+recovery-release-former = Release a former email address
+recovery-former-address = Former email address
+recovery-release = Release address
+recovery-release-own = Allow a new account with this address
+recovery-release-text = The addresses of an account with a second factor stay reserved. If you release one, anyone who can read its mailbox can create an account with it.
+recovery-restore-title = Restore your email address
+recovery-restore = Restore address
+recovery-restore-text = Your account no longer uses the address that received this link. Restoring it ends all sessions and suspends factors that were added since the change.
+recovery-restore-needs-factor = You will need a second factor that you had before the change.
+recovery-restore-needs-operator = Your account no longer uses the address that received this link, and no factor from before the change can restore it. Ask the operator of this portal to change it back.
+recovery-address-restored = Your email address has been restored.
+    .text = Sign in and add a second factor.
+recovery-link-needed = You need a recovery link
+recovery-ask-for-link = Your account has no usable second factor, and an email code alone is not enough to sign in. Contact { $contact } and ask for a recovery link.
+recovery-title = Recover your account
+recovery-intro = We will email a code to { $address }. After you enter it, you can add new factors.
+recovery-have-factor-ready = Have your security key or authenticator app ready. You will have 10 minutes to add it.
+recovery-ends-sessions = All other sessions end. App passwords and suspended factors are removed.
+recovery-single-use = This link works once.
+recovery-link-invalid = It was used, was replaced or has expired. Ask the operator of this portal for a new one.
+recovery-enrol-intro = Add a second factor within 10 minutes to finish recovering your account.
+
+## Account
+
+account-title = Account
+account-heading = Your account
+account-contents = On this page
+account-address = Email address
+account-level = This session
+account-level-1 = Anyone who can read your mailbox can sign in like this.
+account-level-2 = Access to your mailbox alone is not enough to sign in like this.
+account-level-3 = Your key works only on this site, so it resists phishing.
+account-created = Account created
+account-factors = Factors
+account-factors-text = To sign in, you need an email code and one of these.
+account-no-factors = You have not added a second factor. Anyone who can read your mailbox can sign in.
+account-add = Add another factor
+account-add-first = Add a factor
+account-added = added { $time }
+account-used = last used { $time }
+account-not-used = not used yet
+account-change = Rename or remove
+account-new-name = New name
+account-save-name = Save name
+account-save-name-label = Save name of { $name }
+account-remove = Remove factor
+account-remove-label = Remove factor: { $name }
+account-codes = Recovery codes
+account-codes-text = Use a recovery code to sign in when you have lost your other factors. Each code works once.
+account-no-codes = You have no recovery codes.
+account-codes-later = You get them when you add a second factor.
+account-get-codes = Get recovery codes
+account-renew = Get new codes
+account-renew-text = You get 10 new codes. Your old codes keep working until you confirm that you have saved the new ones.
+account-renew-now = Show 10 new codes
+account-codes-created = Created on { $time }.
+account-codes-left =
+    { $count ->
+        [0] You have no codes left.
+       *[other] { $count } of { $total } codes left.
+    }
+account-few-codes = Get new codes before you run out.
+account-sessions = Sessions
+account-sessions-text = Where you are signed in. A session ends after an hour without use, and after 12 hours in any case.
+account-this-session = this session
+account-started = started { $time }
+account-last-active = last active { $time }
+account-end = End session
+account-end-label = End session: { $browser }, { $network }
+account-end-others = End all other sessions
+account-from = from { $network }
+account-trusted = Trusted browsers
+account-trusted-text = Here an email code is enough to sign in. This ends when you change your factors or your address.
+account-trusted-until = trusted until { $time }
+account-revoke-trust = Stop trusting
+account-revoke-trust-label = Stop trusting { $browser }
+account-revoke-trust-all = Stop trusting all
+account-activity = Activity
+account-activity-text = Newest first. If something wasn’t you, end your other sessions and check your factors.
+account-older = { $count } more
+account-data = Your data
+account-data-text = Download all data we hold about you, except secrets, as a JSON file.
+account-export = Export data
+account-change-address = Change email address
+account-delete = Delete account
+account-offer-factor = Add a second factor
+    .text = Anyone who can read your mailbox can sign in to your account. A second factor prevents that. It takes about two minutes to set up.
+account-offer-codes = Get your recovery codes
+    .text = If you lose your second factor, you can’t sign in without a recovery code.
+account-required-heading = Add a second factor to continue
+account-required-intro = This portal requires a second factor. Choose one; you can add more later.
+account-fixed-name = You can’t rename this factor.
+    .text = An email factor is named after its address. Change the email address of your account instead.
+account-second-factor-needed = You need a second factor for this.
+    .text = Add a factor to your account first, then try again.
+account-factor-gone = This factor no longer exists.
+    .text = It was removed, or its setup has expired. Check the factors in your account.
+account-codes-not-replaced = Your new recovery codes were not activated.
+    .text = You requested newer ones since, or more than an hour has passed. Your previous codes still work.
+account-already-signed-in = You are already signed in to this account.
+    .text = To sign in with another email address, sign out first.
+account-recovery-used = You signed in with a recovery code.
+    .text =
+        { $count ->
+            [0] That was your last code. Get new codes now.
+            [one] You have { $count } code left. Cross out the one you used.
+           *[other] You have { $count } codes left. Cross out the one you used.
+        }
+account-too-many-renewals = You have requested new recovery codes too often.
+    .text = Your current codes still work. Try again in { $duration }.
+account-account-created = Your account has been created.
+    .text = Sign in with this email address from now on.
+account-renamed = The new name has been saved.
+    .text = You will see it here and when you sign in.
+account-codes-renewed = Your new recovery codes are active.
+    .text = Your old codes no longer work, so you can throw them away.
+account-session-ended = The session has ended.
+    .text = Anyone using that browser has to sign in again.
+account-trust-ended = Trust ended.
+    .text = The next sign-in there needs your second factor again.
+account-others-ended = All other sessions have ended.
+    .text = You are signed in only here.
+account-factor-added = { $name } has been added.
+    .text = You will be asked for it when you next sign in. We also emailed you about this change.
+account-factor-removed = { $name } has been removed.
+    .text = You can no longer sign in with it. Other sessions that were opened with it have ended.
+account-address-changed = Your email address is now { $address }.
+    .text = Sign in with it from now on. You can no longer use the old address.
+
+## Activity
+
+activity-account-created = Account created
+activity-signed-in-email-only = Signed in with email only
+activity-signed-in = Signed in with { $name }
+activity-signed-out = Signed out
+activity-confirmed = Identity confirmed with { $name }
+activity-factor-added = Added { $name }
+activity-factor-renamed = Renamed { $name }
+activity-factor-removed = Removed { $name }
+activity-key-cloned = Refused { $name }: there may be a copy of it
+activity-key-synced = Can now be synced to other devices: { $name }
+activity-key-counter-unchanged = Accepted { $name }, but its signature counter did not increase
+activity-codes-created = New recovery codes created
+activity-address-changed = Email address changed
+activity-sessions-ended = Other sessions ended
+activity-exported = Data exported
+activity-reported = “This wasn’t me”: sessions ended, newer factors suspended
+activity-factors-reset = All second factors removed by an operator
+activity-unlocked = Account unlocked by an operator
+activity-deleted = Account deleted
+activity-address-restored = Email address restored
+activity-key-approved = Security key approved
+activity-recovery-link-issued = Recovery link created by an operator
+activity-recovery-link-redeemed = Signed in with a recovery link
+activity-address-released = Former email address released
+activity-failed-attempts = Five wrong attempts in a row: { $name }
+activity-factor-locked = Locked after too many wrong attempts: { $name }
+activity-app-password-created = App password created
+activity-app-password-removed = App password removed
+
+## App password
+
+app-password-section = App passwords
+app-password-section-text = For programs that can’t sign in with a browser, such as calendar apps and Git.
+app-password-none = You have no app passwords.
+app-password-created = created { $time }
+app-password-valid-until = valid until { $time }
+app-password-expired = expired on { $time }
+app-password-create = Create app password
+app-password-remove = Remove
+app-password-remove-label = Remove app password: { $name }
+app-password-heading = Create an app password
+app-password-intro = Use a separate one for each program. Then you can remove it without affecting the others.
+app-password-name = Name
+app-password-name-hint = For example the program and the device.
+app-password-applications = Applications that the program can open
+app-password-protected = Also open protected areas
+app-password-protected-hint = Some parts of these applications need a second factor or a security key. Select this only if the program needs them.
+app-password-duration = Valid for
+app-password-duration-30-days = 30 days
+app-password-duration-90-days = 90 days
+app-password-duration-1-year = 1 year
+app-password-duration-unlimited = No end date
+app-password-back = Cancel
+app-password-no-application = There is no application that you can open with an app password.
+    .text = Some applications need a security key, or a factor that you confirmed recently.
+app-password-created-heading = App password for { $name }
+app-password-created-intro = Enter it in the program where that asks for a password.
+app-password-shown-once = This app password is shown only once.
+    .text = Copy it now. If you lose it, remove it from your account and create another one.
+app-password-password = App password
+app-password-copy = Copy app password
+app-password-copied = Copied.
+app-password-not-copied = Your browser did not allow copying. Select the text and copy it yourself.
+app-password-user = User name
+app-password-any-user = Any, for example your email address
+app-password-opens = Opens
+app-password-saved = I’ve saved it
+app-password-choose-applications = Choose the applications.
+    .text = Select between 1 and 10 that the program can open.
+app-password-choose-duration = Choose how long it is valid.
+    .text = Select one of the four durations.
+app-password-too-many = You can’t create another app password.
+    .text = You have 20. Remove one that you no longer use.
+app-password-removed = The app password has been removed.
+    .text = Programs that use it need a new one.
+
+## Change address
+
+change-address-title = Change email address
+change-address-heading = Change your email address
+change-address-intro = You sign in with { $current }. That does not change until you confirm the new address.
+change-address-address = New email address
+change-address-hint = We will email a code to the new address. We will also tell your old address about the change.
+change-address-sent-heading = Enter the code from the new mailbox
+change-address-back = Cancel and keep your address
+change-address-address-taken = Another account uses this email address.
+    .text = Use a different address, or sign in to that account and delete it first.
+change-address-same-address = This is your current email address.
+    .text = Enter the address you want to use instead.
+change-address-not-accepted = This portal does not accept that email address.
+    .text = Use an address of your organization, or ask the operator of this portal.
+
+## Delete account
+
+delete-account-title = Delete account
+delete-account-heading = Delete your account?
+delete-account-intro = You can’t undo this. The operator of this portal can’t restore the account either.
+delete-account-deleted-data-title = What will be deleted
+delete-account-deletes-factors = All your factors and recovery codes.
+delete-account-deletes-sessions = All your sessions, including this one.
+delete-account-deletes-activity = Your activity and all other data we hold about you.
+delete-account-deletes-address = Your email address. If it stays reserved, we keep only a hash of it.
+delete-account-export-first = Export data first
+delete-account-type-address = Enter { $address } to confirm
+delete-account-delete = Delete account
+delete-account-back = Keep your account
+delete-account-missing = The email address is missing.
+    .text = Enter the email address of this account to confirm that you want to delete it.
+delete-account-other-address = That is not the email address of this account.
+    .text = Enter the address exactly as shown above the field.
+
+## End sessions
+
+end-sessions-title = End all other sessions
+end-sessions-heading = End all other sessions?
+end-sessions-intro =
+    { $count ->
+        [0] You are signed in only here.
+        [one] You are signed in on one other browser. You stay signed in here.
+       *[other] You are signed in on { $count } other browsers. You stay signed in here.
+    }
+end-sessions-consequence = Anyone using those browsers has to sign in again. We will email you about this change.
+end-sessions-end = End other sessions
+end-sessions-back = Cancel
+end-sessions-back-to-account = Back to your account
+
+## Remove factor
+
+remove-factor-title = Remove a factor
+remove-factor-heading = Remove { $name }?
+remove-factor-back = Cancel
+remove-factor-remove = Remove factor
+remove-factor-consequence = You can no longer sign in with it. Other sessions that were opened with it end.
+remove-factor-is-last = This is your last second factor.
+    .text = Without it, anyone who can read your mailbox can sign in to your account.
+remove-factor-opened-this = You signed in with this factor, so you will have to sign in again.
+remove-factor-email-follows = We will email you about this change.
+
+## “This wasn’t me” reports
+
+report-unnamed-factor = a factor
+report-title = Was this you?
+report-heading = Was this you?
+report-intro = This happened in your account. If it was you, close this page; nothing will change.
+report-what = What
+report-at = When
+report-from = From
+report-consequence = If it wasn’t you, use the button below. It works once:
+report-removes-app-passwords = All app passwords are removed. Programs that use them need new ones.
+report-not-me = This wasn’t me
+report-done-heading = Everyone has been signed out
+report-done-intro = We also emailed you about this.
+report-done-title = What we did
+report-sessions-ended =
+    { $count ->
+        [0] Nobody was signed in. All sign-ins in progress were ended.
+        [one] One session and all sign-ins in progress were ended.
+       *[other] { $count } sessions and all sign-ins in progress were ended.
+    }
+report-app-passwords-removed =
+    { $count ->
+        [one] Your app password was removed.
+       *[other] Your { $count } app passwords were removed.
+    }
+report-next-title = What to do now
+report-secure-mailbox = Secure your mailbox first: change its password. Anyone who can read it can use your codes.
+report-ask-support = If signing in asks for a second factor that isn’t yours, or you find something that you can’t explain, contact { $contact }.
+report-sign-in = Sign in
+report-used = This link has already been used
+    .text = “This wasn’t me” was used for this account after we sent this email. Each link works once.
+    .next = If something else wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
+report-expired = This link no longer works
+    .text = It has expired or is incomplete.
+    .next = If something wasn’t you, use the link in the newest email about it, or sign in and end your other sessions.
+report-ends-sessions = All sessions and sign-ins in progress end, including in this browser. No browser stays trusted.
+report-will-suspend = “{ $name }” is suspended until you review it.
+report-will-need-recovery = You will have no usable second factor. To sign in again, you will need a recovery link from the operator of this portal.
+report-factor-suspended = “{ $name }” was suspended.
+report-check-account = Sign in, then review your factors and recent activity.
+
+## Gate
+
+gate-opening = You are signed in
+gate-opens = { $host } opens by itself. If it does not, use the link.
+gate-open = Open { $host }
+gate-try-again = Try again
+gate-account = Go to your account
+gate-add-key = Add a security key
+gate-home = Go to the home page
+gate-expired = Open the application again
+gate-expired-text = This link is too old or incomplete. Open the application by its own address. You will come back here if you have to sign in.
+gate-not-allowed = You do not have access to { $host }
+gate-ask-for-access = Your account is not allowed to use { $host }. To get access, contact { $contact }.
+gate-needs-factor = { $host } needs a second factor
+gate-add-factor = Add an authenticator app, a counter token or a security key to your account. Then open { $host } again.
+gate-needs-key = { $host } needs a security key
+gate-add-key-first = Add a security key or a passkey to your account. Then open { $host } again.
+gate-no-rule = This page is not available
+gate-no-rule-text = No rule allows this request to { $host }. If you need the page, contact { $contact }.
+    .no-contact = No rule allows this request to { $host }. If you need the page, contact the operator of { $host }.
+gate-ambiguous-path = The address has characters that programs read in different ways. Check it for mistakes.
+gate-cookie-missing = { $host } does not recognise you
+gate-without-https = You are signed in, but { $host } was opened without https, and browsers send the cookie for the sign-in only over https. Open the address with https. If you did, its reverse proxy reports the wrong scheme.
+gate-other-cookie = You are signed in, but another application has set a cookie with the same name. Delete the cookies of this domain in your browser and try again.
+gate-cookie-refused = You are signed in, but your browser did not keep the cookie for the sign-in. Allow cookies and try again. If they are allowed, browsers accept no cookies for the domain that the operator configured (gate.cookie_domains).
+gate-cookie-not-verified-on = You are signed in and your browser has the cookie for the sign-in, but it does not arrive. The reverse proxy of { $host } has to pass on the Cookie header when it asks this portal.
+
+## API clients
+
+clients-title = API keys
+clients-verify-first = With an API key, your own service can use this portal to check its users’ second factors. We send keys by email, so confirm your email address first.
+clients-address-hint = We send your keys to this address and store it with each key that you activate.
+clients-has-account-heading = Sign in to manage these keys
+clients-has-account = There is an account for { $address }. Sign in to it, and you will come back to this page.
+clients-sign-in = Sign in
+clients-another = Use a different address
+clients-intro = With an API key, your own service can use this portal to check its users’ second factors. These keys belong to { $address }.
+clients-keys = Your keys
+clients-no-keys = You have no active keys.
+clients-show-key = Show full key
+clients-show-key-and-disable = Show full key or disable it
+clients-key = API key
+clients-requested = requested { $time }
+clients-activated = activated { $time }
+clients-last-used = last used { $time }
+clients-disabled-at = disabled { $time }
+clients-not-used = never used
+clients-user-counts =
+    { $apps ->
+        [one] { $apps } user with an authenticator app, { $keys } with a security key
+       *[other] { $apps } users with an authenticator app, { $keys } with a security key
+    }
+clients-failure-count =
+    { $count ->
+        [0] no failed attempts
+        [one] { $count } failed attempt
+       *[other] { $count } failed attempts
+    }
+clients-waiting =
+    { $count ->
+        [one] { $count } user has to wait after 50 wrong codes or more. The service can find out who it is, and end the wait.
+       *[other] { $count } users have to wait after 50 wrong codes or more. The service can find out who they are, and end the wait.
+    }
+clients-status-of-refusals =
+    { $status ->
+        [401] If a user has to wait after wrong codes, requests get status 401.
+       *[other] If a user has to wait after wrong codes, requests get status { $status }. Some services only understand 401.
+    }
+clients-use-status = Use status { $status }
+clients-disable = Disable key
+clients-disable-label = Disable key { $key }
+clients-active = active
+clients-unsaved = secret not saved
+clients-unsaved-text = You have not confirmed that you saved the secret of this key, and it has not been used. If you don’t have it, create a new one.
+clients-new-secret = Create new secret
+clients-rotating = being replaced
+clients-rotated = replaced
+clients-disabled = disabled
+clients-ask = Request a key
+clients-ask-text = We will email you a key. Activate it within 24 hours.
+clients-ask-elsewhere = You can’t request keys on this page. Ask the operator of this portal for one. It will be sent to you by email.
+clients-ask-now = Email me a key
+clients-activate = Activate a key
+clients-activate-text = You will then see the secret of the key. It is shown only once, so be ready to save it.
+clients-key-from-email = Key from the email
+clients-key-hint = 40 characters: digits and the letters a to f.
+clients-activate-now = Activate and show secret
+clients-by-secret = If you have a key and its secret
+clients-by-secret-text = You can do this without access to your email.
+clients-rotate = Replace a key
+clients-disable-by-secret = Disable a key
+clients-secret-title = API secret
+clients-secret-heading = Save your API secret
+clients-secret-intro = Your service needs the key and the secret. Save the secret now, where your service keeps its passwords.
+clients-secret-warning = This secret is shown only once.
+    .text = It encrypts the data of your users. If you lose it, nobody can recover that data, not even the operator of this portal.
+clients-secret = API secret
+clients-copy-secret = Copy secret
+clients-copy-key = Copy key
+clients-copied = Copied.
+clients-not-copied = Your browser did not allow copying. Select the text and copy it yourself.
+clients-example = Test your key
+clients-example-text = Send the key and the secret as headers with every request. In this example the secret is in a variable, so that your shell does not record it:
+clients-saved = I’ve saved it
+clients-saved-hint = Until you confirm this or use the secret, you can create a new one.
+clients-disable-title = Disable an API key
+clients-disable-heading = Disable key { $key }
+clients-disable-what = Your service will no longer be able to check its users’ second factors with this key. You can’t undo this.
+clients-disable-instead = To get a new secret and keep your users, { $link }.
+    .link = replace the key
+clients-disable-now = Disable key permanently
+clients-back = Cancel
+clients-again-heading = Confirm your email address again
+clients-again-intro = You confirmed { $address } more than 10 minutes ago. Before you can disable a key, you have to confirm it again.
+clients-send = Send code
+clients-by-secret-title = Disable an API key
+clients-by-secret-heading = Disable a key with its secret
+clients-by-secret-intro = Enter the key and its secret. You don’t need access to your email.
+clients-secret-hint = 44 characters, including the = at the end.
+clients-rotate-title = Replace an API key
+clients-rotate-intro = Do this if someone else may know the secret, or if you change secrets regularly. Your users keep their second factors and won’t notice the change.
+clients-rotate-first = Activate a new key first. As soon as you start, your service must use the new key and secret: the old ones stop working.
+clients-rotate-old = Old key
+clients-rotate-new = New key
+clients-old-key = Old API key
+clients-old-secret = Old API secret
+clients-new-key = New API key
+clients-new-secret-field = New API secret
+clients-rotate-now = Replace key
+clients-rotated-title = API key replaced
+clients-rotated-heading = Your key was replaced
+clients-rotated-note = Only the new key and secret work from now on.
+    .text = The old key stays in your list for 30 days and is then deleted.
+clients-partly-heading = Some users still have to be moved
+clients-partly-note = The new key and secret already work for all your users.
+    .text = To finish, enter the same keys and secrets again.
+clients-moved-apps = With an authenticator app
+clients-moved-keys = With a security key
+clients-moved =
+    { $count ->
+        [one] { $count } user moved
+       *[other] { $count } users moved
+    }
+clients-remaining =
+    { $count ->
+        [0] none left
+       *[other] { $count } left
+    }
+clients-rotate-again = Continue
+clients-to-keys = Go to your keys
+clients-address-verified = Email address confirmed.
+    .text = You can now request a key or manage your keys.
+clients-key-sent = We sent you a key.
+    .text = Check your email at { $address } and enter the key below within 24 hours.
+clients-secret-saved = Your API key is ready.
+    .text = Your service can use it with its secret.
+clients-key-disabled = The key was disabled.
+    .text = Requests with this key are now refused.
+clients-confirmed = Identity confirmed.
+    .text = You can now disable the key.
+clients-sent-too-soon-title = We sent you a key a moment ago.
+clients-sent-too-soon = You can request another one in { $time }.
+    .elapsed = You can request another one now.
+clients-too-many-refusals-title = Too many failed attempts from your network.
+clients-too-many-refusals = Try again in { $time }.
+    .elapsed = You can try again now.
+clients-no-key-typed = Enter a key.
+    .text = Copy all 40 characters from the email.
+clients-no-such-key = This key isn’t valid for your email address.
+    .text = Compare it with the latest email. Keys expire after 24 hours if they are not activated. You can then request a new one.
+clients-already-activated = This key is already active.
+    .text = Its secret can’t be shown again. If you have lost it, request a new key.
+clients-secret-replaced = This secret doesn’t work.
+    .text = A different secret of the same key was saved or used first. Use that one, or request a new key.
+clients-not-issued-here = You can’t request keys on this page.
+    .text = Ask the operator of this portal for a key.
+clients-owned-by-account = There is an account for your email address.
+    .text = Sign in to manage these keys.
+clients-too-many-keys = You have reached the limit of 50 keys.
+    .text = Use a different email address for further keys.
+clients-key-gone = This key no longer exists.
+    .text = Nothing was changed.
+clients-not-verified = Confirm your email address first.
+    .text = Request a code and enter it. Then you can disable the key.
+clients-fields-missing = Fill in all fields.
+    .text = For your security, you have to enter secrets again each time.
+clients-wrong-pair = The key or the secret is wrong.
+    .text = Copy both again. The key must be active: it can’t be disabled or replaced. Nothing was changed.
+clients-wrong-pairs = One of the keys or secrets is wrong.
+    .text = Copy all of them again. Both keys must be active. Nothing was changed.
+clients-rotated-elsewhere = You can’t replace this key with the other one.
+    .text = Either both are the same, or one of them is already being replaced by a third key. Nothing was changed.
+clients-rotation-unfinished = One of these keys is still replacing a third key.
+    .text = Finish that first: enter the third key as the old key again. Nothing was changed.
+
+## API reference
+
+api-reference-title = API reference
+api-reference-intro = Use this portal from your own programs. You can also load the OpenAPI document into your own tools.
+api-reference-document = OpenAPI document
+
+## Vault
+
+vault-title = Vault
+vault-heading = Your vault
+vault-intro = Keep the keys of your authenticator codes here. They are encrypted in this browser, so the server can’t read them. You can open your vault in any browser with its ID.
+vault-unused = This portal deletes a vault that nobody has opened for { $days } days. Opening it resets that time.
+vault-no-scripts = The vault needs JavaScript
+    .text = Only your browser can decrypt your vault, and it needs JavaScript to do so. Turn on JavaScript for this site, or use the open2fa program, which works with the same vault.
+vault-id = Vault ID
+vault-id-hint = 32 letters and digits, with or without dashes. It stays in this browser tab.
+vault-open = Open vault
+vault-scan = Scan a QR code
+vault-with-key = Open it with a security key
+vault-with-key-text = If you are signed in, a security key or passkey can open your vault on every device. Set this up in the menu of the open vault.
+vault-use-key = Use security key
+vault-none-yet = No vault yet?
+vault-none-yet-text = Create one in this browser. You don’t need an account.
+vault-create = Create a vault
+vault-created-heading = Save your vault ID
+vault-created-text = We show this ID only once. Anyone who has it can read your vault. Without it nobody can open the vault, not even you.
+vault-id-qr = QR code of the vault ID
+vault-copy = Copy
+vault-copied = Copied.
+vault-not-copied = Your browser didn’t allow it. Select the text and copy it yourself.
+vault-download = Download
+vault-id-file = vault-id.txt
+vault-print = Print
+vault-saved = I’ve saved it
+vault-sheet-title = Vault at { $portal }
+vault-sheet-for = Enter this ID on the vault page or in the open2fa program.
+vault-search = Search
+vault-add = Add entry
+vault-new-entry = Add entry
+vault-more = More
+vault-order = Sort
+vault-by-issuer = By service
+vault-by-account = By account
+vault-newest-first = Newest first
+vault-reload = Refresh
+vault-add-key = Open with a security key
+vault-offline = Use offline on this device
+vault-close = Close vault
+vault-list = Entries
+vault-empty = Your vault is empty. Select “Add entry” to add your first key.
+vault-none-found = No entries found
+vault-one-entry = 1 entry
+# In the vault, a script fills in the arguments, so they cannot select variants.
+vault-all-entries = { $count } entries
+vault-some-entries = { $count } of { $all } entries
+vault-copy-code = Copy code { $code } for { $name }
+vault-next = next: { $code }
+vault-press = Next code
+vault-press-label = Next code for { $name }
+vault-edit = Edit
+vault-edit-label = Edit { $name }
+vault-no-name = No name
+vault-broken = This entry can’t be read
+vault-entry-error-changed = Someone changed it after it was saved, or it belongs to another vault. Don’t trust it.
+vault-entry-error-shape = Its format is unknown, or part of it is missing.
+vault-entry-error-content = It has no key for codes. It may have been saved by a newer version.
+vault-entry-error-superseded = It is an earlier version of another entry.
+vault-key = Setup key
+vault-key-hint = The service shows it beside its QR code. You can include spaces, or paste an otpauth link.
+vault-picture = Read a QR code from a picture
+vault-picture-hint = You can also paste a screenshot anywhere on this page. The picture stays in this browser.
+vault-issuer = Service
+vault-account = Account
+vault-settings = Advanced settings
+vault-settings-hint = Change these only if the service tells you to.
+vault-kind = Type of code
+vault-type-totp = Changes with time (TOTP)
+vault-type-hotp = Changes each time you press (HOTP)
+vault-steam = Steam code
+vault-algorithm = Algorithm
+vault-digits = Digits
+vault-period = Seconds for each code
+vault-counter = Counter
+vault-open2fa-format = Save it for the open2fa program
+vault-open2fa-format-hint = That program’s format is weaker: the server can read the name of the entry, and you can’t see whether someone changed the key.
+vault-save-new = Add
+vault-save = Save
+vault-cancel = Cancel
+vault-delete = Delete
+vault-undo = Undo
+vault-show-qr = Show QR code
+vault-show-qr-text = Scan this code with an authenticator app to use the entry there too. Anyone who scans it can create your codes.
+vault-entry-qr = QR code of this entry
+vault-convert = Convert
+vault-convert-text = This entry is saved for the open2fa program. If you convert it, it is better protected, and that program can no longer see it.
+vault-convert-all = Convert all
+vault-convert-all-text = Some entries are saved for the open2fa program. The server can read their names, and you can’t see whether someone changed their keys. If you convert them, they are better protected, and that program can no longer see them.
+vault-transfer = Import and export
+vault-import = Import
+vault-file = Export of another app, or pictures of QR codes
+vault-file-hint = Works with 2FAS, 2FAuth, Aegis, andOTP, Bitwarden, Ente Auth, FreeOTP+, Google Authenticator, KeePassXC, Proton Authenticator and Stratum, and with encrypted files that were made here. The files stay in this browser.
+vault-file-password = Password of the file
+vault-lines = otpauth links
+vault-lines-hint = Or paste links here, one on each line.
+vault-found = Entries to import: { $count }
+vault-refused = Entries that can’t be imported: { $count }
+vault-position = Number { $count }
+vault-export = Export
+vault-export-text = Shows every entry as an otpauth link or as a QR code, for another app or on paper. Anyone who reads them can create your codes.
+vault-show-all = Show all keys
+vault-exported = All entries
+vault-copy-all = Copy all
+vault-export-file = vault.txt
+vault-encrypted-text = For a backup, download all entries as an encrypted file. You can import it here again, or open it with the age program.
+vault-new-password = New password for the file
+vault-new-password-hint = At least 15 characters, for example four random words. Nobody can open the file without it.
+vault-save-encrypted = Download encrypted file
+vault-encrypted-file = vault.txt.age
+vault-show-codes = Show QR codes
+vault-codes-heading = QR codes of all entries
+vault-codes-text = Scan them with another authenticator app, or print them. Anyone who scans them can create your codes.
+vault-back = Back to the vault
+vault-done = Close
+vault-note-unsupported = This browser can’t open a vault.
+    .text = It is too old, or the address of this page doesn’t start with https. Use a current browser and a secure address.
+vault-note-opening = Opening your vault.
+    .text = Your browser is decrypting the entries.
+vault-note-no-id = That’s not a vault ID.
+    .text = A vault ID has 32 characters: the digits 0 to 9 and the letters a to f. Check it and try again.
+vault-note-mistyped = This vault ID has a typing mistake.
+    .text = Compare it with the ID that you saved, and correct it.
+vault-note-nothing-stored = Nothing is stored under this ID.
+    .text = Check the ID for typing mistakes. If it is correct and you want a new vault with this ID, create one.
+vault-note-copied = Copied.
+    .text = You can now paste the code for { $name }.
+vault-note-not-copied = The code was not copied.
+    .text = Your browser didn’t allow it. Type the code yourself.
+vault-note-added = Added.
+    .text = New entries: { $count }.
+vault-note-added-some = Added.
+    .text = New entries: { $count }. Already in your vault: { $doubles }.
+vault-note-nothing-new = Nothing was added.
+    .text = All of these entries are already in your vault.
+vault-note-changed = Saved.
+    .text = { $name } was changed.
+vault-note-deleted = Deleted.
+    .text = { $name } was deleted.
+vault-note-restored = Restored.
+    .text = { $name } is in your vault again.
+vault-note-converted = Converted.
+    .text = Converted entries: { $count }.
+vault-note-reloaded = Up to date.
+    .text = You see the current entries of your vault.
+vault-note-conflict = This entry was changed on another device.
+    .text = You now see the current version. Make your change again if you still need it.
+vault-note-clock-ahead = The clock of this device is { $span } fast.
+    .text = Your codes are correct, because they use the server’s clock.
+vault-note-clock-behind = The clock of this device is { $span } slow.
+    .text = Your codes are correct, because they use the server’s clock.
+vault-note-no-key = That’s not a valid setup key.
+    .text = A setup key has only the letters A to Z and the digits 2 to 7. Copy it again.
+vault-note-missing = Enter a setup key.
+    .text = The service shows it beside its QR code.
+vault-note-setting = A setting is not valid.
+    .text = Codes can have 6 to 8 digits, change every 15 to 60 seconds, and use SHA1, SHA256 or SHA512. A counter is 0 or more.
+vault-note-kind = This type of code is not supported.
+    .text = A vault can have TOTP, HOTP and Steam codes.
+vault-note-scheme = That’s not a valid otpauth link.
+    .text = It starts with otpauth://totp/ or otpauth://hotp/. Copy it again.
+vault-note-too-long = The name is too long.
+    .text = Use at most 200 characters for the service and for the account.
+vault-note-migration = This link can’t be read.
+    .text = Part of the Google Authenticator export is missing. Export the entries again.
+vault-note-not-for-open2fa = The open2fa program can’t use this entry.
+    .text = It supports only codes with 6 digits, 30 seconds and SHA1. Clear the checkbox to save the entry without it.
+vault-note-no-lines = There is nothing to import.
+    .text = Choose a file that has keys for codes, or paste otpauth links.
+vault-note-read = Read.
+    .text = Check what was read, then add it.
+vault-note-no-code = No QR code was found.
+    .text = Use a picture that shows the whole code with a white border.
+vault-note-other-code = This QR code is not for an authenticator app.
+    .text = Use the code that the service shows when you set up two-factor authentication.
+vault-note-no-camera = The camera can’t be used.
+    .text = Allow this website to use it in the settings of your browser, and try again.
+vault-note-heic = This browser can’t read HEIC pictures.
+    .text = Take a screenshot of the picture, or save it as JPEG or PNG.
+vault-note-pdf = This file is a PDF.
+    .text = Take a screenshot of the QR code in it, and choose the screenshot.
+vault-note-too-large = The file is too large.
+    .text = Files can have up to 16 MB.
+vault-note-several-files = Choose one file at a time.
+    .text = Only pictures can be read together.
+vault-note-unknown-file = We don’t recognise this content.
+    .text = Choose an export of one of the apps below, or paste otpauth links.
+vault-note-damaged = This file is damaged.
+    .text = Export it from the app again.
+vault-note-too-many = This file has too many entries.
+    .text = A vault can have up to 1,000 entries. Export fewer of them at a time.
+vault-note-locked = This { $app } export is encrypted.
+    .text = Enter its password, then select “Import”.
+vault-note-decrypting = Decrypting the file.
+    .text = For some apps this takes a minute.
+vault-note-wrong-password = The password is wrong.
+    .text = Enter the password that you chose when you exported the file.
+vault-note-too-costly = This browser can’t process the encrypted file.
+    .text = That would take too much memory or time. Export a file without a password, and delete it after the import.
+vault-note-account-bound = Only your Bitwarden account can open this file.
+    .text = Export your vault again. As the export type, choose “Password protected”.
+vault-note-parts = Parts read: { $read } of { $all }.
+    .text = Choose or paste the pictures of the other QR codes too, then import them all together.
+vault-note-some-refused = Nothing was imported.
+    .text = Some entries can’t be imported. Select “Import” again to import the others.
+vault-note-all-refused = Nothing was imported.
+    .text = None of the entries can be imported. The reasons are below.
+vault-note-short-password = The password is too short.
+    .text = Whoever has the file can try any number of passwords. Use at least 15 characters.
+vault-note-encrypting = Encrypting the file.
+    .text = This can take some seconds.
+vault-note-encrypted = The encrypted file was downloaded.
+    .text = Keep its password. Nobody can open the file without it.
+vault-note-no-keys = You need an account with a security key.
+    .text = Sign in, add a security key or passkey to your account, and try again.
+vault-note-no-vault-key = None of your security keys opens a vault.
+    .text = Sign in, open your vault with its ID, and select “Open with a security key” in its menu.
+vault-note-key-waiting = Use your security key.
+    .text = Follow the instructions of your browser.
+vault-note-key-cancelled = No security key was used.
+    .text = You cancelled, it took too long, or the key has no PIN. Try again.
+vault-note-key-unsuitable = This security key can’t open a vault.
+    .text = Some keys can do this only if you remove them from your account and add them again. Or use another key.
+vault-note-key-added = This security key now opens your vault.
+    .text = On other devices, sign in first. Keep the vault ID too, in case you lose the key.
+vault-note-copy = We can’t reach the server.
+    .text = You see the entries that were last stored on this device. You can’t change them now.
+vault-note-offline-on = You can now open this vault offline.
+    .text = This device stores an encrypted copy until you clear the checkbox or sign out. You still need the vault ID or a security key to open it.
+vault-note-offline-off = The copy on this device was deleted.
+    .text = You can still open your vault when you are online.
+vault-note-no-offline = This browser can’t store the vault.
+    .text = Check your internet connection. In a private window, or in an old browser, this doesn’t work.
+vault-note-offline = We can’t reach the server.
+    .text = Nothing was changed. Check your internet connection and try again.
+vault-note-unconfirmed = We don’t know whether your change was saved.
+    .text = The server didn’t confirm it. Select “Refresh” in the menu and check your entries before you try again.
+vault-note-busy = Too many requests from your network.
+    .text = Nothing was changed. Try again in { $span }.
+vault-note-full = There is not enough storage.
+    .text = Nothing was changed. A vault can have up to 1,000 entries. If yours has fewer, contact the operator of this portal.
+vault-note-unavailable = The service is temporarily unavailable.
+    .text = Nothing was changed. Try again in a minute.
+vault-note-failed = Something went wrong.
+    .text = Reload the page and try again.
+vault-start = Create a vault with this ID
+
+## Quorum
+
+quorum-deal-title = Quorum
+quorum-deal-heading = Share a key among several people
+quorum-deal-intro = For an account that nobody should be able to use alone. Split its setup key into shares, one for each person. Only a group of them together can create sign-in codes.
+quorum-ask-instead = Do you have a share and need a code?
+quorum-ask-link = Request a code
+quorum-key = Setup key
+quorum-key-hint = Enter the letters and digits of the setup key, or the otpauth:// link from its QR code. The key is not stored.
+quorum-check = Check the key
+quorum-size = Custodians
+quorum-size-hint = 2 to { $max } people
+quorum-threshold = Needed for a code
+quorum-threshold-hint = 2 or more of them
+quorum-names = Names of the custodians (optional)
+quorum-names-hint = One name per line. The names appear only on the shares.
+quorum-unnamed = Custodian { $index }
+quorum-age = Encrypt each share for its custodian
+quorum-age-keys = Public keys
+quorum-age-hint = One age or SSH key per line (age1…, ssh-ed25519 … or ssh-rsa …), in the same order as the names. Each custodian needs the age program to decrypt their share.
+quorum-by-portal = The portal creates the shares. It sees the key while it does, and does not store it.
+quorum-by-browser = Your browser creates the shares. The portal does not see the key.
+quorum-deal = Create shares
+quorum-checked = Current code for this key
+quorum-checked-text = Compare it with the code in your authenticator app. Create the shares only if both are the same.
+quorum-checked-left = Valid for another { $time }.
+    .elapsed = This code has expired. Check the key again to see the next one.
+quorum-picture = Read from an image
+quorum-no-picture = No QR code found in this image. Try a sharper one.
+quorum-shares-title = Shares
+quorum-shares-heading = Give out these shares now
+quorum-not-stored = These shares are shown only once and are not stored.
+    .text = Give each of the { $size } shares to its custodian. Any { $threshold } of them can create codes together. Then delete the original key from your authenticator app, and any copies of it.
+quorum-created-by-browser = Your browser created these shares. The portal has seen neither them nor the key.
+quorum-print = Print, one share per page
+quorum-share = Share
+quorum-share-of = Share { $index } of { $size } in group { $prefix }
+quorum-copy = Copy share
+quorum-copied = Copied.
+quorum-not-copied = Your browser did not allow copying. Select the text and copy it yourself.
+quorum-download = Download file
+quorum-qr-label = QR code of this share
+quorum-group = Group
+quorum-needed = Needed for a code
+quorum-needed-of = any { $threshold } of { $size } shares
+quorum-portal = Portal
+quorum-dealt = Created
+quorum-how-to = Keep this share where only you can get it. When someone requests a code, open the link they send you and enter the share. To request a code yourself, go to { $origin }/quorum/ask.
+quorum-how-to-decrypt = This share is encrypted with your public key. To use it, run { $command } and enter the line that it prints.
+quorum-deal-another = Share another key
+quorum-drills-offer = Check from time to time that nobody has lost their share
+quorum-drills-offer-text = In a drill, each custodian shows that they still have their share. The shares stay with them, and no code is created. For this, the portal stores the names, and a public key for each share.
+quorum-create-drill = Set up drills
+quorum-drill-title = Drill
+quorum-drill-heading = Do you still have your share?
+quorum-drill-intro = Each custodian answers with their own share. It does not leave this device, and no code is created.
+quorum-drill-began = Started
+quorum-drill-answered = Answered
+quorum-drill-count = { $answered } of { $size } custodians
+quorum-answer-drill = Answer with this share
+quorum-drill-command = Answer on the command line
+quorum-drill-command-text = Without JavaScript, run this command where your share is stored. It sends a signature, but not the share:
+quorum-answers = Answers
+quorum-waits-for-answer = Not yet
+quorum-last-answer = Not yet. Last answer: { $day }
+quorum-restart-drill = Start a new drill
+quorum-restart-drill-text = All custodians then have to answer again.
+quorum-drill-done = Your answer was recorded.
+    .text = You can close this page. Put your share back where it was.
+quorum-wrong-signature = Your answer was not accepted.
+    .text = A new drill may have started in the meantime. Answer again.
+quorum-no-drill = Drill not found
+    .text = The link may be incomplete, or nobody has used it for 400 days. Ask the person who sent you the link.
+quorum-redeal-instead = Did a custodian leave, or lose their share?
+quorum-redeal-title = New custodians
+quorum-redeal-heading = Replace the custodians
+quorum-redeal-intro = Create new shares of the same key for other people, or for the same ones. Once enough of the current custodians have agreed, the old shares stop working. The account and its codes stay the same.
+quorum-new-names = Names of the new custodians
+quorum-new-keys = Public keys of the new custodians
+quorum-new-keys-hint = One age or SSH key per line, in the same order as the names. Each new share is encrypted, so that only its custodian can read it.
+quorum-redeal-ask = Ask the current custodians
+quorum-redeal-custodian-heading = Someone wants to replace the custodians
+quorum-redeal-custodian-intro = If you agree, the people below get new shares, and yours stops working. Call each of them and compare their fingerprint before you agree.
+quorum-redeal-requester-heading = Your request for new custodians
+quorum-redeal-requester-intro = Send the link to the current custodians. When enough of them have agreed, you can create the new shares on this page.
+quorum-fingerprint-hint = The new custodians see their fingerprint with one of these commands, for an age key or an SSH key:
+quorum-redeal = Replace the shares
+quorum-redeal-text = Enough custodians have agreed. The old shares stop working immediately.
+quorum-redeal-complete = Enough custodians have agreed. The person who asked can now replace the shares.
+quorum-new-shares-heading = The shares were replaced
+quorum-new-shares-kept = The old shares no longer work.
+    .text = Send this link to the new custodians. Each can copy or download their share here until { $day }. Only they can read it.
+quorum-retired = This share was replaced.
+    .text = The custodians of its group have agreed to new shares. Use the new one.
+quorum-replaces-shares = This request creates no codes.
+    .text = It replaces the custodians of the group.
+quorum-ask-title = Request a code
+quorum-ask-heading = Request a code
+quorum-ask-intro = Enter your share to get a link for the other custodians. When enough of them have approved, you see the code in this browser.
+quorum-your-share = Your share
+quorum-your-share-hint = Enter the whole line from your card.
+quorum-reason-field = Reason
+quorum-reason-field-hint = The other custodians see this before they approve. Up to 200 characters.
+quorum-duration = Request expires after
+quorum-duration-10-minutes = 10 minutes
+quorum-duration-1-hour = 1 hour
+quorum-duration-4-hours = 4 hours
+quorum-duration-24-hours = 24 hours
+quorum-ask = Request code
+quorum-session-title = Code request
+quorum-custodian-heading = Someone is requesting a code
+quorum-custodian-intro = We can’t verify who is asking. Call the person who sent you this link before you approve.
+quorum-who = Requested by
+quorum-who-text = the person who sent you this link
+quorum-unverified = Not verified
+quorum-reason = Reason given
+quorum-no-reason = None
+quorum-agreed = Approved
+quorum-agreed-count =
+    { $waiting ->
+        [0] { $provided } of { $threshold }
+        [one] { $provided } of { $threshold }, and { $waiting } encrypted share is waiting
+       *[other] { $provided } of { $threshold }, and { $waiting } encrypted shares are waiting
+    }
+quorum-until = Expires
+quorum-expires-in = (in { $duration })
+quorum-share-to-give = Your share for this group
+quorum-share-to-give-hint = Enter the whole line from your card, or the encrypted text described below.
+quorum-agree = Approve with this share
+quorum-encrypt = Send your share encrypted
+quorum-encrypt-text = The portal can then read your share only when the person who asked comes back to this page. Run this command where your share is stored, and paste the result into the field above:
+quorum-public-key = Public key of this request
+quorum-copy-public-key = Copy key
+quorum-complete = Enough custodians have approved. Only the person who asked can see the code.
+quorum-joined = Your share was accepted.
+    .text = You can close this page.
+quorum-waits = Your encrypted share was received.
+    .text = It will be checked when the person who asked comes back to this page.
+quorum-requester-heading = Your request for a code
+quorum-requester-intro = Send the link to the other custodians. When enough of them have approved, you see the code on this page.
+quorum-reason-of-yours = Reason
+quorum-link = Link for the other custodians
+quorum-link-qr-label = QR code of the link
+quorum-copy-link = Copy link
+quorum-code-heading = Your request was approved
+quorum-code-intro = Only this browser shows the code. You can get new codes until the request expires.
+quorum-code = Code
+quorum-code-left = Valid for another { $time }. Then you see the next one.
+    .elapsed = This code has expired.
+quorum-new-code = Show next code
+quorum-live = This page updates automatically if JavaScript is on.
+quorum-refresh = Refresh
+quorum-dropped = Shares that were not accepted
+quorum-end = End request
+quorum-end-text = This deletes all shares that were entered. For a new request, the custodians have to agree again.
+quorum-ended-title = Request ended
+quorum-expired = This request has ended
+    .text = It expired, or the person who asked ended it. All shares that were entered have been deleted.
+quorum-ended = You ended this request
+    .text = All shares that were entered have been deleted. If you need another code, make a new request.
+quorum-unknown = Request not found
+    .text = The link may be incomplete, or the request ended more than a day ago. Ask the person who sent you the link.
+quorum-to-quorum = Go to Quorum
+quorum-too-many-title = Too many requests from your network.
+quorum-too-many = Try again in { $time }.
+    .elapsed = You can try again now.
+quorum-too-many-names = Check the names.
+    .text = Enter one name per line, no more names than custodians, and at most 60 characters per name.
+quorum-invalid-numbers = Check the numbers.
+    .text = You need at least 2 custodians, and at least 2 of them must be needed for a code.
+quorum-too-many-shares = This portal allows up to { $max } custodians.
+    .text = Enter a smaller number, or ask the operator of this portal to raise the limit.
+quorum-recipient-count = The number of public keys doesn’t match the number of custodians.
+    .text = Enter one key for each custodian, or leave the field empty.
+quorum-invalid-recipient = The key on line { $line } isn’t valid.
+    .text = Enter one public key per line. It starts with age1, ssh-ed25519 or ssh-rsa.
+quorum-unsupported-age-key = The age key on line { $line } isn’t supported.
+    .text = Ask its custodian for an SSH key, or for an age key that was created with age-keygen and without options.
+quorum-duplicate-recipient = The key on line { $line } is already in the list.
+    .text = Enter a different public key for each new custodian.
+quorum-pgp-key = PGP keys aren’t supported.
+    .text = Ask the custodian for an SSH key, or for an age key. The command age-keygen creates one.
+quorum-invalid-duration = Check the time.
+    .text = Choose a time between 10 minutes and 24 hours.
+quorum-invalid-reason = The reason is too long.
+    .text = Use one line with up to 200 characters.
+quorum-other-group = This share belongs to a different group.
+    .text = Use the share that starts with the group name shown on this page.
+quorum-duplicate-share = Share { $index } has already been used for this request.
+    .text = Another custodian has to approve.
+quorum-forged-share = Share { $index } isn’t genuine.
+    .text = It differs from the share that was created. Ask its custodian for the original.
+quorum-forged = No code could be created.
+    .text = At least one of the shares isn’t genuine. Ask another custodian to approve.
+quorum-not-encrypted = This encrypted share can’t be read.
+    .text = Encrypt your share with the public key of this request. Then paste the whole result, including its first and last line.
+quorum-too-many-waiting = Too many encrypted shares are waiting.
+    .text = Try again when the person who asked has come back to this page, or enter your share without encryption.
+quorum-not-possible = This isn’t possible right now.
+    .text = Open the link again.
+quorum-script-failed = Your browser could not finish this.
+    .text = Nothing was sent. Check your connection and try again.
+quorum-secret-refused = This key can’t be shared.
+quorum-secret-form = Enter a setup key or an otpauth:// link. Setup keys contain only the letters A to Z and the digits 2 to 7.
+quorum-secret-length = Setup keys have 16 to 205 characters. Make sure that you copied the whole key.
+quorum-secret-counter = It creates counter-based codes (HOTP). Use a key for time-based codes.
+quorum-secret-type = It creates a special type of code, such as Steam Guard codes. Use a key for standard time-based codes.
+quorum-secret-export = This link contains several keys. Enter the setup key or the link of a single one.
+quorum-secret-name = The issuer or account name in its link is longer than 200 characters.
+quorum-secret-algorithm = Its link uses an algorithm other than SHA1, SHA256 or SHA512.
+quorum-secret-digits = Its codes must have 6, 7 or 8 digits.
+quorum-secret-period = Its codes must be valid for 15 to 255 seconds.
+quorum-share-form = That’s not a share.
+    .text = A share is a single line: 8 letters or digits, a $, a number, another $, and a long text.
+quorum-share-index = The number in this share isn’t valid.
+    .text = Copy the whole line from the card again.
+quorum-share-cut = This share seems to be incomplete.
+    .text = Copy the whole line, from its first to its last character.
+quorum-share-damaged = This share contains a mistake.
+    .text = A character is wrong or missing. Copy the whole line from the card again.
+quorum-share-version = This share was created by a newer version of the portal.
+    .text = Ask the operator of this portal to update it.
+
+## Emails
+
+mail-sender = This is an automatic email from { $portal } ({ $origin }).
+mail-code-confirm-address = Confirm your email address
+    .text = Enter this code to confirm your email address.
+mail-code-sign-in = Sign in
+    .text = Enter this code to sign in.
+mail-code-step-up = Confirm a change to your account
+    .text = Enter this code to confirm that it is you who is changing your account.
+mail-code-change-address = Change your email address
+    .text = Enter this code to use this email address for your account.
+mail-code-api-keys = Manage your API keys
+    .text = Enter this code on the API keys page to request and manage API keys for this email address.
+mail-code-disable-api-key = Disable an API key
+    .text = Enter this code to confirm that you want to disable an API key.
+mail-code-subject = { $code } is your code
+mail-code-button = Enter the code
+mail-code-validity =
+    { $count ->
+        [one] The code works once, for { $count } minute, and only in the browser where you requested it.
+       *[other] The code works once, for { $count } minutes, and only in the browser where you requested it.
+    }
+mail-code-unexpected = If you didn’t request it, someone may have entered your email address by mistake. Nobody can get in without this code. Don’t share it with anyone.
+mail-api-key = Your API key
+    .subject = Your API key
+    .text = This API key was requested for your email address. It does nothing until you activate it.
+    .button = Activate the key
+    .note = You have { $hours } hours to activate it. We then show you its API secret, once.
+    .unexpected = If your team didn’t request it, ignore this email. The key will be deleted.
+mail-invitation = You are invited to { $portal }
+    .subject = You are invited to create an account
+    .text = You have { $days } days to create an account with this email address.
+    .button = Create an account
+    .note = Enter this email address on the page. We will then email you a code.
+    .unexpected = If you didn’t expect this invitation, ignore it. No account is created without you.
+mail-restored = Check your account
+    .subject = Check your account after a restore
+    .text = An operator restored this portal from a backup. Changes that you made after { $as_of } may have been undone.
+    .question = Sign in and check your factors. Remove those that you no longer use, and add any that are missing.
+    .button = Sign in
+    .note = If your account page shows no recovery codes or app passwords, create new ones.
+mail-test = Test email
+    .subject = Test email
+    .text = Emails from this portal are delivered. You don’t need to do anything.
+    .button = Go to the portal
+
+## Notification emails
+
+notification-enrolled = A factor was added to your account
+    .text = You can now use “{ $name }” when you sign in.
+notification-renamed = A factor of your account was renamed
+    .text = It is now called “{ $name }”.
+notification-removed = A factor was removed from your account
+    .text = “{ $name }” can no longer be used to sign in. Sessions in other browsers that began with it have ended.
+notification-cloned = A security key of your account may have been copied
+    .text = We refused “{ $name }” because its signature counter did not increase. This can happen when there is a copy of the key. Unless you can explain it, remove the key from your account.
+notification-became-synced = A security key of your account can now be synced
+    .text = “{ $name }” was tied to one device. Your password manager can now copy it to your other devices.
+notification-account-created = Your account was created
+    .text = You sign in with this email address. Add a second factor, so that access to your email is not enough to sign in.
+notification-signed-in = Someone signed in from a new browser
+    .text = This browser has not been used with your account before.
+notification-codes-renewed = You have new recovery codes
+    .text = Any older codes no longer work.
+notification-recovery-used = A recovery code was used
+    .text =
+        { $count ->
+            [0] It was the last one. Create new codes on your account page.
+            [one] You have { $count } code left. Create new codes on your account page.
+           *[other] You have { $count } codes left.
+        }
+notification-address-changed = The email address of your account was changed
+    .text = The new address is { $address }. All other sessions have ended.
+notification-address-replaced = The email address of your account was changed
+    .text = The new address is { $address }. You can no longer sign in with the address that receives this email.
+notification-address-restored = The email address of your account was changed back
+    .text = It is { $address } again, because someone used the “This wasn’t me” link in an email to that address. You can no longer sign in with the address that receives this email, and all sessions have ended.
+notification-wrong-answers = Five failed attempts to sign in to your account
+    .text = Someone entered a correct code from your email, and then gave five wrong answers in a row for “{ $name }”. If this wasn’t you, someone else can read your email: change the password of your mailbox.
+notification-factor-locked = A second factor of your account is locked
+    .text = There were too many wrong answers in a row for “{ $name }”, each after a correct code from your email. To unlock it, sign in with another factor or a recovery code. If this wasn’t you, someone else can read your email: change the password of your mailbox.
+notification-sessions-ended = Sessions of your account were ended
+    .text = Browsers that were signed in have to sign in again.
+notification-exported = The data of your account was exported
+    .text = The file contains the names of your factors and your activity, but no secrets.
+notification-deleted = Your account was deleted
+    .text = All its data has been deleted, too.
+notification-reported = Everyone was signed out of your account
+    .text = Someone used the “This wasn’t me” link in one of our emails. { $done }
+notification-key-approved = A security key of your account was approved
+    .text = “{ $name }” now gives level 3.
+notification-recovery-link-issued = An operator created a recovery link for your account
+    .text = The operator will give it to you. We never send it by email. It works once, for 24 hours.
+notification-recovery-link-redeemed = Someone signed in with a recovery link
+    .text = All other sessions have ended. App passwords and suspended factors were removed.
+notification-address-released = A former email address of your account was released
+    .text = { $name } can now be used for a new account.
+notification-reset = An operator removed the second factors of your account
+    .text = All sessions have ended. If you had a second factor, ask the operator for a recovery link. Open it, enter the code that we email you, and add a new factor.
+notification-unblocked = An operator unlocked your account
+    .text = Earlier failed attempts no longer count.
+notification-app-password-created = An app password was created for your account
+    .text = Programs can now open applications in your name with “{ $name }”.
+notification-app-password-removed = An app password of your account was removed
+    .text = Programs that use “{ $name }” need a new one.
+notification-used = Your account was used
+notification-digest = More changes to your account
+    .text = Since our last emails about your account, this also happened:
+notification-occurrences =
+    { $count ->
+        [one] { $title }: once
+       *[other] { $title }: { $count } times
+    }
+notification-when = When
+notification-period = { $since } to { $until }
+notification-from = From
+notification-operator = an operator of the portal
+notification-browser = { $browser } on { $system }
+notification-and-others = { $networks }, and others
+notification-was-it-you = If this was you, you don’t need to do anything. If not, secure your account:
+notification-not-me = This wasn’t me
+notification-sign-in = Sign in
+notification-not-me-effect = The button on the next page ends all sessions, and suspends factors and recovery codes that were added by this change or later. The link works once, for { $days } days.
+notification-can-restore = You can also restore this email address there.
+notification-contact-support = If you did not expect this or need help, contact { $contact }.

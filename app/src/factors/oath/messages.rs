@@ -1,0 +1,100 @@
+//! The texts that the pages of authenticator apps and counter tokens share.
+
+use crate::i18n::{Message, Pause, time};
+use crate::web::note::NoteText;
+use crate::web::refusals::Wording;
+use postern_core::model::Hint;
+
+/// The settings of codes, as far as messages mention them.
+#[derive(Clone, Copy, Debug)]
+pub struct CodeSettings {
+    pub algorithm: &'static str,
+    pub digits: u8,
+    /// Seconds; `None` where codes change by counter.
+    pub period: Option<u64>,
+}
+
+/// The messages for refused codes. Each kind has its own for wrong codes and settings.
+#[derive(Clone)]
+pub struct CodeWording {
+    pub settings: CodeSettings,
+    pub wrong: Message,
+    pub bad_setting: Message,
+}
+
+impl CodeWording {
+    pub fn new(settings: CodeSettings, wrong: Message) -> Self {
+        Self { settings, wrong, bad_setting: message!("oath-bad-setting") }
+    }
+}
+
+impl Wording for CodeWording {
+    fn missing(&self) -> Message {
+        message!("oath-missing")
+    }
+
+    fn malformed(&self) -> Message {
+        Message::new(t!("oath-malformed"), t!("oath-malformed", "text", digits = self.settings.digits))
+    }
+
+    fn wrong(&self, hint: Option<&Hint>) -> Message {
+        match hint {
+            None => self.wrong.clone(),
+            Some(Hint::Clock { ahead_secs }) => {
+                let duration = time::duration(ahead_secs.unsigned_abs());
+                if *ahead_secs > 0 {
+                    Message::new(t!("oath-clock-ahead", duration = duration), t!("oath-clock-ahead", "text"))
+                } else {
+                    Message::new(t!("oath-clock-behind", duration = duration), t!("oath-clock-behind", "text"))
+                }
+            }
+            Some(Hint::Counter { app_at, expected }) => match app_at.checked_sub(*expected) {
+                Some(codes) => Message::new(t!("oath-ahead", codes = codes), t!("oath-ahead", "text")),
+                None => Message::new(
+                    t!("oath-counter-ignored", expected = expected.to_string()),
+                    t!("oath-counter-ignored", "text"),
+                ),
+            },
+            Some(Hint::Setting { algorithm, digits, period }) => {
+                let ignored = self.settings.other_than(algorithm, *digits, *period);
+                let text = if self.settings.period.is_some() {
+                    t!("oath-setting-ignored", "totp")
+                } else {
+                    t!("oath-setting-ignored", "hotp")
+                };
+                Message::new(t!("oath-setting-ignored", ignored = ignored), text)
+            }
+        }
+    }
+
+    fn used(&self, fresh_in_secs: Option<u64>) -> NoteText {
+        match fresh_in_secs {
+            Some(secs) => Pause { title: t!("oath-used"), text: countdown!("oath-used-wait"), secs }.into(),
+            None => message!("oath-used-or-skipped").into(),
+        }
+    }
+
+    fn throttled(&self, secs: u64) -> NoteText {
+        Pause { title: t!("oath-throttled"), text: countdown!("oath-throttled-wait"), secs }.into()
+    }
+
+    fn gone(&self) -> Message {
+        message!("oath-gone")
+    }
+
+    fn bad_setting(&self, member: &str) -> Message {
+        if member == crate::holders::NAME_MEMBER { message!("refusal-bad-name") } else { self.bad_setting.clone() }
+    }
+}
+
+impl CodeSettings {
+    /// Lists the settings that differ from those that the app used.
+    fn other_than(self, algorithm: &str, digits: u8, period: Option<u64>) -> String {
+        let ignored = [
+            (algorithm != self.algorithm).then(|| self.algorithm.to_owned()),
+            (digits != self.digits).then(|| t!("oath-count-digits", count = self.digits)),
+            self.period.filter(|chosen| period != Some(*chosen)).map(|secs| t!("oath-count-seconds", count = secs)),
+        ];
+        ignored.into_iter().flatten().collect::<Vec<_>>().join(", ")
+    }
+}

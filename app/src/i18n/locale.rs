@@ -1,0 +1,81 @@
+//! The current language of texts: that of the request, or that of the recipient of an email.
+
+use std::cell::RefCell;
+use std::future::{Future, poll_fn};
+use std::mem;
+use std::pin::pin;
+
+use postern_core::model::Language;
+
+thread_local! {
+    static CURRENT: RefCell<Locale> = RefCell::default();
+}
+
+/// The language of a request, and the page that it concerns.
+#[derive(Clone, Debug, Default)]
+pub struct Locale {
+    pub language: Language,
+    /// Path and query of the page, if it can be opened again in another language.
+    pub page: Option<String>,
+}
+
+/// Returns the current language; English outside of a request.
+pub fn current() -> Language {
+    CURRENT.with_borrow(|locale| locale.language)
+}
+
+/// Returns path and query of the page that is being answered, if it can be opened again in another language.
+pub fn page() -> Option<String> {
+    CURRENT.with_borrow(|locale| locale.page.clone())
+}
+
+/// Runs a future with this locale, which is current whenever the future is polled, on any thread.
+pub async fn scope<F: Future>(mut locale: Locale, future: F) -> F::Output {
+    let mut future = pin!(future);
+    poll_fn(|context| {
+        let _current = LocaleGuard::new(&mut locale);
+        future.as_mut().poll(context)
+    })
+    .await
+}
+
+/// Runs `write` with another current language, for example for an email to a person who did not send the request.
+pub fn write_in<T>(language: Language, write: impl FnOnce() -> T) -> T {
+    let mut locale = Locale { language, page: None };
+    let _current = LocaleGuard::new(&mut locale);
+    write()
+}
+
+/// Exchanges the current locale for another one until this value is dropped.
+struct LocaleGuard<'l>(&'l mut Locale);
+
+impl<'l> LocaleGuard<'l> {
+    fn new(locale: &'l mut Locale) -> Self {
+        CURRENT.with_borrow_mut(|current| mem::swap(current, locale));
+        Self(locale)
+    }
+}
+
+impl Drop for LocaleGuard<'_> {
+    fn drop(&mut self) {
+        CURRENT.with_borrow_mut(|current| mem::swap(current, self.0));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn language_of_a_request_is_current_while_it_is_answered_and_no_longer() {
+        let german = Locale { language: Language::German, page: None };
+        let seen = scope(german, async {
+            let before = current();
+            tokio::task::yield_now().await;
+            (before, write_in(Language::English, current), current())
+        });
+        let (seen, outside) = tokio::join!(seen, async { current() });
+        assert_eq!(seen, (Language::German, Language::English, Language::German));
+        assert_eq!((outside, current()), (Language::English, Language::English));
+    }
+}

@@ -1,0 +1,106 @@
+//! Translated texts. Each language has one Fluent file in `app/i18n`, which is compiled into the binary.
+
+/// Returns a text in the current language: `t!("id")`, `t!("id", "attribute")`, `t!("id", count = 3)`.
+///
+/// Ids and arguments are checked against the English file at compile time.
+macro_rules! t {
+    ($($id:literal),+) => {
+        i18n_embed_fl::fl!($crate::i18n::loader(), $($id),+)
+    };
+    ($($id:literal,)+ $($name:ident = $value:expr),+ $(,)?) => {
+        // The match keeps temporaries in the arguments alive.
+        match ($($value,)+) {
+            ($($name,)+) => i18n_embed_fl::fl!($crate::i18n::loader(), $($id,)+ $($name = $name),+),
+        }
+    };
+}
+
+/// Returns the [`Message`] that consists of the value and the `.text` attribute of a message without arguments.
+macro_rules! message {
+    ($id:literal) => {
+        $crate::i18n::Message::new(t!($id), t!($id, "text"))
+    };
+}
+
+/// Returns the [`CountdownText`] of a message with a `$time` argument and an `.elapsed` attribute.
+macro_rules! countdown {
+    ($id:literal) => {{
+        let [before, after] = $crate::i18n::split_at_slot(&t!($id, time = $crate::i18n::SLOT));
+        $crate::i18n::CountdownText { before, after, elapsed: t!($id, "elapsed") }
+    }};
+}
+
+mod locale;
+pub(crate) mod time;
+
+use std::sync::LazyLock;
+
+use i18n_embed::LanguageLoader;
+use i18n_embed::fluent::FluentLanguageLoader;
+use postern_core::model::Language;
+
+pub use locale::{Locale, current, page, scope, write_in};
+
+#[derive(rust_embed::Embed)]
+#[folder = "i18n"]
+struct Files;
+
+/// Returns the messages of the current language.
+pub(crate) fn loader() -> &'static FluentLanguageLoader {
+    static LOADERS: LazyLock<[FluentLanguageLoader; Language::ALL.len()]> = LazyLock::new(|| Language::ALL.map(load));
+    &LOADERS[current() as usize]
+}
+
+/// Loads one language. There is no fallback: a test ensures that every language has every message.
+fn load(language: Language) -> FluentLanguageLoader {
+    let loader = FluentLanguageLoader::new(env!("CARGO_PKG_NAME"), language.tag().parse().unwrap_or_default());
+    if let Err(error) = loader.load_fallback_language(&Files) {
+        tracing::error!(%error, language = language.tag(), "failed to load translations");
+    }
+    // People would copy the invisible isolation marks along with codes and addresses.
+    loader.set_use_isolating(false);
+    loader
+}
+
+/// An argument that marks where markup, such as a link or a countdown, goes in a sentence.
+pub(crate) const SLOT: &str = "\0";
+
+/// Returns the text before and after [`SLOT`].
+pub(crate) fn split_at_slot(sentence: &str) -> [String; 2] {
+    let (before, after) = sentence.split_once(SLOT).unwrap_or((sentence, ""));
+    [before.to_owned(), after.to_owned()]
+}
+
+/// Returns the configured support contact, or "the operator of this portal".
+pub(crate) fn support_contact(configured: Option<&str>) -> String {
+    configured.map_or_else(|| t!("default-contact"), str::to_owned)
+}
+
+/// The text of a note: what happened, then what to do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Message {
+    pub title: String,
+    pub text: String,
+}
+
+impl Message {
+    pub fn new(title: impl Into<String>, text: impl Into<String>) -> Self {
+        Self { title: title.into(), text: text.into() }
+    }
+}
+
+/// The text of a note with a countdown: what happened, then how long to wait.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Pause {
+    pub title: String,
+    pub text: CountdownText,
+    pub secs: u64,
+}
+
+/// A sentence split at its countdown, and the sentence that replaces it at zero.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct CountdownText {
+    pub before: String,
+    pub after: String,
+    pub elapsed: String,
+}

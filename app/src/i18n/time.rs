@@ -1,0 +1,122 @@
+//! Dates and durations in the current language. Dates are in UTC.
+
+use postern_core::model::Timestamp;
+use time::OffsetDateTime;
+
+/// Whether the units of a duration are written out or abbreviated.
+#[derive(Clone, Copy)]
+pub enum Units {
+    Long,
+    Short,
+}
+
+impl Units {
+    /// Formats up to 90 seconds in seconds, and more in minutes, rounded up. `public/countdown.js` has the same rule.
+    pub fn format(self, secs: u64) -> String {
+        match self {
+            Self::Long if secs > 90 => t!("duration-minutes", count = secs.div_ceil(60)),
+            Self::Short if secs > 90 => t!("duration-minutes-short", count = secs.div_ceil(60)),
+            Self::Long => t!("duration-seconds", count = secs),
+            Self::Short => t!("duration-seconds-short", count = secs),
+        }
+    }
+
+    /// Returns the patterns for scripts that count down: `1 second|{n} seconds|1 minute|{n} minutes`.
+    pub fn script_patterns(self) -> String {
+        let patterns = match self {
+            Self::Long => [
+                t!("duration-seconds", count = 1),
+                t!("duration-seconds", count = "{n}"),
+                t!("duration-minutes", count = 1),
+                t!("duration-minutes", count = "{n}"),
+            ],
+            Self::Short => [
+                t!("duration-seconds-short", count = 1),
+                t!("duration-seconds-short", count = "{n}"),
+                t!("duration-minutes-short", count = 1),
+                t!("duration-minutes-short", count = "{n}"),
+            ],
+        };
+        patterns.join("|")
+    }
+}
+
+/// Formats a duration, as in `12 seconds` or `2 minutes`.
+pub fn duration(secs: u64) -> String {
+    Units::Long.format(secs)
+}
+
+/// Like [`duration`], but rounds to hours from two and a half hours on.
+pub fn rounded_duration(secs: u64) -> String {
+    match (secs + 1800) / 3600 {
+        0..=2 => duration(secs),
+        hours => t!("duration-hours", count = hours),
+    }
+}
+
+/// Formats a date, as in `21 September 2026`.
+pub fn day(at: Timestamp) -> String {
+    date(at, |month| t!("date-month", month = month))
+}
+
+/// Formats date and time, as in `21 Sep 2026, 14:13 UTC`, with no-break spaces.
+pub fn day_and_time(at: Timestamp) -> String {
+    let day = date(at, |month| t!("date-month-short", month = month)).replace(' ', "\u{a0}");
+    format!("{day}, {}\u{a0}UTC", at.time_of_day())
+}
+
+/// Formats date and time for emails, as in `15 January 2027, 08:00 UTC`.
+pub fn full(at: Timestamp) -> String {
+    format!("{}, {} UTC", day(at), at.time_of_day())
+}
+
+/// Returns a relative time, as in `just now` or `3 hours ago`; `None` for a day or more.
+pub fn ago(at: Timestamp, now: Timestamp) -> Option<String> {
+    match at.until(now).as_secs() / 60 {
+        0 => Some(t!("date-just-now")),
+        minutes @ 1..60 => Some(t!("date-minutes-ago", count = minutes)),
+        minutes @ 60..1440 => Some(t!("date-hours-ago", count = minutes / 60)),
+        _ => None,
+    }
+}
+
+fn date(at: Timestamp, month_name: fn(u8) -> String) -> String {
+    let Ok(date) = OffsetDateTime::from_unix_timestamp(at.unix_secs().cast_signed()) else { return at.rfc3339() };
+    t!("date-format", day = date.day(), month = month_name(date.month().into()), year = date.year())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::i18n::write_in;
+    use postern_core::model::Language;
+
+    #[test]
+    fn days_are_written_out() {
+        let at = Timestamp::from_secs(1_790_000_000);
+        assert_eq!(day(at), "21 September 2026");
+        assert_eq!(day(Timestamp::from_secs(0)), "1 January 1970");
+        assert_eq!(day_and_time(at), "21\u{a0}Sep\u{a0}2026, 14:13\u{a0}UTC");
+        assert_eq!(write_in(Language::German, || day(at)), "21. September 2026");
+    }
+
+    #[test]
+    fn what_is_near_is_told_by_how_long_ago_it_was() {
+        let ago = |secs: i64| ago(Timestamp::from_secs(0), Timestamp::from_secs(secs));
+        assert_eq!(ago(59).as_deref(), Some("just now"));
+        assert_eq!(ago(60).as_deref(), Some("1 minute ago"));
+        assert_eq!(ago(3599).as_deref(), Some("59 minutes ago"));
+        assert_eq!(ago(7200).as_deref(), Some("2 hours ago"));
+        assert_eq!(ago(86_400), None);
+    }
+
+    #[test]
+    fn short_spans_are_told_in_seconds_and_long_ones_in_minutes_rounded_up() {
+        assert_eq!(duration(1), "1 second");
+        assert_eq!(duration(90), "90 seconds");
+        assert_eq!(duration(91), "2 minutes");
+        assert_eq!(Units::Short.format(2430), "41 min");
+        assert_eq!(Units::Short.format(0), "0 s");
+        assert_eq!(write_in(Language::German, || duration(91)), "2 Minuten");
+    }
+}
