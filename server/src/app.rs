@@ -36,7 +36,6 @@ use crate::http::shared::shared;
 use crate::listener::acme::{CertificateOrders, HandshakeChallenges};
 use crate::listener::metrics::{MetricsListener, Watched};
 use crate::mail::{self, Carrier, Outbox, PortalLetters, Queue, ReplaceableCarrier, Smtp};
-use crate::operator::OperatorSocket;
 use crate::platform::{SystemClock, SystemEntropy};
 use crate::quorum::Streams;
 use crate::router::{self, RouterConfig};
@@ -80,7 +79,6 @@ pub struct App {
     queue: Queue,
     opened: OpenStore,
     health: Arc<StoreHealth>,
-    socket: Option<OperatorSocket>,
     measured: Option<(MetricsListener, PortalMetrics)>,
     streams: Streams,
     peers: Peers,
@@ -121,7 +119,6 @@ impl App {
         if store::read_marker(&config.data_dir)?.is_none() {
             store::keep_marker(&config.data_dir, portal.maintenance.store_identity());
         }
-        let socket = socket(config);
         let mail = Arc::new(ReplaceableCarrier::new(carrier(config, &portal)?));
         let carrier: Arc<dyn Carrier> = Arc::<ReplaceableCarrier>::clone(&mail);
         let queue = queue(&opened, &carrier, &platform, &portal, wake);
@@ -171,7 +168,6 @@ impl App {
             queue,
             opened,
             health,
-            socket,
             measured,
             streams,
             peers,
@@ -225,7 +221,7 @@ impl App {
 
     /// Serves until `stop` changes, then lets requests and emails in progress finish.
     pub async fn run(self, listener: TcpListener, stop: watch::Receiver<bool>) -> Result<(), ServeError> {
-        let Self { router, queue, opened, health, socket, measured, streams, peers, .. } = self;
+        let Self { router, queue, opened, health, measured, streams, peers, .. } = self;
         let Self { limits, shares_log_filter, https, platform, vaults, backups, tls, orders, portal, .. } = self;
         let mut work = JoinSet::new();
         let mut counters = ConnectionCounters::default();
@@ -255,9 +251,6 @@ impl App {
         work.spawn(health.watch(stopped(stop.clone())));
         work.spawn(sweep_vaults(vaults, stopped(stop.clone())));
         work.spawn(backups.run(stopped(stop.clone())));
-        if let Some(socket) = socket {
-            work.spawn(socket.serve(portal, stopped(stop.clone())));
-        }
         let told = stopped(stop.clone());
         work.spawn(async move {
             told.await;
@@ -289,18 +282,6 @@ async fn measured(config: &Config, platform: &Platform) -> Result<Option<(Metric
     let Some(address) = config.metrics_address else { return Ok(None) };
     let listener = MetricsListener::bind(address).await?;
     Ok(Some((listener, PortalMetrics::new(platform.clock.now()))))
-}
-
-/// Opens the operator socket where commands cannot open the store themselves.
-fn socket(config: &Config) -> Option<OperatorSocket> {
-    if store::is_shared(config) {
-        return None;
-    }
-    OperatorSocket::open(&config.data_dir)
-        .inspect_err(
-            |error| tracing::warn!(%error, "the operator socket cannot be created: commands cannot reach this process"),
-        )
-        .ok()
 }
 
 /// Sends an email without store and queue, to test the mail server.

@@ -28,11 +28,9 @@
 //! | `acme` | orders the certificate |
 //! | `redirect` | the listener without encryption, which redirects, and answers certificate authorities |
 //! | [`backup`] | backups, and their format |
-//! | [`operator`] | `postern accounts …` and `postern clients …`, and the socket by which they reach a running portal |
 //! | [`health_check`] | `postern health` |
 //! | [`app`] | chooses the adapters and connects everything |
 //! | [`serve`] | runs the portal until it is stopped |
-//! | [`restore`] | `postern restore` |
 //! | [`check`] | `postern check-config --connect` |
 //! | [`doctor`] | `postern doctor` |
 //! | [`dev_cert`] | `postern dev-cert` |
@@ -51,12 +49,10 @@ pub mod listener;
 pub mod mail;
 pub mod middleware;
 mod offline_vault;
-pub mod operator;
 pub mod platform;
 pub mod process;
 pub mod quorum;
 pub mod render;
-pub mod restore;
 pub mod router;
 pub mod signals;
 pub mod store;

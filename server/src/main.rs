@@ -7,15 +7,15 @@ use postern::cli::check;
 use postern::cli::dev_cert;
 use postern::cli::doctor;
 use postern::cli::health_check;
+use postern::cli::operator::{self, Request};
 use postern::cli::password;
 use postern::cli::quorum;
+use postern::cli::restore;
 use postern::cli::serve;
-use postern::cli::{self, ClientsAction, Command, Invocation};
+use postern::cli::{self, Command, Invocation};
 use postern::config::Config;
-use postern::operator::{self, OperatorCommand, Request};
 use postern::platform;
 use postern::process;
-use postern::restore;
 use postern::telemetry::{Output, Telemetry};
 
 /// Requests allocate often, and mimalloc is faster at it than the system's allocator.
@@ -84,17 +84,12 @@ async fn act(invocation: Invocation, config: &Config, telemetry: Telemetry) -> R
         }
         Command::Doctor(args) => doctor::examine(config, args).await,
         Command::SendTestEmail { to, email } => app::send_test_email(config, to, email.language).await,
-        Command::Accounts(args) => operator::run(config, args.into(), app::portal).await,
-        Command::Clients(args) => match args.into() {
-            ClientsAction::Command(command) => operator::run(config, command, app::portal).await,
-            ClientsAction::Import { args, json } => operator::import(config, args, json, app::portal).await,
-            ClientsAction::Export(pair) => operator::export(config, &pair, app::portal).await,
-        },
-        Command::Backup { target, moves } => operator::save(config, &target, moves, app::portal).await,
-        Command::Restore(args) => restore::restore(config, args).await,
+        Command::Accounts(args) => Ok(operator::run(config, Request::Accounts(args.command), args.json).await?),
+        Command::Clients(args) => Ok(operator::clients(config, args).await?),
+        Command::Backup { target, moves } => Ok(operator::backup(config, &target, moves).await?),
+        Command::Restore(args) => Ok(restore::restore(config, args).await?),
         Command::RotateKeys { drop_old, json } => {
-            let request = Request::RotateKeys { drop_old };
-            operator::run(config, OperatorCommand { request, json, yes: false }, app::portal).await
+            Ok(operator::run(config, Request::RotateKeys { drop_old }, json).await?)
         }
         Command::Health => Ok(health_check::check(config).await?),
         Command::Quorum(_)

@@ -5,7 +5,7 @@ use std::time::Duration;
 use futures::stream::{self, Stream, StreamExt as _, TryStreamExt as _};
 use serde::{Deserialize, Serialize};
 
-use super::master_keys::{KeyInUse, is_of_client, is_sealed_by_portal, update};
+use super::master_keys::{KeyInUse, OLDER_KEYS_LAST, is_of_client, is_sealed_by_portal, update};
 use super::service::Maintenance;
 use crate::backend::WRITES_AT_ONCE;
 use postern_core::engine::{Answer, InternalError};
@@ -38,7 +38,37 @@ impl std::ops::AddAssign for Resealed {
     }
 }
 
+/// Records that change during one pass over the store are left to the next.
+const MAX_PASSES: usize = 5;
+
 impl Maintenance {
+    /// Re-encrypts all records until a pass finds nothing to change, and then retires the older keys: at once if
+    /// `drop_old`, else after [`OLDER_KEYS_LAST`]. Returns `None` if records changed during every pass.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn rotate_keys(&self, drop_old: bool, on_page: impl Fn()) -> Answer<Option<Resealed>> {
+        let grace = if drop_old { Duration::ZERO } else { OLDER_KEYS_LAST };
+        let mut changed = 0;
+        for _ in 0..MAX_PASSES {
+            let (mut pass, mut pages) = (Resealed::default(), std::pin::pin!(self.reseal(grace).await?));
+            while let Some(page) = pages.try_next().await? {
+                pass += page;
+                on_page();
+            }
+            changed += pass.changed;
+            if pass.changed + pass.contended == 0 {
+                // A corrupt record is no reason to keep a leaked key.
+                if drop_old || pass.unreadable == 0 {
+                    self.retire_older_keys(grace).await?;
+                }
+                return Ok(Some(Resealed { changed, newest: pass.newest.saturating_sub(changed), ..pass }));
+            }
+        }
+        Ok(None)
+    }
+
     /// Seals all records with the newest master key, page by page. Requests are served meanwhile. An interrupted
     /// rotation continues where it ended, because records that are sealed already are left as they are.
     ///

@@ -9,7 +9,6 @@ use crate::cli::health_check::NotAlive;
 use crate::config::{DataDirError, MasterKeyError};
 use crate::connections::{BindError, TlsError};
 use crate::mail::{MailError, SmtpError};
-use crate::operator::CommandError;
 use crate::store;
 use crate::telemetry::TelemetryError;
 
@@ -45,7 +44,7 @@ pub enum ServeError {
     #[error(transparent)]
     NotAlive(#[from] NotAlive),
     #[error(transparent)]
-    Operator(#[from] CommandError),
+    Operator(#[from] anyhow::Error),
     #[error("{0}")]
     Io(#[from] std::io::Error),
 }

@@ -10,7 +10,6 @@ use postern_core::seal::MasterBytes;
 
 use super::{Platform, ServeError};
 use crate::config::Config;
-use crate::operator::CommandError;
 use crate::store::{self, OpenStore};
 use crate::workers::Workers;
 
@@ -63,7 +62,7 @@ pub async fn portal(config: &Config) -> Result<Arc<Services>, ServeError> {
     let masters = config.known_master_keys()?.ok_or_else(|| config.no_master_keys())?;
     let opened = store::open(config).await?;
     match postern_app::maintenance::check(&*opened.store(), &masters, None, platform.clock.now()).await? {
-        Checked::Empty => return Err(CommandError::EmptyStore.into()),
+        Checked::Empty => return Err(anyhow::anyhow!("the store is empty: start the portal first").into()),
         Checked::Opens { .. } => {}
     }
     portal_on(config, &opened, &masters).await

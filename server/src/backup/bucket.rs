@@ -44,7 +44,7 @@ impl Bucket {
     pub fn open(url: &Url) -> Result<Self, BucketError> {
         let mut store = AmazonS3Builder::from_env().with_bucket_name(url.host_str().unwrap_or_default());
         if let Some(path) = std::env::var_os(SECRET_KEY_FILE).map(PathBuf::from) {
-            let unreadable = |error| in_words(&format!("{SECRET_KEY_FILE} {}", path.display()), &error);
+            let unreadable = |error| with_file_name(&format!("{SECRET_KEY_FILE} {}", path.display()), &error);
             store = store.with_secret_access_key(std::fs::read_to_string(&path).map_err(unreadable)?.trim());
         }
         let store = store.with_config(AmazonS3ConfigKey::Client(ClientConfigKey::Timeout), TIMEOUT).build()?;
@@ -55,11 +55,11 @@ impl Bucket {
     /// Uploads the backups and journals of a folder that the bucket does not have, or has with another size. Returns how
     /// many. One that cannot be read does not stop the others.
     pub async fn copy(&self, folder: &Path) -> Result<usize, BucketError> {
-        let there = self.sizes().await?;
+        let remote_sizes = self.sizes().await?;
         let (mut copied, mut failed) = (0, None);
         let journals = files::journals_in(folder)?.into_iter().map(|(_, path)| path);
         for path in files::backups_in(folder)?.into_iter().chain(journals) {
-            match self.copy_file(&path, &there).await {
+            match self.copy_file(&path, &remote_sizes).await {
                 Ok(is_new) => copied += usize::from(is_new),
                 Err(error) => failed = Some(error),
             }
@@ -68,12 +68,12 @@ impl Bucket {
     }
 
     /// Returns `false` if the bucket has the file already.
-    async fn copy_file(&self, path: &Path, there: &HashMap<ObjectPath, u64>) -> Result<bool, BucketError> {
-        let unreadable = |error| in_words(&path.display().to_string(), &error);
+    async fn copy_file(&self, path: &Path, remote_sizes: &HashMap<ObjectPath, u64>) -> Result<bool, BucketError> {
+        let unreadable = |error| with_file_name(&path.display().to_string(), &error);
         let mut file = tokio::fs::File::open(path).await.map_err(unreadable)?;
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let target = self.folder.clone().join(name.as_ref());
-        if there.get(&target) == Some(&file.metadata().await?.len()) {
+        if remote_sizes.get(&target) == Some(&file.metadata().await?.len()) {
             return Ok(false);
         }
         let mut upload = BufWriter::new(Arc::clone(&self.store) as _, target).with_max_concurrency(1);
@@ -94,6 +94,6 @@ impl Bucket {
 }
 
 /// Returns an error that says which file it is about.
-fn in_words(file: &str, error: &io::Error) -> io::Error {
+fn with_file_name(file: &str, error: &io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("{file}: {error}"))
 }

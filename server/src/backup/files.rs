@@ -15,22 +15,22 @@ use super::format::read_header;
 use crate::config::Retention;
 use crate::platform::{SystemClock, SystemEntropy};
 
-/// The beginning of the names of files in a folder. The time follows, so that names are in the order of time.
-const BEGINNING: &str = "postern-";
-const BACKUP: &str = ".backup";
-const JOURNAL: &str = ".journal";
+/// The time follows this prefix, so that file names sort chronologically.
+const PREFIX: &str = "postern-";
+const BACKUP_SUFFIX: &str = ".backup";
+const JOURNAL_SUFFIX: &str = ".journal";
 
 /// How far the clocks of two machines may be apart.
-const CLOCK_DIFFERENCE: Duration = Duration::from_hours(1);
+const MAX_CLOCK_SKEW: Duration = Duration::from_hours(1);
 
-/// The age from which on an unfinished backup is taken for abandoned.
-const ABANDONED: Duration = Duration::from_hours(24);
+/// An unfinished backup of this age counts as abandoned.
+const PARTIAL_FILE_TTL: Duration = Duration::from_hours(24);
 
 /// A backup that is being written. Dropping it before it is finished removes the file.
 pub struct BackupFile {
     file: File,
     path: PathBuf,
-    draft: PathBuf,
+    partial: PathBuf,
 }
 
 impl BackupFile {
@@ -40,20 +40,20 @@ impl BackupFile {
         if path.exists() {
             return Err(io::Error::new(io::ErrorKind::AlreadyExists, format!("{} exists", path.display())));
         }
-        let mut draft = path.clone().into_os_string();
-        draft.push(".part");
-        let draft = PathBuf::from(draft);
-        let file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&draft);
-        let file = file.map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", draft.display())))?;
-        Ok(Self { file, path, draft })
+        let mut partial = path.clone().into_os_string();
+        partial.push(".part");
+        let partial = PathBuf::from(partial);
+        let file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&partial);
+        let file = file.map_err(|error| io::Error::new(error.kind(), format!("{}: {error}", partial.display())))?;
+        Ok(Self { file, path, partial })
     }
 
-    pub fn append(&mut self, piece: &[u8]) -> io::Result<()> {
-        self.file.write_all(piece)
+    pub fn append(&mut self, chunk: &[u8]) -> io::Result<()> {
+        self.file.write_all(chunk)
     }
 
     /// Gives the file to the owner of `folder` if it is in there.
-    pub fn hand_over(&self, folder: &Path) -> io::Result<()> {
+    pub fn chown_if_in(&self, folder: &Path) -> io::Result<()> {
         let Ok(owner) = std::fs::metadata(folder) else { return Ok(()) };
         let own = std::fs::metadata(folder_of(&self.path))?;
         if (own.dev(), own.ino()) == (owner.dev(), owner.ino()) {
@@ -66,7 +66,7 @@ impl BackupFile {
     /// Makes the file durable, and then gives it its name, which is returned.
     pub fn finish(self) -> io::Result<PathBuf> {
         self.file.sync_all()?;
-        std::fs::rename(&self.draft, &self.path)?;
+        std::fs::rename(&self.partial, &self.path)?;
         File::open(folder_of(&self.path))?.sync_all()?;
         Ok(self.path.clone())
     }
@@ -75,7 +75,7 @@ impl BackupFile {
 impl Drop for BackupFile {
     fn drop(&mut self) {
         // A finished file has another name already.
-        let _ = std::fs::remove_file(&self.draft);
+        let _ = std::fs::remove_file(&self.partial);
     }
 }
 
@@ -83,12 +83,12 @@ impl Drop for BackupFile {
 fn name_at(now: Timestamp) -> String {
     let mut random = [0; 4];
     SystemEntropy.fill(&mut random);
-    format!("{}-{}{BACKUP}", beginning_at(now), HEXLOWER.encode(&random))
+    format!("{}-{}{BACKUP_SUFFIX}", prefix_at(now), HEXLOWER.encode(&random))
 }
 
-fn beginning_at(now: Timestamp) -> String {
+fn prefix_at(now: Timestamp) -> String {
     let seconds = Timestamp::from_secs(now.as_millis() / 1_000);
-    format!("{BEGINNING}{}", seconds.rfc3339().replace(':', ""))
+    format!("{PREFIX}{}", seconds.rfc3339().replace(':', ""))
 }
 
 /// Creates the folder, accessible to its owner only.
@@ -98,7 +98,7 @@ pub(super) fn make_folder(folder: &Path) -> io::Result<()> {
 
 /// Creates a file of the journal. `number` is that of its first entry.
 pub(super) fn new_journal(folder: &Path, now: Timestamp, number: u64) -> io::Result<(PathBuf, File)> {
-    let path = folder.join(format!("{}-{number:016x}{JOURNAL}", beginning_at(now)));
+    let path = folder.join(format!("{}-{number:016x}{JOURNAL_SUFFIX}", prefix_at(now)));
     let file = OpenOptions::new().append(true).create_new(true).mode(0o600).open(&path)?;
     Ok((path, file))
 }
@@ -113,18 +113,17 @@ fn age(path: &Path) -> Option<Duration> {
     std::fs::metadata(path).ok()?.modified().ok()?.elapsed().ok()
 }
 
-/// Removes the backups in a folder that are not to be kept, among them never `made`. Those from the future, which a wrong
-/// clock has made, go first. Also removes what interrupted backups have left, and the journal from before the newest
-/// backups.
-pub fn clean_up(folder: &Path, keep: Retention, made: &Path) -> io::Result<()> {
-    let mut newest_first = vec![made.to_owned()];
+/// Applies the retention policy, always keeping the backup just `created`. Backups dated in the future count as the
+/// oldest. Also removes abandoned partial files, and journal files that the newest backups do not need.
+pub fn clean_up(folder: &Path, keep: Retention, created: &Path) -> io::Result<()> {
+    let mut newest_first = vec![created.to_owned()];
     let (mut others, ahead): (Vec<_>, Vec<_>) = backups_in(folder)?.into_iter().partition(|path| age(path).is_some());
-    others.retain(|path| path != made);
+    others.retain(|path| path != created);
     newest_first.extend(others.into_iter().rev());
-    newest_first.extend(ahead.into_iter().filter(|path| path != made));
-    let made = newest_first.iter().map(|path| age(path).map(|age| SystemClock.now() - age));
-    let kept = kept(&made.collect::<Vec<_>>(), keep);
-    let surplus = (0..).zip(&newest_first).filter(|(number, _)| !kept.contains(number));
+    newest_first.extend(ahead.into_iter().filter(|path| path != created));
+    let created = newest_first.iter().map(|path| age(path).map(|age| SystemClock.now() - age));
+    let retained = retained(&created.collect::<Vec<_>>(), keep);
+    let surplus = (0..).zip(&newest_first).filter(|(number, _)| !retained.contains(number));
     surplus.map(|(_, path)| path).try_for_each(std::fs::remove_file)?;
     let oldest = newest_first.iter().take(keep.newest).next_back();
     if let Some(Ok(oldest)) = oldest.map(|path| read_header(path)) {
@@ -132,8 +131,8 @@ pub fn clean_up(folder: &Path, keep: Retention, made: &Path) -> io::Result<()> {
     }
     for entry in std::fs::read_dir(folder)? {
         let path = entry?.path();
-        let is_draft = path.to_str().is_some_and(|path| path.ends_with(".backup.part"));
-        if is_draft && age(&path).is_some_and(|age| age > ABANDONED) {
+        let is_partial = path.to_str().is_some_and(|path| path.ends_with(".backup.part"));
+        if is_partial && age(&path).is_some_and(|age| age > PARTIAL_FILE_TTL) {
             std::fs::remove_file(path)?;
         }
     }
@@ -141,23 +140,23 @@ pub fn clean_up(folder: &Path, keep: Retention, made: &Path) -> io::Result<()> {
 }
 
 /// Returns which backups are kept: the newest ones, and the last one of each of the newest weeks and months that have one.
-/// `made` is when each was made, newest first; `None`: unknown.
-fn kept(made: &[Option<Timestamp>], keep: Retention) -> BTreeSet<usize> {
-    let mut kept: BTreeSet<_> = (0..keep.newest.min(made.len())).collect();
+/// `created` is when each was made, newest first; `None`: unknown.
+fn retained(created: &[Option<Timestamp>], keep: Retention) -> BTreeSet<usize> {
+    let mut retained: BTreeSet<_> = (0..keep.newest.min(created.len())).collect();
     let (mut weeks, mut months) = (Vec::new(), Vec::new());
-    for (number, made) in made.iter().enumerate().filter_map(|(number, made)| Some((number, (*made)?))) {
+    for (number, created) in created.iter().enumerate().filter_map(|(number, created)| Some((number, (*created)?))) {
         // Weeks begin on Monday, and 1 January 1970 was a Thursday.
-        let (week, month) = ((made.unix_secs() / 86_400 + 3) / 7, made.rfc3339()[..7].to_owned());
+        let (week, month) = ((created.unix_secs() / 86_400 + 3) / 7, created.rfc3339()[..7].to_owned());
         if weeks.len() < keep.weeks && !weeks.contains(&week) {
             weeks.push(week);
-            kept.insert(number);
+            retained.insert(number);
         }
         if months.len() < keep.months && !months.contains(&month) {
             months.push(month);
-            kept.insert(number);
+            retained.insert(number);
         }
     }
-    kept
+    retained
 }
 
 /// Removes the files of the journal that were not written since this time.
@@ -165,7 +164,7 @@ fn remove_journals_before(folder: &Path, time: Timestamp) -> io::Result<()> {
     let age_of_time = time.until(SystemClock.now());
     for (_, path) in journals_in(folder)? {
         // Another machine, whose clock may differ, can have the folder.
-        if age(&path).is_some_and(|age| age > age_of_time + CLOCK_DIFFERENCE) {
+        if age(&path).is_some_and(|age| age > age_of_time + MAX_CLOCK_SKEW) {
             std::fs::remove_file(path)?;
         }
     }
@@ -180,23 +179,23 @@ pub fn newest_in(folder: &Path) -> Option<(PathBuf, Duration)> {
 
 /// Returns the backups in a folder, oldest first.
 pub fn backups_in(folder: &Path) -> io::Result<Vec<PathBuf>> {
-    files_in(folder, BACKUP)
+    files_in(folder, BACKUP_SUFFIX)
 }
 
 /// Returns the files of the journal in a folder, in the order of the numbers of their first entries, which are returned too.
 pub(super) fn journals_in(folder: &Path) -> io::Result<Vec<(u64, PathBuf)>> {
     let number = |path: &Path| u64::from_str_radix(path.file_stem()?.to_str()?.rsplit_once('-')?.1, 16).ok();
-    let files = files_in(folder, JOURNAL)?.into_iter();
+    let files = files_in(folder, JOURNAL_SUFFIX)?.into_iter();
     let mut journals: Vec<_> = files.filter_map(|path| Some((number(&path)?, path))).collect();
     journals.sort_unstable();
     Ok(journals)
 }
 
-fn files_in(folder: &Path, ending: &str) -> io::Result<Vec<PathBuf>> {
+fn files_in(folder: &Path, suffix: &str) -> io::Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     for entry in std::fs::read_dir(folder)? {
         let name = entry?.file_name();
-        if name.to_str().is_some_and(|name| name.starts_with(BEGINNING) && name.ends_with(ending)) {
+        if name.to_str().is_some_and(|name| name.starts_with(PREFIX) && name.ends_with(suffix)) {
             found.push(folder.join(name));
         }
     }
@@ -237,10 +236,13 @@ mod tests {
         }
         let ahead = File::open(write("postern-9-a.backup")).expect("a file");
         let now = ahead.metadata().and_then(|it| it.modified()).expect("a time");
-        ahead.set_modified(now + ABANDONED).expect("a time");
-        let made = write("postern-4-a.backup");
-        File::open(write("postern-0.backup.part")).expect("a file").set_modified(now - ABANDONED * 2).expect("a time");
-        clean_up(folder.path(), Retention { newest: 2, weeks: 0, months: 0 }, &made).expect("a folder");
+        ahead.set_modified(now + PARTIAL_FILE_TTL).expect("a time");
+        let created = write("postern-4-a.backup");
+        File::open(write("postern-0.backup.part"))
+            .expect("a file")
+            .set_modified(now - PARTIAL_FILE_TTL * 2)
+            .expect("a time");
+        clean_up(folder.path(), Retention { newest: 2, weeks: 0, months: 0 }, &created).expect("a folder");
         let left = std::fs::read_dir(folder.path()).expect("a folder").map(|it| it.expect("a file").file_name());
         let mut left: Vec<_> = left.collect();
         left.sort();
@@ -265,9 +267,9 @@ mod tests {
     fn last_backup_of_each_week_and_month_is_kept_longer() {
         // One a day, back from Wednesday, 23 December 2026.
         let newest: Timestamp = "2026-12-23T03:00:00Z".parse().expect("a time");
-        let made: Vec<_> = (0..100).map(|days| Some(newest - Duration::from_hours(24 * days))).collect();
-        let kept = kept(&made, Retention { newest: 3, weeks: 4, months: 3 });
+        let created: Vec<_> = (0..100).map(|days| Some(newest - Duration::from_hours(24 * days))).collect();
+        let retained = retained(&created, Retention { newest: 3, weeks: 4, months: 3 });
         // Three Sundays, and the last days of November and October.
-        assert_eq!(kept.into_iter().collect::<Vec<_>>(), [0, 1, 2, 3, 10, 17, 23, 53]);
+        assert_eq!(retained.into_iter().collect::<Vec<_>>(), [0, 1, 2, 3, 10, 17, 23, 53]);
     }
 }

@@ -18,12 +18,11 @@ use postern_core::port::StoredValue;
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
-const FIRST_LINE: &[u8] = b"postern backup 2\n";
+const MAGIC: &[u8] = b"postern backup 2\n";
 
-/// The maximum length of the header, in bytes.
-const LONGEST_HEADER: u64 = 4_096;
+const MAX_HEADER_BYTES: u64 = 4_096;
 
-/// What a backup says about itself.
+/// The metadata of a backup.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Header {
     /// The version of Postern that made it.
@@ -47,23 +46,23 @@ pub struct Encoder(Sha256);
 
 impl Encoder {
     pub fn begin(header: &Header) -> (Self, Vec<u8>) {
-        let mut bytes = FIRST_LINE.to_vec();
+        let mut bytes = MAGIC.to_vec();
         bytes.extend(serde_json::to_vec(header).unwrap_or_default());
         bytes.push(b'\n');
         (Self(Sha256::new_with_prefix(&bytes)), bytes)
     }
 
-    pub fn values(&mut self, values: Vec<StoredValue>) -> Vec<u8> {
-        let bytes = with_length(&encode(&values));
+    pub fn values(&mut self, values: &[StoredValue]) -> Vec<u8> {
+        let bytes = frame(&encode(&values));
         self.0.update(&bytes);
         bytes
     }
 
     pub fn end(mut self, seal: impl FnOnce(&[u8; 32]) -> Vec<u8>) -> Vec<u8> {
-        let end = with_length(&[]);
+        let end = frame(&[]);
         self.0.update(&end);
         let hash: [u8; 32] = self.0.finalize().into();
-        [end, with_length(&seal(&hash))].concat()
+        [end, frame(&seal(&hash))].concat()
     }
 }
 
@@ -74,29 +73,29 @@ pub(super) fn encode(value: &impl Serialize) -> Vec<u8> {
 }
 
 /// A chunk is far smaller than 4 GiB: a scan returns values in pages.
-pub(super) fn with_length(bytes: &[u8]) -> Vec<u8> {
+pub(super) fn frame(bytes: &[u8]) -> Vec<u8> {
     let length = u32::try_from(bytes.len()).unwrap_or(u32::MAX);
     [&length.to_be_bytes()[..], bytes].concat()
 }
 
-/// Error returned when a file is no whole backup of this version.
+/// Error returned when a file is not a complete backup of this version.
 #[derive(Debug, thiserror::Error)]
 pub enum FormatError {
-    #[error("it is no backup of Postern, or one of a newer version")]
+    #[error("it is not a Postern backup, or has another format version")]
     Unknown,
-    #[error("it is cut off or damaged")]
-    Damaged,
+    #[error("it is truncated or corrupt")]
+    Corrupt,
     #[error(transparent)]
     Io(io::Error),
 }
 
 impl From<io::Error> for FormatError {
     fn from(error: io::Error) -> Self {
-        if error.kind() == io::ErrorKind::UnexpectedEof { Self::Damaged } else { Self::Io(error) }
+        if error.kind() == io::ErrorKind::UnexpectedEof { Self::Corrupt } else { Self::Io(error) }
     }
 }
 
-/// Reads what a file says about itself. Does not check the rest.
+/// Reads the header of a backup without verifying the file.
 pub fn read_header(path: &Path) -> Result<Header, FormatError> {
     Decoder::begin(BufReader::new(File::open(path)?)).map(|(_, header)| header)
 }
@@ -109,45 +108,45 @@ pub struct Decoder<R> {
 
 impl<R: BufRead> Decoder<R> {
     pub fn begin(mut input: R) -> Result<(Self, Header), FormatError> {
-        let mut line = vec![0; FIRST_LINE.len()];
+        let mut line = vec![0; MAGIC.len()];
         input.read_exact(&mut line).map_err(|_| FormatError::Unknown)?;
-        if line != FIRST_LINE {
+        if line != MAGIC {
             return Err(FormatError::Unknown);
         }
         let mut header = Vec::new();
-        input.by_ref().take(LONGEST_HEADER).read_until(b'\n', &mut header)?;
+        input.by_ref().take(MAX_HEADER_BYTES).read_until(b'\n', &mut header)?;
         let hash = Sha256::new_with_prefix([line, header.clone()].concat());
-        let header = serde_json::from_slice(&header).map_err(|_| FormatError::Damaged)?;
+        let header = serde_json::from_slice(&header).map_err(|_| FormatError::Corrupt)?;
         Ok((Self { input, hash }, header))
     }
 
     /// Returns the next values, or `None` at the end.
     pub fn next_values(&mut self) -> Result<Option<Vec<StoredValue>>, FormatError> {
-        let chunk = read_with_length(&mut self.input)?;
-        self.hash.update(with_length(&chunk));
+        let chunk = read_frame(&mut self.input)?;
+        self.hash.update(frame(&chunk));
         if chunk.is_empty() {
             return Ok(None);
         }
-        rmp_serde::from_slice(&chunk).map(Some).map_err(|_| FormatError::Damaged)
+        rmp_serde::from_slice(&chunk).map(Some).map_err(|_| FormatError::Corrupt)
     }
 
     /// Returns the hash of what was read and the sealed one, after the last values.
     pub fn end(mut self) -> Result<([u8; 32], Vec<u8>), FormatError> {
-        let sealed = read_with_length(&mut self.input)?;
+        let sealed = read_frame(&mut self.input)?;
         if self.input.read(&mut [0])? > 0 {
-            return Err(FormatError::Damaged);
+            return Err(FormatError::Corrupt);
         }
         Ok((self.hash.finalize().into(), sealed))
     }
 }
 
 /// Reads a length and as many bytes. Memory is used only for bytes that exist.
-fn read_with_length(input: &mut impl BufRead) -> Result<Vec<u8>, FormatError> {
+fn read_frame(input: &mut impl BufRead) -> Result<Vec<u8>, FormatError> {
     let mut length = [0; 4];
     input.read_exact(&mut length)?;
     let (length, mut bytes) = (u64::from(u32::from_be_bytes(length)), Vec::new());
     input.take(length).read_to_end(&mut bytes)?;
-    if bytes.len() as u64 == length { Ok(bytes) } else { Err(FormatError::Damaged) }
+    if bytes.len() as u64 == length { Ok(bytes) } else { Err(FormatError::Corrupt) }
 }
 
 #[cfg(test)]
@@ -182,8 +181,8 @@ mod tests {
             is_move: false,
         };
         let (mut encoder, mut bytes) = Encoder::begin(&header);
-        bytes.extend(encoder.values(values()));
-        bytes.extend(encoder.values(values()));
+        bytes.extend(encoder.values(&values()));
+        bytes.extend(encoder.values(&values()));
         bytes.extend(encoder.end(|hash| hash.to_vec()));
         (bytes, header)
     }
@@ -195,7 +194,7 @@ mod tests {
             all.extend(values);
         }
         let (hash, sealed) = decoder.end()?;
-        if hash.as_slice() == sealed { Ok(all) } else { Err(FormatError::Damaged) }
+        if hash.as_slice() == sealed { Ok(all) } else { Err(FormatError::Corrupt) }
     }
 
     #[test]

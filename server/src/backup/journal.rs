@@ -4,9 +4,9 @@
 //! A file begins with the line `postern journal 2` and a number (8 bytes, big-endian): no change between that one and the
 //! first entry is missing. Each commit follows as a length (4 bytes, big-endian) and as many bytes of MessagePack, an
 //! [`Entry`], and then a length and as many bytes: the SHA-256 hash of the file up to there, sealed with the master key. The
-//! last entry may be cut off.
+//! last entry may be truncated.
 //!
-//! A thread of its own writes the files, so that a slow disk delays no request. If the process is killed or the machine
+//! A separate thread writes the files, so that a slow disk delays no request. If the process is killed or the machine
 //! fails, the last changes can be missing. Such a gap is noticed by the numbers of the commits, and a new backup is made.
 
 use std::fs::File;
@@ -23,22 +23,22 @@ use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha256};
 
 use super::files;
-use super::format::{FormatError, Header, encode, with_length};
+use super::format::{FormatError, Header, encode, frame};
 use crate::platform::SystemClock;
 use crate::store::{Change, ChangeLog, JoinOnDrop};
 
-const FIRST_LINE: &[u8] = b"postern journal 2\n";
+const MAGIC: &[u8] = b"postern journal 2\n";
 
 /// The length of a sealed hash in bytes: 32, and 45 that sealing adds.
 const SEALED_HASH_LENGTH: u32 = 77;
 
 /// The time after which a new file is begun, so that old ones can be copied elsewhere and removed.
-const FILE_LASTS: Duration = Duration::from_hours(1);
+const ROTATION_INTERVAL: Duration = Duration::from_hours(1);
 
 /// How many commits may wait to be written. Further ones are left out, which makes a gap.
-const WAITING: usize = 1_024;
+const QUEUE_CAPACITY: usize = 1_024;
 
-/// The lasting changes of one commit.
+/// The changes of one commit.
 #[derive(Serialize, Deserialize)]
 pub(super) struct Entry {
     pub(super) at: Timestamp,
@@ -57,11 +57,11 @@ impl Journal {
     /// Continues the journal in a folder, which may not exist yet. `last` is the number of the store's last commit.
     pub fn start(folder: &Path, sealer: BackupSealer, last: u64) -> io::Result<(Self, Recorded)> {
         let since = continued_since(folder, last).unwrap_or_else(|error| {
-            tracing::warn!(%error, "the journal cannot be read; it begins anew with the next backup");
+            tracing::warn!(%error, "the journal cannot be read; it restarts with the next backup");
             None
         });
         let recorded = Recorded(Arc::new(Mutex::new(Commits { since: since.unwrap_or(last), last })));
-        let (sender, entries) = sync_channel(WAITING);
+        let (sender, entries) = sync_channel(QUEUE_CAPACITY);
         let writer = JournalWriter { folder: folder.to_owned(), sealer, file: None, recorded: recorded.clone() };
         let thread = JoinOnDrop::spawn("journal", move || writer.run(&entries))?;
         Ok((Self { entries: sender, _thread: thread }, recorded))
@@ -94,7 +94,7 @@ impl Recorded {
         backup.position.is_some_and(|position| (since..since + SAME_STORE).contains(&position))
     }
 
-    /// Returns the number since which none is missing before this commit.
+    /// Returns the commit since which the journal has no gap, given that `number` comes next.
     fn since(&self, number: u64) -> u64 {
         let commits = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if commits.last + 1 == number { commits.since } else { number - 1 }
@@ -116,10 +116,10 @@ struct JournalWriter {
 struct JournalFile {
     file: File,
     path: PathBuf,
-    begun: Timestamp,
+    created_at: Timestamp,
     hash: Sha256,
-    /// The beginning of the file, until it is written with the first entry.
-    beginning: Vec<u8>,
+    /// The header, until it is written with the first entry.
+    header: Vec<u8>,
 }
 
 impl JournalWriter {
@@ -140,28 +140,28 @@ impl JournalWriter {
     }
 
     fn append(&mut self, entry: &Entry) -> io::Result<()> {
-        if self.file.as_ref().is_none_or(|file| file.begun.until(entry.at) >= FILE_LASTS) {
+        if self.file.as_ref().is_none_or(|file| file.created_at.until(entry.at) >= ROTATION_INTERVAL) {
             files::make_folder(&self.folder)?;
             let (path, file) = files::new_journal(&self.folder, entry.at, entry.number)?;
-            let beginning = [FIRST_LINE, &self.recorded.since(entry.number).to_be_bytes()].concat();
-            let hash = Sha256::new_with_prefix(&beginning);
-            self.file = Some(JournalFile { file, path, begun: entry.at, hash, beginning });
+            let header = [MAGIC, &self.recorded.since(entry.number).to_be_bytes()].concat();
+            let hash = Sha256::new_with_prefix(&header);
+            self.file = Some(JournalFile { file, path, created_at: entry.at, hash, header });
         }
-        let Some(JournalFile { file, hash, beginning, .. }) = &mut self.file else { return Ok(()) };
-        let bytes = with_length(&encode(entry));
+        let Some(JournalFile { file, hash, header, .. }) = &mut self.file else { return Ok(()) };
+        let bytes = frame(&encode(entry));
         hash.update(&bytes);
-        let sealed = with_length(&self.sealer.seal(&hash.clone().finalize().into()));
+        let sealed = frame(&self.sealer.seal(&hash.clone().finalize().into()));
         hash.update(&sealed);
-        file.write_all(&[&beginning[..], &bytes, &sealed].concat())?;
-        beginning.clear();
+        file.write_all(&[&header[..], &bytes, &sealed].concat())?;
+        header.clear();
         self.recorded.add(entry.number);
         Ok(())
     }
 
-    /// Ends a file in which an entry may be there in part. A file without a whole one is removed, since on a full disk each
+    /// Closes a file that may end in a partial entry. One without a complete entry is removed, since on a full disk each
     /// commit would leave one.
     fn abandon_file(&mut self) {
-        if let Some(file) = self.file.take().filter(|file| !file.beginning.is_empty()) {
+        if let Some(file) = self.file.take().filter(|file| !file.header.is_empty()) {
             // It may be gone.
             let _ = std::fs::remove_file(file.path);
         }
@@ -178,22 +178,22 @@ pub(super) struct JournalReader {
 }
 
 impl JournalReader {
-    /// Opens a file. Returns `None` if not even its beginning is whole.
+    /// Opens a file. Returns `None` if its header is incomplete.
     pub(super) fn open(path: &Path) -> Result<Option<Self>, FormatError> {
         let mut input = BufReader::new(File::open(path)?);
-        let (mut line, mut since) = ([0; FIRST_LINE.len()], [0; 8]);
+        let (mut line, mut since) = ([0; MAGIC.len()], [0; 8]);
         match input.read_exact(&mut line).and_then(|()| input.read_exact(&mut since)) {
             Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => return Ok(None),
             read => read?,
         }
-        if line != FIRST_LINE {
+        if line != MAGIC {
             return Err(FormatError::Unknown);
         }
         let hash = Sha256::new_with_prefix([&line[..], &since].concat());
         Ok(Some(Self { input, hash, since: u64::from_be_bytes(since), is_truncated: false }))
     }
 
-    /// Returns the next entry, or `None` at the end or where an entry is cut off. `verifies` is called with a hash and the
+    /// Returns the next entry, or `None` at the end or where an entry is truncated. `verifies` is called with a hash and the
     /// sealed one.
     pub(super) fn next(&mut self, verifies: impl Fn(&[u8; 32], &[u8]) -> bool) -> Result<Option<Entry>, FormatError> {
         if self.input.fill_buf()?.is_empty() {
@@ -214,21 +214,21 @@ impl JournalReader {
         let entry = match (decoded, is_short, rest.is_empty()) {
             (Ok(entry), false, true) => entry,
             (Err(_), true, true) => return Ok(None),
-            _ => return Err(FormatError::Damaged),
+            _ => return Err(FormatError::Corrupt),
         };
         let sealed = match self.read_length()? {
             Some(SEALED_HASH_LENGTH) => self.read_up_to(SEALED_HASH_LENGTH)?,
-            Some(_) => return Err(FormatError::Damaged),
+            Some(_) => return Err(FormatError::Corrupt),
             None => return Ok(None),
         };
         if sealed.len() < SEALED_HASH_LENGTH as usize {
             return Ok(None);
         }
-        self.hash.update(with_length(&bytes));
+        self.hash.update(frame(&bytes));
         if !verifies(&self.hash.clone().finalize().into(), &sealed) {
-            return Err(FormatError::Damaged);
+            return Err(FormatError::Corrupt);
         }
-        self.hash.update(with_length(&sealed));
+        self.hash.update(frame(&sealed));
         Ok(Some(entry))
     }
 
@@ -268,13 +268,13 @@ mod tests {
 
     /// Returns a journal of two entries, and the offsets at which they end.
     fn journal() -> (Vec<u8>, [usize; 2]) {
-        let mut bytes = [FIRST_LINE, &[0; 8]].concat();
+        let mut bytes = [MAGIC, &[0; 8]].concat();
         let ends = [1, 2].map(|number| {
             let change =
                 Change::Written { key: Key::new("ada", "holder"), value: vec![7; 20].into(), expires_at: None };
             let entry = Entry { at: Timestamp::from_secs(1_000), number, changes: vec![change] };
-            bytes.extend(with_length(&rmp_serde::to_vec(&entry).expect("MessagePack")));
-            bytes.extend(with_length(&seal(&Sha256::digest(&bytes))));
+            bytes.extend(frame(&rmp_serde::to_vec(&entry).expect("MessagePack")));
+            bytes.extend(frame(&seal(&Sha256::digest(&bytes))));
             bytes.len()
         });
         (bytes, ends)
@@ -304,7 +304,7 @@ mod tests {
     #[test]
     fn truncated_journal_yields_its_complete_entries() {
         let (bytes, ends) = journal();
-        for length in FIRST_LINE.len() + 9..=bytes.len() {
+        for length in MAGIC.len() + 9..=bytes.len() {
             let complete = ends.iter().filter(|end| **end <= length).count();
             assert_eq!(read(&bytes[..length]).ok(), Some((complete, !ends.contains(&length))), "{length} bytes");
         }

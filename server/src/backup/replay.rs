@@ -31,7 +31,7 @@ struct Log {
     most: usize,
     ends: Option<Timestamp>,
     /// Whether the entries in the backup were dropped.
-    is_whole: bool,
+    is_complete: bool,
 }
 
 /// Error returned when a time cannot be restored.
@@ -113,11 +113,11 @@ impl Replay {
                 let log = self.logs.entry(log).or_default();
                 if log.ends.is_some_and(|ended| ended <= at) {
                     log.newest_first.clear();
-                    log.is_whole = true;
+                    log.is_complete = true;
                 }
                 log.newest_first.insert(0, value);
                 log.newest_first.truncate(most);
-                log.is_whole |= log.newest_first.len() == most;
+                log.is_complete |= log.newest_first.len() == most;
                 (log.most, log.ends) = (most, ends);
             }
         }
@@ -127,7 +127,7 @@ impl Replay {
     fn complete(&mut self, values: &[StoredValue]) {
         for value in values {
             if let Content::Log(older, _) = &value.content
-                && let Some(log) = self.logs.get_mut(&value.key).filter(|log| !log.is_whole)
+                && let Some(log) = self.logs.get_mut(&value.key).filter(|log| !log.is_complete)
             {
                 let missing = log.most.saturating_sub(log.newest_first.len());
                 log.newest_first.extend(older.iter().take(missing).cloned());

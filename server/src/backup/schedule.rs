@@ -114,7 +114,7 @@ impl BackupSchedule {
 
     async fn back_up(&self, settings: &BackupSettings) -> io::Result<PathBuf> {
         let mut file = BackupFile::create(&settings.folder, SystemClock.now())?;
-        let contents = super::write_file(&self.portal, &mut file, false).await?;
+        let contents = super::export::write_file(&self.portal, &mut file, false).await?;
         let path = file.finish()?;
         if let Some(figures) = &self.figures {
             figures.record_backup(Duration::ZERO);

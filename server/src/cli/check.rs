@@ -7,10 +7,10 @@ use std::path::Path;
 
 use postern_app::maintenance::Checked;
 
+use super::operator::{Connection, Request};
 use crate::app::{Platform, ServeError};
 use crate::config::{CertificateFiles, CertificateSource, Config, Mail, TlsSettings};
 use crate::connections::Certificate;
-use crate::operator::{self, Reply, Request};
 use crate::{mail, store};
 
 /// Runs all checks and prints their results. Returns an error if one of them failed.
@@ -67,17 +67,11 @@ pub async fn store(config: &Config) -> Result<String, ServeError> {
 async fn check_running_portal(config: &Config) -> Result<Option<String>, ServeError> {
     let masters = config.known_master_keys()?.unwrap_or_default();
     let sealed = postern_app::maintenance::seal_canary(&masters, &*Platform::default().entropy);
-    let request = Request::Check { sealed };
-    let replies = operator::ask(&config.data_dir, &request).await.map_err(operator::CommandError::Io)?;
-    let Some(replies) = replies else { return Ok(None) };
-    match operator::join(replies).await {
-        None => Err(operator::CommandError::Refused("the running portal gave no answer".to_owned()).into()),
-        Some(Reply::NotDone(why)) => Err(operator::CommandError::Refused(format!("the running portal: {why}")).into()),
-        Some(_) => {
-            let folder = config.data_dir.display();
-            Ok(Some(format!("the portal that runs over {folder} has it open, answers, and has the same master key")))
-        }
-    }
+    let Some(connection) = Connection::open(&config.data_dir).await? else { return Ok(None) };
+    let reply = connection.send(&Request::CheckConfig { canary: sealed }, |_| Ok(())).await;
+    reply.map_err(|error| anyhow::anyhow!("the running portal: {error}"))?;
+    let folder = config.data_dir.display();
+    Ok(Some(format!("the portal that runs over {folder} has it open, answers, and has the same master key")))
 }
 
 /// Checks the mail server. Returns what was found.
@@ -104,6 +98,6 @@ fn check_writable(folder: &Path) -> io::Result<()> {
     std::fs::remove_file(draft)
 }
 
-fn named(folder: &Path, error: &dyn Display) -> operator::CommandError {
-    operator::CommandError::Refused(format!("data_dir {} cannot be made or written: {error}", folder.display()))
+fn named(folder: &Path, error: &dyn Display) -> anyhow::Error {
+    anyhow::anyhow!("data_dir {} cannot be made or written: {error}", folder.display())
 }

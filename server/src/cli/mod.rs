@@ -4,10 +4,11 @@ pub mod check;
 pub mod dev_cert;
 pub mod doctor;
 pub mod health_check;
-mod operator;
+pub mod operator;
 pub mod password;
 pub mod quorum;
 mod reference;
+pub mod restore;
 pub mod serve;
 
 use std::ffi::OsString;
@@ -20,10 +21,10 @@ use postern_core::model::{Language, MailAddress};
 use crate::cli::dev_cert::DevCertArgs;
 use crate::cli::doctor::DoctorArgs;
 use crate::cli::quorum::QuorumArgs;
+use crate::cli::restore::RestoreArgs;
 use crate::config::{ConfigSources, DEFAULT_FILE, FILE_VARIABLE, SETTINGS, Secrecy, Setting, VERSION};
-use crate::restore::RestoreArgs;
 
-pub use operator::{AccountsArgs, ClientsAction, ClientsArgs};
+use operator::{AccountsArgs, ClientsArgs};
 pub use reference::{print_completions, write_manual};
 
 #[derive(Parser)]

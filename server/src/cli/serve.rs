@@ -1,5 +1,6 @@
 //! Runs the serving process: signals, limits, the listener and the portal.
 
+use futures::FutureExt as _;
 use tokio::sync::watch;
 
 use crate::app::{App, Platform, ServeError};
@@ -42,12 +43,13 @@ pub async fn serve(config: &Config, given: ConfigSources, telemetry: Telemetry) 
     if let Some(address) = app.metrics_address() {
         tracing::info!(%address, "metrics can be read");
     }
+    let commands = super::operator::listen(config, app.portal(), stopped(stopping.clone()));
     let lease = if store::is_shared(config) { Some(InstanceLease::acquire(app.store()).await) } else { None };
     tracing::info!(%address, origin = config.public_origin.as_str(), demo = config.is_demo(), "ready");
     if let Err(error) = process::report_ready() {
         tracing::warn!(%error, "systemd cannot be told that the portal is ready");
     }
-    let serving = Box::pin(app.run(listener, stopping));
+    let serving = Box::pin(async { tokio::try_join!(app.run(listener, stopping), commands.map(Ok)).map(drop) });
     match lease {
         Some(lease) => lease.hold_during(serving).await,
         None => serving.await,

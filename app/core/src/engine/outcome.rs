@@ -15,6 +15,17 @@ pub enum UseCaseError<R = Refusal> {
     InternalError(InternalError),
 }
 
+impl std::fmt::Display for UseCaseError {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        match self {
+            Self::Refused(refusal) => write!(f, "refused: {}", refusal.code()),
+            Self::InternalError(error) => error.fmt(f),
+        }
+    }
+}
+
+impl std::error::Error for UseCaseError {}
+
 /// The refusals of one product. One variant holds the refusals that all products share, so that `?` converts errors of
 /// shared use cases into errors of the product.
 pub trait ProductRefusal: From<Refusal> {}

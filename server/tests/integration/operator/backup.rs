@@ -208,7 +208,7 @@ async fn every_moment_since_a_backup_can_be_restored() {
     assert!(status == 0 && said.contains("cannot be replayed"), "{said}");
     let restore = || Postern::nowhere().run(&["restore", &path, "--check"], &[], &[]);
     let (status, said) = restore();
-    assert!(status == 1 && said.contains("damaged"), "{said}");
+    assert!(status == 1 && said.contains("corrupt"), "{said}");
     std::fs::write(&journal, &whole[..whole.len() - 1]).expect("a file");
     let (status, said) = restore();
     assert!(status == 0 && said.contains("the last journal entry is incomplete"), "{said}");
@@ -240,7 +240,7 @@ async fn cut_backup_or_another_master_key_changes_nothing() {
     let cut = empty.process.folder().join("cut.backup");
     std::fs::write(&cut, &bytes[..bytes.len() - 1]).expect("a file");
     let (status, said) = restore(&empty, &cut, &[]);
-    assert!(status == 1 && said.contains("cut off or damaged"), "{said}");
+    assert!(status == 1 && said.contains("truncated or corrupt"), "{said}");
     let other = [("POSTERN_MASTER_KEY", BASE64.encode(&[8; 32]))];
     let other = other.each_ref().map(|(name, value)| (*name, value.as_str()));
     let (status, said) = empty.run(&["restore", file.to_str().expect("a path")], &other, &[]);

@@ -178,14 +178,19 @@ fn say(socket: &Path, bytes: &[u8]) -> String {
 async fn what_is_no_request_is_refused_and_changes_nothing() {
     let postern = Postern::embedded().await.with_ada().await.running();
     let socket = postern.socket();
-    for line in
-        ["\n", "GET / HTTP/1.1\r\n", "{}\n", "[]\n", "{\"act\":\"drop\"}\n", "{\"act\":\"delete\",\"address\":1}\n"]
-    {
+    for line in [
+        "\n",
+        "GET / HTTP/1.1\r\n",
+        "{}\n",
+        "[]\n",
+        "{\"command\":\"drop\"}\n",
+        "{\"command\":\"accounts\",\"args\":1}\n",
+    ] {
         let answer = say(&socket, line.as_bytes());
-        assert!(answer.starts_with("{\"not-done\":\"not a request of this version"), "{line:?}: {answer:?}");
+        assert!(answer.starts_with("{\"failed\":\"invalid request"), "{line:?}: {answer:?}");
     }
     let answer = say(&socket, &vec![b'['; 1 << 20]);
-    assert!(answer.is_empty() || answer.contains("not a request"), "{answer:?}");
+    assert!(answer.is_empty() || answer.contains("invalid request"), "{answer:?}");
     say(&socket, &[0xff, 0xfe, b'\n']);
     assert_eq!(postern.json(&["list"])[0]["address"], ADA);
 }
@@ -203,8 +208,9 @@ async fn those_who_connect_and_say_nothing_keep_nobody_out_for_long() {
 async fn twenty_at_once_are_all_answered() {
     let postern = Postern::embedded().await.with_ada().await.running();
     let socket = postern.socket();
+    let list = b"{\"command\":\"accounts\",\"args\":{\"command\":\"list\"}}\n";
     let answers: Vec<_> = std::thread::scope(|scope| {
-        let asking: Vec<_> = (0..20).map(|_| scope.spawn(|| say(&socket, b"{\"act\":\"list\"}\n"))).collect();
+        let asking: Vec<_> = (0..20).map(|_| scope.spawn(|| say(&socket, list))).collect();
         asking.into_iter().map(|thread| thread.join().expect("an answer")).collect()
     });
     for answer in answers {

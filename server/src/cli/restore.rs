@@ -1,22 +1,21 @@
 //! `postern restore`: restores a backup and its journal, or only checks them.
 
-use std::fmt::Display;
 use std::fs::File;
 use std::io::{BufReader, ErrorKind};
 use std::path::{Path, PathBuf};
 
+use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
 use postern_app::factors::FactorModules;
-use postern_app::maintenance::{RestorePlan, RestoreReport, Restorer, Snapshot};
+use postern_app::maintenance::{RestorePlan, RestoreReport, Restorer, Snapshot, undo_move};
 use postern_app::vault::Vaults;
 use postern_core::model::Timestamp;
-use postern_core::port::Store;
+use postern_core::port::{Store, StoredValue};
 use postern_core::seal::MasterBytes;
 
-use crate::app::{self, Platform, ServeError};
+use crate::app::{self, Platform};
 use crate::backup::{self, Decoder, Header, Replay};
 use crate::config::Config;
-use crate::operator::CommandError;
 use crate::store::{self, EmbeddedStore, OpenStore};
 
 /// The folder inside the data folder in which a new embedded store is built.
@@ -50,11 +49,15 @@ pub struct RestoreArgs {
 }
 
 /// Restores or checks a backup. Reads and checks everything before it changes anything.
-pub async fn restore(config: &Config, args: RestoreArgs) -> Result<(), ServeError> {
+///
+/// # Errors
+///
+/// Fails if the backup is invalid, a portal is running, or data would be lost without the flag that allows it.
+pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
     let platform = Platform::default();
     let now = platform.clock.now();
     let Some(path) = &args.file else {
-        postern_app::maintenance::undo_move(&*store::open(config).await?.store(), now).await?;
+        undo_move(&*store::open(config).await?.store(), now).await?;
         println!("Portals open the store here again. Delete the file of the move.");
         return Ok(());
     };
@@ -100,30 +103,10 @@ struct Restore<'a> {
 
 impl Restore<'_> {
     /// Reads a backup and replays its journal, up to `at` or to the end.
-    fn read(&self, path: &Path, at: Option<Timestamp>) -> Result<Snapshot, ServeError> {
+    fn read(&self, path: &Path, at: Option<Timestamp>) -> Result<Snapshot> {
         let path = if path.is_dir() { self.newest_in(path, at)? } else { path.to_owned() };
-        let invalid = |why: &dyn Display| refused(format!("{} cannot be restored: {why}", path.display()));
-        let file = File::open(&path).map_err(|error| invalid(&error))?;
-        let (mut decoder, header) = Decoder::begin(BufReader::new(file)).map_err(|error| invalid(&error))?;
-        if header.store_version > Restorer::STORE_VERSION {
-            return Err(invalid(&format!("it was made by a newer Postern ({})", header.version)));
-        }
-        if at.is_some_and(|at| at < header.created_at) {
-            return Err(invalid(&format!("it was made later, at {}", header.created)));
-        }
-        if at.is_some() && header.position.is_none() {
-            return Err(invalid(&"--at needs a journal, which only the embedded store has"));
-        }
-        let mut values = Vec::new();
-        while let Some(page) = decoder.next_values().map_err(|error| invalid(&error))? {
-            values.extend(page);
-        }
-        let (hash, sealed) = decoder.end().map_err(|error| invalid(&error))?;
-        if !self.restorer.verifies(&hash, &sealed) {
-            return Err(invalid(
-                &"it was changed, or was made with another master key than the one given (master_key)",
-            ));
-        }
+        let (header, values) =
+            self.read_backup(&path, at).map_err(|error| anyhow!("{} cannot be restored: {error}", path.display()))?;
         let mut replay = Replay::new(&header);
         let verifies = |hash: &[u8; 32], sealed: &[u8]| self.restorer.verifies(hash, sealed);
         if let Err(error) = replay.read(backup::folder_of(&path), at, verifies) {
@@ -142,37 +125,52 @@ impl Restore<'_> {
         Ok(Snapshot { values: replay.apply_to(values), as_of, position, is_move, rolls_back_vaults: false })
     }
 
+    fn read_backup(&self, path: &Path, at: Option<Timestamp>) -> Result<(Header, Vec<StoredValue>)> {
+        let (mut decoder, header) = Decoder::begin(BufReader::new(File::open(path)?))?;
+        ensure!(header.store_version == Restorer::STORE_VERSION, "it needs Postern {}", header.version);
+        if let Some(at) = at {
+            ensure!(header.created_at <= at, "it was made later, at {}", header.created);
+            ensure!(header.position.is_some(), "--at needs a journal, which only the embedded store has");
+        }
+        let mut values = Vec::new();
+        while let Some(page) = decoder.next_values()? {
+            values.extend(page);
+        }
+        let (hash, sealed) = decoder.end()?;
+        let is_authentic = self.restorer.verifies(&hash, &sealed);
+        ensure!(is_authentic, "it was changed, or was made with another master key than the one given (master_key)");
+        Ok((header, values))
+    }
+
     /// Returns the newest backup in a folder that was not made after `at`.
-    fn newest_in(&self, folder: &Path, at: Option<Timestamp>) -> Result<PathBuf, ServeError> {
+    fn newest_in(&self, folder: &Path, at: Option<Timestamp>) -> Result<PathBuf> {
         // After a failed upgrade, the folder also has backups of the newer version.
         let is_usable = |header: Header| {
-            header.store_version <= Restorer::STORE_VERSION && at.is_none_or(|at| header.created_at <= at)
+            header.store_version == Restorer::STORE_VERSION && at.is_none_or(|at| header.created_at <= at)
         };
         let mut backups = backup::backups_in(folder)?.into_iter();
         let newest = backups.rfind(|path| self.args.at.is_none() || backup::read_header(path).is_ok_and(is_usable));
         newest.ok_or_else(|| {
             let before = at.map(|at| format!(" that was made before {at}")).unwrap_or_default();
-            refused(format!("{} has no backup{before}", folder.display()))
+            anyhow!("{} has no backup{before}", folder.display())
         })
     }
 
     /// Fails unless the operator accepts losses with `--partial`.
-    fn accept_loss(&self, problem: &str) -> Result<(), ServeError> {
-        if !self.args.partial {
-            return Err(refused(format!("{problem}. Nothing was changed; use --partial to restore the rest")));
-        }
+    fn accept_loss(&self, problem: &str) -> Result<()> {
+        ensure!(self.args.partial, "{problem}. Nothing was changed; use --partial to restore the rest");
         eprintln!("postern: left out: {problem}");
         Ok(())
     }
 
-    async fn plan(&self, snapshot: Snapshot, replaced: Option<&dyn Store>) -> Result<RestorePlan, ServeError> {
+    async fn plan(&self, snapshot: Snapshot, replaced: Option<&dyn Store>) -> Result<RestorePlan> {
         let replaced = replaced.filter(|_| !self.args.discard_newer);
         let plan = self.restorer.plan(snapshot, replaced).await;
         if plan.report.has_diverged {
-            return Err(refused(
+            bail!(
                 "the existing store has accounts, vaults or API keys, but does not continue this backup: it belongs to \
                  another portal, or was rolled back or emptied. Nothing was changed; add --discard-newer to discard it",
-            ));
+            );
         }
         plan.report.problems.iter().try_for_each(|problem| self.accept_loss(problem))?;
         if replaced.is_some() && !plan.report.used_newer_store {
@@ -185,26 +183,24 @@ impl Restore<'_> {
     }
 
     /// Restores into Redis, which cannot rename a set of keys atomically.
-    async fn restore_in_place(&self, snapshot: Snapshot) -> Result<(RestoreReport, String), ServeError> {
+    async fn restore_in_place(&self, snapshot: Snapshot) -> Result<(RestoreReport, String)> {
         let opened = store::open(self.config).await?;
         let (target, as_of) = (opened.store(), snapshot.as_of);
         store::check_no_instances(&*target).await?;
         let exists = !target.is_vacant(&[], self.now).await?;
         if exists && !self.args.replace {
-            return Err(refused("the store is not empty: use --replace, which keeps its newer data"));
+            bail!("the store is not empty: use --replace, which keeps its newer data");
         }
         let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
         self.write(plan, &opened, as_of).await
     }
 
     /// Builds a new embedded store and renames it last, so that an interruption leaves the existing one as it was.
-    async fn restore_embedded(&self, mut snapshot: Snapshot) -> Result<(RestoreReport, String), ServeError> {
+    async fn restore_embedded(&self, mut snapshot: Snapshot) -> Result<(RestoreReport, String)> {
         let (folder, as_of) = (&self.config.data_dir, snapshot.as_of);
         let mut existing = None;
         if store::is_there(self.config) {
-            if !self.args.replace {
-                return Err(refused(format!("there is a store in {} (data_dir): use --replace", folder.display())));
-            }
+            ensure!(self.args.replace, "there is a store in {} (data_dir): use --replace", folder.display());
             // A store that is in use or belongs to another user must not be mistaken for a damaged one.
             drop(EmbeddedStore::lock(folder)?);
             existing = EmbeddedStore::open(folder).inspect_err(|error| eprintln!("postern: {error}")).ok();
@@ -225,7 +221,7 @@ impl Restore<'_> {
             if lock.is_some() {
                 println!("the previous store is kept as {}", EmbeddedStore::preserve(folder, self.now)?.display());
             } else if store::is_there(self.config) {
-                return Err(refused("a portal was started during the restore: stop it, and use --replace"));
+                bail!("a portal was started during the restore: stop it, and use --replace");
             }
             std::fs::rename(EmbeddedStore::path_in(&staging.data_dir), EmbeddedStore::path_in(folder))?;
             File::open(folder)?.sync_all()?;
@@ -245,15 +241,10 @@ impl Restore<'_> {
     }
 
     /// Returns the report and the identity of the restored store.
-    async fn write(
-        &self,
-        plan: RestorePlan,
-        target: &OpenStore,
-        as_of: Timestamp,
-    ) -> Result<(RestoreReport, String), ServeError> {
+    async fn write(&self, plan: RestorePlan, target: &OpenStore, as_of: Timestamp) -> Result<(RestoreReport, String)> {
         let report = plan.write(&*target.store()).await?;
         let portal = app::portal_on(&self.staging_config(), target, &self.masters).await?;
-        portal.maintenance.complete_restore(&report, as_of).await.map_err(CommandError::from)?;
+        portal.maintenance.complete_restore(&report, as_of).await?;
         Ok((report, portal.maintenance.store_identity().to_owned()))
     }
 }
@@ -294,8 +285,4 @@ fn print_report(report: &RestoreReport, as_of: Timestamp, vaults_as_of: Timestam
     if !report.used_newer_store {
         println!("Accounts that were created later are lost, and their addresses are free for sign-up.");
     }
-}
-
-fn refused(why: impl Into<String>) -> ServeError {
-    CommandError::Refused(why.into()).into()
 }

@@ -3,6 +3,7 @@
 //! secret. The Go service stores WebAuthn credentials as its library writes them.
 
 use aes::{Aes192, Aes256};
+use anyhow::{Context as _, Result, ensure};
 use ctr::Ctr128BE;
 use ctr::cipher::{KeyIvInit as _, StreamCipher as _};
 use data_encoding::{BASE64, BASE64URL_NOPAD};
@@ -13,15 +14,13 @@ use postern_core::model::{ApiKey, ClientOptions, Secret, SubjectId};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::operator::CommandError;
-
 /// The length of an initialisation vector, in bytes.
-const IV: usize = 16;
+const IV_BYTES: usize = 16;
 
-const UNDECIPHERABLE: &str = "it cannot be decrypted with this API secret";
+const DECRYPTION_FAILED: &str = "it cannot be decrypted with this API secret";
 
 const RP_ID_MISSING: &str =
-    "these users have security keys: say --rp-id and the domain that the service sends as x-mfa-RPID";
+    "these users have security keys: pass --rp-id with the domain that the service sends as x-mfa-RPID";
 
 /// What an item contains.
 pub enum Record {
@@ -43,15 +42,15 @@ impl<'a> ServerlessMfa<'a> {
         Self { key, secret, rp_id }
     }
 
-    /// Reads an item of any table. Adds a reason to `left_out` for everything in it that cannot be read. Fails if the
+    /// Reads an item of any table. Adds a reason to `errors` for everything in it that cannot be read. Fails if the
     /// secret is not that of the API key, or if an option is missing.
-    pub fn read(&self, item: &Value, left_out: &mut Vec<String>) -> Result<Record, CommandError> {
+    pub fn read(&self, item: &Value, errors: &mut Vec<String>) -> Result<Record> {
         let is_key = |key: &str| key.parse::<ApiKey>().as_ref() == Ok(self.key);
         match (text(item, "apiKey"), text(item, "value")) {
-            (Some(owner), _) if is_key(owner) => self.user(item, left_out),
+            (Some(owner), _) if is_key(owner) => self.user(item, errors),
             (None, Some(key)) if is_key(key) => self.client(item).map(Record::Client),
             (None, None) => {
-                left_out.push("it is not a record of serverless-mfa-api".to_owned());
+                errors.push("it is not a record of serverless-mfa-api".to_owned());
                 Ok(Record::WithoutFactor)
             }
             _ => Ok(Record::OfOtherKey),
@@ -59,28 +58,26 @@ impl<'a> ServerlessMfa<'a> {
     }
 
     /// Reads an API key, and checks the secret.
-    fn client(&self, item: &Value) -> Result<PortableClient, CommandError> {
-        let refused = |why: &str| CommandError::Refused(why.to_owned());
-        let hash = text(item, "hashedApiSecret").ok_or_else(|| refused("the API key was never activated"))?;
-        if !bcrypt::verify(self.secret.expose(), hash).is_ok_and(|is_right| is_right) {
-            return Err(refused("the API secret is not that of the API key"));
-        }
-        let email = text(item, "email").unwrap_or_default().parse();
-        let email = email.map_err(|_| refused("the record of the API key has no valid email address"))?;
+    fn client(&self, item: &Value) -> Result<PortableClient> {
+        let hash = text(item, "hashedApiSecret").context("the API key was never activated")?;
+        let is_valid = bcrypt::verify(self.secret.expose(), hash).unwrap_or(false);
+        ensure!(is_valid, "the API secret is not that of the API key");
+        let email = text(item, "email").and_then(|email| email.parse().ok());
+        let email = email.context("the record of the API key has no valid email address")?;
         // Its services know no other status.
         let options = ClientOptions { refuses_with_401: true, ..ClientOptions::default() };
         Ok(PortableClient { key: self.key.clone(), email, verifier: None, options })
     }
 
-    fn user(&self, item: &Value, left_out: &mut Vec<String>) -> Result<Record, CommandError> {
+    fn user(&self, item: &Value, errors: &mut Vec<String>) -> Result<Record> {
         let id = text(item, "uuid").unwrap_or_default();
         let Ok(uuid) = id.parse::<SubjectId>() else {
-            left_out.push("the user's id is not a UUID".to_owned());
+            errors.push("the user's id is not a UUID".to_owned());
             return Ok(Record::WithoutFactor);
         };
-        if let Some(sealed) = text(item, "encryptedTotpKey") {
-            let Some(secret) = self.open_text(sealed) else {
-                left_out.push(format!("TOTP: {UNDECIPHERABLE}"));
+        if let Some(encrypted) = text(item, "encryptedTotpKey") {
+            let Some(secret) = self.decrypt_text(encrypted) else {
+                errors.push(format!("TOTP: {DECRYPTION_FAILED}"));
                 return Ok(Record::WithoutFactor);
             };
             let (algorithm, digits, period, label, last_step) = (None, None, None, None, None);
@@ -90,13 +87,13 @@ impl<'a> ServerlessMfa<'a> {
         let mut keys = Vec::new();
         match self.u2f_key(item, id) {
             Ok(key) => keys.extend(key),
-            Err(why) => left_out.push(format!("U2F key: {why}")),
+            Err(reason) => errors.push(format!("U2F key: {reason}")),
         }
-        for credential in self.credentials(item, left_out) {
-            let rp_id = self.rp_id.ok_or_else(|| CommandError::Refused(RP_ID_MISSING.to_owned()))?;
+        for credential in self.credentials(item, errors) {
+            let rp_id = self.rp_id.context(RP_ID_MISSING)?;
             match credential.portable(rp_id, id) {
                 Ok(key) => keys.push(key),
-                Err(why) => left_out.push(format!("security key: {why}")),
+                Err(reason) => errors.push(format!("security key: {reason}")),
             }
         }
         Ok(if keys.is_empty() {
@@ -109,15 +106,16 @@ impl<'a> ServerlessMfa<'a> {
     /// Returns the U2F key of a user, if there is one. Its key handle and its public key, an uncompressed point, are
     /// unpadded base64url inside the encryption.
     fn u2f_key(&self, item: &Value, id: &str) -> Result<Option<PortableKey>, String> {
-        let sealed = ["encryptedKeyHandle", "encryptedPublicKey", "encryptedAppId"].map(|name| text(item, name));
-        let [Some(handle), Some(public_key), Some(app_id)] = sealed else { return Ok(None) };
-        let open = |sealed| self.open_text(sealed).ok_or(UNDECIPHERABLE);
-        let bytes = |text: Secret<String>| BASE64URL_NOPAD.decode(text.expose().as_bytes()).map_err(|_| UNDECIPHERABLE);
+        let encrypted = ["encryptedKeyHandle", "encryptedPublicKey", "encryptedAppId"].map(|name| text(item, name));
+        let [Some(handle), Some(public_key), Some(app_id)] = encrypted else { return Ok(None) };
+        let decrypt = |encrypted| self.decrypt_text(encrypted).ok_or(DECRYPTION_FAILED);
+        let bytes =
+            |text: Secret<String>| BASE64URL_NOPAD.decode(text.expose().as_bytes()).map_err(|_| DECRYPTION_FAILED);
         Ok(Some(PortableKey {
-            id: Bytes(open(handle).and_then(bytes)?),
-            public_key: Bytes(open(public_key).and_then(bytes)?),
+            id: Bytes(decrypt(handle).and_then(bytes)?),
+            public_key: Bytes(decrypt(public_key).and_then(bytes)?),
             rp_id: None,
-            app_id: Some(open(app_id)?.expose().parse().map_err(|error: AppIdError| error.to_string())?),
+            app_id: Some(decrypt(app_id)?.expose().parse().map_err(|error: AppIdError| error.to_string())?),
             user_handle: Bytes(id.as_bytes().to_vec()),
             count: 0,
             backup_eligible: false,
@@ -127,42 +125,42 @@ impl<'a> ServerlessMfa<'a> {
     }
 
     /// Returns the WebAuthn credentials of a user.
-    fn credentials(&self, item: &Value, left_out: &mut Vec<String>) -> Vec<Credential> {
-        let sealed = item.pointer("/EncryptedCredentials/B").and_then(Value::as_str).unwrap_or_default();
-        if sealed.is_empty() {
+    fn credentials(&self, item: &Value, errors: &mut Vec<String>) -> Vec<Credential> {
+        let encrypted = item.pointer("/EncryptedCredentials/B").and_then(Value::as_str).unwrap_or_default();
+        if encrypted.is_empty() {
             return Vec::new();
         }
-        let opened = BASE64.decode(sealed.as_bytes()).ok().and_then(|sealed| {
-            let (iv, data) = sealed.split_at_checked(IV)?;
-            let json = self.open(iv, data)?;
+        let plaintext = BASE64.decode(encrypted.as_bytes()).ok().and_then(|encrypted| {
+            let (iv, data) = encrypted.split_at_checked(IV_BYTES)?;
+            let json = self.decrypt(iv, data)?;
             // Reads one value, because early versions stored zeros behind it.
             serde_json::Deserializer::from_slice(json.expose()).into_iter().next()?.ok()
         });
-        opened.unwrap_or_else(|| {
-            left_out.push(format!("security keys: {UNDECIPHERABLE}"));
+        plaintext.unwrap_or_else(|| {
+            errors.push(format!("security keys: {DECRYPTION_FAILED}"));
             Vec::new()
         })
     }
 
     /// Decrypts a text: initialisation vector and ciphertext, each in base64, with a colon between them.
-    fn open_text(&self, sealed: &str) -> Option<Secret<String>> {
-        let (iv, data) = sealed.split_once(':')?;
-        let opened = self.open(&BASE64.decode(iv.as_bytes()).ok()?, &BASE64.decode(data.as_bytes()).ok()?)?;
-        std::str::from_utf8(opened.expose()).ok().map(|text| Secret::new(text.to_owned()))
+    fn decrypt_text(&self, encrypted: &str) -> Option<Secret<String>> {
+        let (iv, data) = encrypted.split_once(':')?;
+        let plaintext = self.decrypt(&BASE64.decode(iv.as_bytes()).ok()?, &BASE64.decode(data.as_bytes()).ok()?)?;
+        std::str::from_utf8(plaintext.expose()).ok().map(|text| Secret::new(text.to_owned()))
     }
 
     /// Decrypts bytes. The key is what the secret is the base64 of. A secret that is not base64 is itself the key; one
     /// of 32 characters that happens to be base64 has 24 bytes, and the Go service uses AES-192 then.
-    fn open(&self, iv: &[u8], data: &[u8]) -> Option<Secret<Vec<u8>>> {
+    fn decrypt(&self, iv: &[u8], data: &[u8]) -> Option<Secret<Vec<u8>>> {
         let secret = self.secret.expose().as_bytes();
         let key = Secret::new(BASE64.decode(secret).unwrap_or_else(|_| secret.to_vec()));
-        let mut opened = data.to_vec();
+        let mut plaintext = data.to_vec();
         if let Ok(mut cipher) = Ctr128BE::<Aes256>::new_from_slices(key.expose(), iv) {
-            cipher.apply_keystream(&mut opened);
+            cipher.apply_keystream(&mut plaintext);
         } else {
-            Ctr128BE::<Aes192>::new_from_slices(key.expose(), iv).ok()?.apply_keystream(&mut opened);
+            Ctr128BE::<Aes192>::new_from_slices(key.expose(), iv).ok()?.apply_keystream(&mut plaintext);
         }
-        Some(Secret::new(opened))
+        Some(Secret::new(plaintext))
     }
 }
 
@@ -265,20 +263,20 @@ mod tests {
         oiRdzkgqP52ALZ4SzuS8/bOiQYdNrTteTHHsnaGsxSlpvFwfgLcRz2CTbNQIXam68J/m8KhEkwUkBsBV6FuiBaJukIBGNgsa\
         ";
 
-    fn read(secret: &str, rp_id: Option<&str>, item: &Value) -> (Result<Record, CommandError>, Vec<String>) {
+    fn read(secret: &str, rp_id: Option<&str>, item: &Value) -> (Result<Record>, Vec<String>) {
         let (key, secret) = (KEY.parse().expect("a key"), Secret::new(secret.to_owned()));
-        let mut left_out = Vec::new();
-        let record = ServerlessMfa::new(&key, &secret, rp_id).read(item, &mut left_out);
-        (record, left_out)
+        let mut errors = Vec::new();
+        let record = ServerlessMfa::new(&key, &secret, rp_id).read(item, &mut errors);
+        (record, errors)
     }
 
-    fn totp(sealed: &str) -> Value {
-        json!({ "uuid": { "S": UUID }, "apiKey": { "S": KEY }, "encryptedTotpKey": { "S": sealed } })
+    fn totp(encrypted: &str) -> Value {
+        json!({ "uuid": { "S": UUID }, "apiKey": { "S": KEY }, "encryptedTotpKey": { "S": encrypted } })
     }
 
     #[test]
     fn fields_are_decrypted_with_every_kind_of_secret() {
-        for (secret, sealed) in [
+        for (secret, encrypted) in [
             (SECRET, SEALED),
             (
                 "1ED18444-7238-410B-A536-D6C15A3C",
@@ -289,8 +287,8 @@ mod tests {
                 "/////////////////////g==:7OoVnin2K1vNZwJfQgcSdw91nwW8jlYMDWhFaa+yV7Y=",
             ),
         ] {
-            let (record, left_out) = read(secret, None, &totp(sealed));
-            let Ok(Record::User(PortableUser::Totp(totp))) = record else { panic!("{secret}: {left_out:?}") };
+            let (record, errors) = read(secret, None, &totp(encrypted));
+            let Ok(Record::User(PortableUser::Totp(totp))) = record else { panic!("{secret}: {errors:?}") };
             assert_eq!((totp.secret.expose().as_str(), totp.uuid.to_string().as_str()), (PLAIN, UUID));
         }
     }
@@ -299,7 +297,7 @@ mod tests {
     fn record_that_cannot_be_read_is_named_with_its_reason() {
         let mut other = totp(SEALED);
         other["apiKey"]["S"] = "f".repeat(40).into();
-        assert!(matches!(read(SECRET, None, &other), (Ok(Record::OfOtherKey), left_out) if left_out.is_empty()));
+        assert!(matches!(read(SECRET, None, &other), (Ok(Record::OfOtherKey), errors) if errors.is_empty()));
         let mut nameless = totp(SEALED);
         nameless["uuid"]["S"] = "byron".into();
         let keys =
@@ -310,7 +308,7 @@ mod tests {
         for field in ["encryptedAppId", "encryptedKeyHandle", "encryptedPublicKey"] {
             u2f[field] = json!({ "S": SEALED });
         }
-        for (item, why) in [
+        for (item, reason) in [
             (json!({ "id": { "N": "1" } }), "it is not a record of serverless-mfa-api"),
             (nameless, "the user's id is not a UUID"),
             (totp("AAAA:AAAA"), "TOTP: it cannot be decrypted"),
@@ -322,9 +320,9 @@ mod tests {
             ),
             (u2f, "U2F key: an appId is a URL"),
         ] {
-            let (record, left_out) = read(SECRET, Some("shop.example"), &item);
+            let (record, errors) = read(SECRET, Some("shop.example"), &item);
             assert!(matches!(record, Ok(Record::WithoutFactor)), "{item}");
-            assert!(left_out.len() == 1 && left_out[0].starts_with(why), "{left_out:?}");
+            assert!(errors.len() == 1 && errors[0].starts_with(reason), "{errors:?}");
         }
         assert!(read(SECRET, None, &keys).0.is_err_and(|error| error.to_string().contains("--rp-id")));
         assert!(matches!(read(SECRET, Some("bank.example"), &keys).0, Ok(Record::User(_))));

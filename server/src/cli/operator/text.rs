@@ -2,37 +2,30 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use postern_app::admin::{AccountLine, AccountView, FactorView, Reason, ShownAddress, Why};
+use postern_app::admin::{
+    AccountLine, AccountView, FactorView, Invited, IssuedRecoveryLink, Reason, ShownAddress, Why,
+};
 use postern_app::clients::ClientLine;
 use postern_app::maintenance::{OLDER_KEYS_LAST, Resealed};
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{GroupName, SendLimit};
+use serde::Serialize;
 
-use super::request::Reply;
-
-pub fn text(reply: &Reply) -> String {
-    match reply {
-        Reply::Accounts(accounts) => list(accounts),
-        Reply::Groups(groups) => self::groups(groups),
-        Reply::Account(account) => view(account),
-        Reply::Why(why) => reasons(why),
-        Reply::Invited(invited) => format!("{} is invited until {}.\n", address(&invited.address), invited.until),
-        Reply::RecoveryLink(link) => format!(
-            "{}\nThis link works once, until {}. Verify the owner's identity, and do not send it to their mailbox.\n",
-            link.url.expose(),
-            link.expires_at
-        ),
-        Reply::Clients(list) => clients(list),
-        Reply::Piece(_) | Reply::Imported(_) | Reply::Client(_) | Reply::Users(_) => String::new(),
-        Reply::BackedUp { values } => format!("{values} values are in the backup.\n"),
-        Reply::Resealed(done) => resealed(done, false),
-        Reply::KeysDropped(done) => resealed(done, true),
-        Reply::Done => "Done.\n".to_owned(),
-        Reply::NotDone(why) => format!("{}\n", plain(why)),
-    }
+pub fn json_line(value: &impl Serialize) -> String {
+    // Only maps with keys other than strings fail to encode.
+    serde_json::to_string(value).unwrap_or_default() + "\n"
 }
 
-fn resealed(done: &Resealed, are_dropped: bool) -> String {
+pub fn invitation(invited: &Invited) -> String {
+    format!("{} is invited until {}.\n", address(&invited.address), invited.until)
+}
+
+pub fn recovery_link(link: &IssuedRecoveryLink) -> String {
+    let warning = "Verify the owner's identity, and do not send it to their mailbox.";
+    format!("{}\nThis link works once, until {}. {warning}\n", link.url.expose(), link.expires_at)
+}
+
+pub fn rotation(done: &Resealed, are_dropped: bool) -> String {
     let Resealed { changed, newest, of_clients, contended: _, unreadable } = done;
     let days = OLDER_KEYS_LAST.as_secs() / 86_400;
     let lines = [
@@ -55,19 +48,19 @@ fn resealed(done: &Resealed, are_dropped: bool) -> String {
 }
 
 /// Replaces control and invisible characters, so that text from users cannot control the terminal.
-pub fn plain(text: &str) -> String {
+pub fn sanitize(text: &str) -> String {
     text.chars().map(|c| if c.is_control() || is_invisible(c) { '\u{fffd}' } else { c }).collect()
 }
 
 /// Returns an address. If it is not ASCII, adds the domain in A-labels, which reveals look-alike domains.
 fn address(ShownAddress { address, ascii_address }: &ShownAddress) -> String {
     match ascii_address.rsplit_once('@') {
-        Some((_, domain)) if !address.is_ascii() => plain(&format!("{address} ({domain})")),
-        _ => plain(address),
+        Some((_, domain)) if !address.is_ascii() => sanitize(&format!("{address} ({domain})")),
+        _ => sanitize(address),
     }
 }
 
-fn list(accounts: &[AccountLine]) -> String {
+pub fn accounts(accounts: &[AccountLine]) -> String {
     let row = |account: &AccountLine| {
         [
             address(&account.address),
@@ -78,17 +71,16 @@ fn list(accounts: &[AccountLine]) -> String {
             account.app_passwords.to_string(),
         ]
     };
-    let heading = ["ADDRESS", "CREATED", "LAST USED", "FACTORS", "SESSIONS", "APP PASSWORDS"].map(str::to_owned);
-    table(&std::iter::once(heading).chain(accounts.iter().map(row)).collect::<Vec<_>>())
+    table(["ADDRESS", "CREATED", "LAST USED", "FACTORS", "SESSIONS", "APP PASSWORDS"], accounts.iter().map(row))
 }
 
-fn groups(groups: &BTreeMap<GroupName, BTreeSet<String>>) -> String {
+pub fn groups(groups: &BTreeMap<GroupName, BTreeSet<String>>) -> String {
     let members = groups.iter().flat_map(|(group, accounts)| accounts.iter().map(move |account| (group, account)));
-    let rows = members.map(|(group, account)| [group.to_string(), plain(account)]);
-    table(&std::iter::once(["GROUP", "ACCOUNT"].map(str::to_owned)).chain(rows).collect::<Vec<_>>())
+    let rows = members.map(|(group, account)| [group.to_string(), sanitize(account)]);
+    table(["GROUP", "ACCOUNT"], rows)
 }
 
-fn clients(clients: &[ClientLine]) -> String {
+pub fn clients(clients: &[ClientLine]) -> String {
     let row = |client: &ClientLine| {
         [
             client.key.clone(),
@@ -101,12 +93,12 @@ fn clients(clients: &[ClientLine]) -> String {
             client.failures.to_string(),
         ]
     };
-    let heading = ["KEY", "ADDRESS", "STATE", "ACTIVATED", "LAST USED", "TOTP", "KEYS", "REFUSED"].map(str::to_owned);
-    table(&std::iter::once(heading).chain(clients.iter().map(row)).collect::<Vec<_>>())
+    table(["KEY", "ADDRESS", "STATE", "ACTIVATED", "LAST USED", "TOTP", "KEYS", "REFUSED"], clients.iter().map(row))
 }
 
 /// Formats rows as columns with equal widths.
-fn table<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
+fn table<const COLUMNS: usize>(heading: [&str; COLUMNS], rows: impl Iterator<Item = [String; COLUMNS]>) -> String {
+    let rows: Vec<_> = std::iter::once(heading.map(str::to_owned)).chain(rows).collect();
     let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0);
     let widths: [usize; COLUMNS] = std::array::from_fn(width);
     let line = |row: &[String; COLUMNS]| {
@@ -116,7 +108,7 @@ fn table<const COLUMNS: usize>(rows: &[[String; COLUMNS]]) -> String {
     rows.iter().map(line).collect()
 }
 
-fn view(account: &AccountView) -> String {
+pub fn account(account: &AccountView) -> String {
     let mut lines = vec![
         address(&account.address),
         format!("  created    {}", account.created_at),
@@ -126,14 +118,20 @@ fn view(account: &AccountView) -> String {
     lines.extend(or_none(account.factors.iter().map(factor).collect()));
     lines.push("Sessions".to_owned());
     let sessions = account.sessions.iter().map(|session| {
-        let (browser, network) = (plain(&session.browser), plain(&session.network));
+        let (browser, network) = (sanitize(&session.browser), sanitize(&session.network));
         format!("  {browser}, {network}, begun {}, last seen {}", session.begun_at, session.last_seen_at)
     });
     lines.extend(or_none(sessions.collect()));
     lines.push(format!("App passwords: {}", account.app_passwords));
     lines.push("Activity".to_owned());
     let activity = account.activity.iter().map(|event| {
-        format!("  {}  {}, {}, from {}", event.at, spaced(&event.what), event.factor, plain(&event.network))
+        format!(
+            "  {}  {}, {}, from {}",
+            event.at,
+            split_camel_case(&event.what),
+            event.factor,
+            sanitize(&event.network)
+        )
     });
     lines.extend(or_none(activity.collect()));
     lines.join("\n") + "\n"
@@ -153,11 +151,11 @@ fn factor(factor: &FactorView) -> String {
         factor.suspended.then(|| "suspended".to_owned()),
     ];
     let details = details.into_iter().flatten().collect::<Vec<_>>().join(", ");
-    format!("  {}: {}{left}, added {}, {used}\n    {details}", factor.kind, plain(&factor.name), factor.added_at)
+    format!("  {}: {}{left}, added {}, {used}\n    {details}", factor.kind, sanitize(&factor.name), factor.added_at)
 }
 
 /// Converts the name of an event to words: `SessionsEnded` to `sessions ended`.
-fn spaced(what: &str) -> String {
+fn split_camel_case(what: &str) -> String {
     let mut words = String::new();
     for c in what.chars() {
         if c.is_uppercase() && !words.is_empty() {
@@ -168,11 +166,11 @@ fn spaced(what: &str) -> String {
     words
 }
 
-fn reasons(why: &Why) -> String {
+pub fn diagnosis(why: &Why) -> String {
     let address = address(&why.address);
     if why.reasons.is_empty() {
         return format!(
-            "{address}: nothing is in the way. If no code arrives, look at /readyz and at the mail server.\n"
+            "{address}: nothing prevents sign-in. If no code arrives, check /readyz and the mail server.\n"
         );
     }
     let lines = why.reasons.iter().map(|reason| format!("{address}: {}", reason_text(reason)));
@@ -181,15 +179,17 @@ fn reasons(why: &Why) -> String {
 
 fn reason_text(reason: &Reason) -> String {
     match reason {
-        Reason::NoAccount => "no account has this address. Signing in with it makes one.".to_owned(),
+        Reason::NoAccount => "no account has this address. Signing in with it creates one.".to_owned(),
         Reason::SignUpClosed => {
-            "no account has this address, and the portal makes none for it. Invite it to let it in.".to_owned()
+            "no account has this address, and sign-up is closed for it. Invite it to allow sign-up.".to_owned()
         }
         Reason::Invited { until } => {
-            format!("no account has this address yet. It is invited until {until}; signing in makes the account.")
+            format!("no account has this address yet. It is invited until {until}; signing in creates the account.")
         }
         Reason::FactorWaits { factor, until } => {
-            format!("{factor}: too many wrong answers; the next try may come at {until}. Unblocking ends the wait.")
+            format!(
+                "{factor}: too many wrong answers; the next attempt is allowed at {until}. Unblocking ends the wait."
+            )
         }
         Reason::FactorBlocked { factor } => format!(
             "{factor}: locked after 50 wrong answers, until another factor or a recovery code is passed. Unblocking unlocks it."
@@ -213,12 +213,12 @@ fn reason_text(reason: &Reason) -> String {
                 SendLimit::Site => "too many codes were sent for the site of that network (its IPv6 /48)",
                 SendLimit::AddressAndNetwork => "too many codes were sent to this address for that network",
                 SendLimit::AddressAndDevice => "too many codes were sent to this address for one browser",
-                SendLimit::Portal => "the portal's own ceiling for letters is reached (limits.emails_per_hour)",
+                SendLimit::Portal => "the portal's email limit is reached (limits.emails_per_hour)",
             };
-            format!("{limit} within the hour; the next may go out at {until}.")
+            format!("{limit} within the hour; the next can be sent at {until}.")
         }
         Reason::LongerCodes => {
-            "after many wrong guesses its email codes have 8 digits. That keeps nobody out; unblocking ends it."
+            "after many wrong guesses its email codes have 8 digits. Sign-in still works; unblocking resets this."
                 .to_owned()
         }
         Reason::SecondFactorNeeded => {
@@ -254,7 +254,7 @@ mod tests {
     fn a_list_is_a_table() {
         let accounts = vec![line("ada@example.org", &["totp", "recovery"]), line("bob@example.org", &[])];
         assert_eq!(
-            text(&Reply::Accounts(accounts)),
+            super::accounts(&accounts),
             "ADDRESS          CREATED               LAST USED             FACTORS         SESSIONS  APP PASSWORDS\n\
              ada@example.org  2027-01-15T08:00:00Z  2027-01-16T08:00:00Z  totp, recovery  2         1\n\
              bob@example.org  2027-01-15T08:00:00Z  2027-01-16T08:00:00Z  none            2         1\n"
@@ -275,7 +275,7 @@ mod tests {
             failures: 3,
         };
         assert_eq!(
-            text(&Reply::Clients(vec![client])),
+            clients(&[client]),
             "KEY                                       ADDRESS          STATE    ACTIVATED  LAST USED  TOTP  KEYS  REFUSED\n\
              abababababababababababababababababababab  ada@example.org  waiting  never      never      0     12    3\n"
         );
@@ -309,7 +309,7 @@ mod tests {
             app_passwords: 0,
             activity: Vec::new(),
         };
-        let shown = text(&Reply::Account(account));
+        let shown = super::account(&account);
         assert!(!shown.contains('\u{1b}') && shown.contains("[2Jphone"), "{shown:?}");
         assert!(shown.contains("  totp: ") && shown.contains("never used"), "{shown}");
     }
@@ -319,7 +319,7 @@ mod tests {
         let until = || "2027-01-15T08:00:00Z".to_owned();
         let factor = || "totp".to_owned();
         for (reason, part) in [
-            (Reason::NoAccount, "makes one"),
+            (Reason::NoAccount, "creates one"),
             (Reason::SignUpClosed, "Invite it"),
             (Reason::Invited { until: until() }, "2027-01-15"),
             (Reason::FactorWaits { factor: factor(), until: until() }, "totp: too many wrong answers"),
@@ -331,16 +331,16 @@ mod tests {
             (Reason::NoRecoveryCodeLeft, "all its recovery codes"),
         ] {
             let why = Why { address: shown("ada@example.org"), reasons: vec![reason] };
-            let shown = text(&Reply::Why(why));
+            let shown = diagnosis(&why);
             assert!(shown.starts_with("ada@example.org: ") && shown.contains(part), "{shown}");
         }
         let nothing = Why { address: shown("ada@example.org"), reasons: Vec::new() };
-        assert!(text(&Reply::Why(nothing)).contains("nothing is in the way"));
+        assert!(diagnosis(&nothing).contains("nothing prevents sign-in"));
     }
 
     #[test]
     fn events_read_as_words() {
-        assert_eq!(spaced("SessionsEnded"), "sessions ended");
-        assert_eq!(spaced("Passed"), "passed");
+        assert_eq!(split_camel_case("SessionsEnded"), "sessions ended");
+        assert_eq!(split_camel_case("Passed"), "passed");
     }
 }

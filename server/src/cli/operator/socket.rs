@@ -17,29 +17,26 @@ use tokio::sync::mpsc;
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
-use super::act::act;
-use super::request::{Reply, Request};
-use crate::process;
-
-/// The line behind the last reply. Without it, the command was interrupted.
-pub const END: &str = "end\n";
+use super::execute::execute;
+use super::protocol::{Failure, Reply};
+use super::text::json_line;
+use crate::config::Config;
+use crate::{process, store};
 
 /// The maximum length of a request, in bytes. The longest ones are batches of an import.
-const LONGEST: u64 = 1 << 20;
+const MAX_REQUEST_BYTES: u64 = 1 << 20;
 
 /// The time limit for receiving a request, and the one for sending the reply.
-const PATIENCE: Duration = Duration::from_secs(2);
+const IO_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// How long commands in progress may delay the end of the process.
-const GRACE: Duration = Duration::from_secs(10);
+const SHUTDOWN_GRACE: Duration = Duration::from_secs(10);
 
-/// The maximum number of commands that run in parallel.
-const MOST: usize = 8;
+const MAX_CONCURRENT_COMMANDS: usize = 8;
 
 /// The pause after `accept` failed, for example because no file descriptors are left.
-const PAUSE: Duration = Duration::from_millis(100);
+const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
 
-/// Returns the path of the socket.
 pub fn socket_path(folder: &Path) -> PathBuf {
     folder.join("operator.sock")
 }
@@ -48,15 +45,32 @@ pub fn socket_path(folder: &Path) -> PathBuf {
 pub fn check_folder(folder: &Path) -> io::Result<()> {
     let found = fs::metadata(folder)?;
     if found.permissions().mode() & 0o002 != 0 {
-        let why = format!("{} can be written by everybody", folder.display());
-        return Err(io::Error::new(io::ErrorKind::PermissionDenied, why));
+        let message = format!("{} can be written by everybody", folder.display());
+        return Err(io::Error::new(io::ErrorKind::PermissionDenied, message));
     }
     Ok(())
 }
 
+/// Creates the socket at once if the store is embedded, and returns a future that serves it until `stop`.
+pub(crate) fn listen<F: Future<Output = ()>>(
+    config: &Config,
+    services: Arc<Services>,
+    stop: F,
+) -> impl Future<Output = ()> + use<F> {
+    let socket = (!store::is_shared(config)).then(|| OperatorSocket::open(&config.data_dir));
+    if let Some(Err(error)) = &socket {
+        tracing::warn!(%error, "the operator socket cannot be created: commands cannot reach this process");
+    }
+    async move {
+        if let Some(Ok(socket)) = socket {
+            socket.serve(services, stop).await;
+        }
+    }
+}
+
 /// The listening socket. Dropping it removes its file.
 #[derive(Debug)]
-pub struct OperatorSocket {
+struct OperatorSocket {
     listener: UnixListener,
     path: PathBuf,
 }
@@ -64,7 +78,7 @@ pub struct OperatorSocket {
 impl OperatorSocket {
     /// Creates the socket, and replaces one that an earlier process left behind. The caller must have exclusive use of
     /// the data folder, which the embedded store ensures.
-    pub fn open(folder: &Path) -> io::Result<Self> {
+    fn open(folder: &Path) -> io::Result<Self> {
         check_folder(folder)?;
         let path = socket_path(folder);
         // Created in a private folder first, since other users could connect before the permissions are set.
@@ -73,26 +87,26 @@ impl OperatorSocket {
             fs::remove_dir_all(&private_folder)?;
         }
         DirBuilder::new().mode(0o700).create(&private_folder)?;
-        let made = listen(&private_folder.join("sock"), &path);
+        let bound = bind_and_move(&private_folder.join("sock"), &path);
         let cleared = fs::remove_dir_all(&private_folder);
-        let listener = made?;
+        let listener = bound?;
         cleared?;
         Ok(Self { listener, path })
     }
 
     /// Serves until `stop`, then lets commands in progress finish.
-    pub async fn serve(self, portal: Arc<Services>, stop: impl Future<Output = ()>) {
+    async fn serve(self, services: Arc<Services>, stop: impl Future<Output = ()>) {
         let mut stop = pin!(stop);
-        let mut in_hand = JoinSet::new();
+        let mut commands = JoinSet::new();
         loop {
             tokio::select! {
                 () = &mut stop => break,
-                Some(_) = in_hand.join_next() => {}
-                accepted = self.listener.accept(), if in_hand.len() < MOST => match accepted {
-                    Ok((stream, _)) => drop(in_hand.spawn(answer(stream, Arc::clone(&portal)))),
+                Some(_) = commands.join_next() => {}
+                accepted = self.listener.accept(), if commands.len() < MAX_CONCURRENT_COMMANDS => match accepted {
+                    Ok((stream, _)) => drop(commands.spawn(handle_connection(stream, Arc::clone(&services)))),
                     Err(error) => {
                         tracing::warn!(%error, "operator socket: connection rejected");
-                        tokio::time::sleep(PAUSE).await;
+                        tokio::time::sleep(ACCEPT_BACKOFF).await;
                     }
                 },
             }
@@ -100,8 +114,8 @@ impl OperatorSocket {
         // Removes the socket first, so that new commands do not connect to a portal that is stopping.
         drop(self);
         // Ends commands that take longer, such as a rotation of the master keys. They can be repeated.
-        let ending = async { while in_hand.join_next().await.is_some() {} };
-        if timeout(GRACE, ending).await.is_err() {
+        let draining = async { while commands.join_next().await.is_some() {} };
+        if timeout(SHUTDOWN_GRACE, draining).await.is_err() {
             tracing::warn!("stopping while an operator's command runs");
         }
     }
@@ -114,45 +128,35 @@ impl Drop for OperatorSocket {
     }
 }
 
-fn listen(draft: &Path, path: &Path) -> io::Result<UnixListener> {
-    let listener = UnixListener::bind(draft)?;
-    fs::set_permissions(draft, Permissions::from_mode(0o600))?;
-    fs::rename(draft, path)?;
+fn bind_and_move(temporary: &Path, path: &Path) -> io::Result<UnixListener> {
+    let listener = UnixListener::bind(temporary)?;
+    fs::set_permissions(temporary, Permissions::from_mode(0o600))?;
+    fs::rename(temporary, path)?;
     Ok(listener)
 }
 
-async fn answer(stream: UnixStream, portal: Arc<Services>) {
+async fn handle_connection(stream: UnixStream, services: Arc<Services>) {
     let user = stream.peer_cred().map_or_else(|_| "unknown".to_owned(), |peer| process::user_name(peer.uid()));
     let mut stream = BufReader::new(stream);
     let mut line = String::new();
-    let read = timeout(PATIENCE, (&mut stream).take(LONGEST).read_line(&mut line)).await;
+    let read = timeout(IO_TIMEOUT, (&mut stream).take(MAX_REQUEST_BYTES).read_line(&mut line)).await;
     // The client has disconnected or sent no request in time.
-    let Ok(Ok(_)) = read else { return };
-    let line = Secret::new(line);
-    let (sender, replies) = mpsc::channel(1);
-    let sending = send(stream.get_mut(), replies);
-    match serde_json::from_str::<Request>(line.expose()) {
-        Ok(request) => _ = tokio::join!(act(&portal, &request, &user, sender), sending),
-        Err(error) => {
-            let reply = Reply::NotDone(format!("not a request of this version: {error}"));
-            // The sender is dropped with the block, which ends `sending`.
-            let refusing = async move { sender.send(reply).await };
-            let _ = tokio::join!(refusing, sending);
+    let (Ok(Ok(1..)), line) = (read, Secret::new(line)) else { return };
+    let (sender, mut replies) = mpsc::channel(1);
+    let executing = async move {
+        match serde_json::from_str(line.expose()) {
+            Ok(request) => Box::pin(execute(&services, request, &user, sender)).await,
+            Err(error) => _ = sender.send(Reply::Failed(Failure(format!("invalid request: {error}")))).await,
         }
-    }
-    let _ = timeout(PATIENCE, stream.get_mut().write_all(END.as_bytes())).await;
-}
-
-/// Sends each reply as one line, until there are no more.
-async fn send(stream: &mut UnixStream, mut replies: mpsc::Receiver<Reply>) {
-    while let Some(reply) = replies.recv().await {
-        let mut bytes = serde_json::to_vec(&reply).unwrap_or_default();
-        bytes.push(b'\n');
-        if !matches!(timeout(PATIENCE, stream.write_all(&bytes)).await, Ok(Ok(()))) {
-            tracing::warn!("an operator's command disconnected before it received its reply");
-            return;
+    };
+    let sending = async move {
+        while let Some(reply) = replies.recv().await {
+            if !matches!(timeout(IO_TIMEOUT, stream.write_all(json_line(&reply).as_bytes())).await, Ok(Ok(()))) {
+                return tracing::warn!("operator command disconnected before it received its reply");
+            }
         }
-    }
+    };
+    tokio::join!(executing, sending);
 }
 
 #[cfg(test)]
@@ -165,7 +169,7 @@ mod tests {
         fs::create_dir(folder.path().join("operator.new")).expect("a folder");
         fs::write(folder.path().join("operator.new/sock"), "").expect("a file");
         drop(std::os::unix::net::UnixListener::bind(socket_path(folder.path())).expect("a socket nobody listens at"));
-        let socket = OperatorSocket::open(folder.path()).expect("a door");
+        let socket = OperatorSocket::open(folder.path()).expect("a socket");
         UnixStream::connect(socket_path(folder.path())).await.expect("somebody listens");
         assert_eq!(fs::read_dir(folder.path()).expect("a folder").count(), 1);
         drop(socket);

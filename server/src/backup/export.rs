@@ -1,0 +1,81 @@
+//! Produces the bytes of a backup from a running portal.
+
+use std::collections::BTreeMap;
+
+use futures::stream::{BoxStream, StreamExt as _, TryStreamExt as _};
+use postern_app::Services;
+use postern_app::maintenance::{BackupSealer, Restorer};
+use postern_app::vault::Vaults;
+use postern_core::engine::Answer;
+use postern_core::port::{Clock as _, StoredValue};
+
+use super::files::BackupFile;
+use super::format::{Encoder, Header};
+use crate::platform::SystemClock;
+
+/// A backup in progress.
+pub(crate) struct Export {
+    pages: BoxStream<'static, Answer<Vec<StoredValue>>>,
+    /// Set if the scan is no snapshot, so that each vault has to be read together with its pages.
+    vaults: Option<Vaults>,
+    sealer: BackupSealer,
+    header: Option<Vec<u8>>,
+    encoder: Option<Encoder>,
+    pub contents: Contents,
+}
+
+/// What a backup contains.
+pub(crate) struct Contents {
+    pub values: usize,
+    /// The number of values that are sealed with each master key, by its id.
+    pub by_master_key: BTreeMap<String, u64>,
+}
+
+impl Export {
+    pub async fn begin(services: &Services, is_move: bool) -> Answer<Self> {
+        let (now, sealer) = (SystemClock.now(), services.maintenance.backup_sealer());
+        let (position, pages) = services.maintenance.backup().await?;
+        let (encoder, header) = Encoder::begin(&Header {
+            version: env!("CARGO_PKG_VERSION").to_owned(),
+            store_version: Restorer::STORE_VERSION,
+            created: now.rfc3339(),
+            created_at: now,
+            identity: services.maintenance.store_identity().to_owned(),
+            position,
+            is_move,
+        });
+        let vaults = position.is_none().then(|| Vaults::new(services.backend.clone()));
+        let by_master_key = sealer.master_keys().into_iter().map(|id| (id, 0)).collect();
+        let contents = Contents { values: 0, by_master_key };
+        Ok(Self { pages: pages.boxed(), vaults, sealer, header: Some(header), encoder: Some(encoder), contents })
+    }
+
+    /// Returns the next bytes of the file, or `None` once it is complete.
+    pub async fn next_chunk(&mut self) -> Answer<Option<Vec<u8>>> {
+        if self.header.is_some() {
+            return Ok(self.header.take());
+        }
+        let Some(encoder) = &mut self.encoder else { return Ok(None) };
+        let Some(mut page) = self.pages.try_next().await? else {
+            return Ok(self.encoder.take().map(|encoder| encoder.end(|hash| self.sealer.seal(hash))));
+        };
+        if let Some(vaults) = &self.vaults {
+            page = vaults.with_pages(page).await?;
+        }
+        self.contents.values += page.len();
+        let key_ids = self.sealer.master_keys();
+        for index in page.iter().filter_map(|value| self.sealer.master_key_of(value)) {
+            *self.contents.by_master_key.entry(key_ids[index].clone()).or_default() += 1;
+        }
+        Ok(Some(encoder.values(&page)))
+    }
+}
+
+/// Writes a backup to a file, which the caller then finishes.
+pub(crate) async fn write_file(services: &Services, file: &mut BackupFile, is_move: bool) -> std::io::Result<Contents> {
+    let mut export = Export::begin(services, is_move).await.map_err(std::io::Error::other)?;
+    while let Some(chunk) = export.next_chunk().await.map_err(std::io::Error::other)? {
+        file.append(&chunk)?;
+    }
+    Ok(export.contents)
+}

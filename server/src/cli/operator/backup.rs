@@ -1,0 +1,63 @@
+//! `postern backup`.
+
+use std::path::Path;
+
+use anyhow::{Result, ensure};
+use data_encoding::BASE64;
+use nix::unistd::Uid;
+use postern_core::port::Clock as _;
+
+use super::client::{self, Connection};
+use super::protocol::{Reply, Request};
+use crate::backup::{BackupFile, write_file};
+use crate::config::Config;
+use crate::platform::SystemClock;
+use crate::{app, process, store};
+
+/// Saves a backup to a new file. After a move, no portal opens the store again.
+///
+/// # Errors
+///
+/// Fails if the store cannot be read, the file exists or cannot be written, or a portal runs during a move.
+pub async fn backup(config: &Config, target: &Path, is_move: bool) -> Result<()> {
+    let mut file = BackupFile::create(target, SystemClock.now())?;
+    let values = if is_move {
+        write_and_mark_moved(config, &mut file).await?
+    } else {
+        let append = |reply| match reply {
+            Reply::Chunk(chunk) => Ok(file.append(&BASE64.decode(chunk.as_bytes())?)?),
+            _ => Ok(()),
+        };
+        serde_json::from_value(client::send(config, Request::Backup, append).await?.json)?
+    };
+    // Otherwise the portal could not copy it from its own folder to its bucket.
+    if let Some(backup) = config.backup.as_ref().filter(|_| Uid::effective().is_root()) {
+        file.chown_if_in(&backup.folder)?;
+    }
+    println!("{}: {values} values", file.finish()?.display());
+    Ok(())
+}
+
+/// Returns the number of values. The file gets its name only afterwards, so it never exists beside a store that can
+/// still change.
+async fn write_and_mark_moved(config: &Config, file: &mut BackupFile) -> Result<usize> {
+    check_stopped(config).await?;
+    let services = app::portal(config).await?;
+    let contents = write_file(&services, file, true).await?;
+    // An instance may have started on Redis meanwhile.
+    check_stopped(config).await?;
+    services.maintenance.mark_moved().await?;
+    let user = process::own_user();
+    tracing::info!(target: "postern::operator", command = "backup --move", user, result = "done", "command");
+    println!("The store here is marked as moved, and no portal opens it any more.");
+    Ok(contents.values)
+}
+
+/// Checks that the store exists and that no portal runs on it.
+async fn check_stopped(config: &Config) -> Result<()> {
+    if store::is_shared(config) {
+        return Ok(store::check_no_instances(&*store::open(config).await?.store()).await?);
+    }
+    ensure!(Connection::open(&config.data_dir).await?.is_none(), "stop the portal before you move it");
+    client::check_store_exists(config)
+}

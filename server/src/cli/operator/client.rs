@@ -1,0 +1,93 @@
+//! Sends a request to the running portal, or runs it in this process.
+
+use std::io::ErrorKind::{ConnectionRefused, NotADirectory, NotFound};
+use std::path::Path;
+use std::pin::pin;
+use std::time::Duration;
+
+use anyhow::{Result, bail, ensure};
+use futures::stream::{self, Stream, StreamExt as _};
+use postern_core::model::Secret;
+use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
+use tokio::net::UnixStream;
+use tokio::sync::mpsc;
+use tokio::time::timeout;
+
+use super::execute::execute;
+use super::protocol::{Failure, Output, Reply, Request};
+use super::socket::{check_folder, socket_path};
+use super::text::json_line;
+use crate::config::Config;
+use crate::{app, process, store};
+
+/// The timeout of each reply. Some need a scan of the whole store.
+const REPLY_TIMEOUT: Duration = Duration::from_mins(2);
+
+/// Runs a request. `on_reply` gets all replies but the last.
+pub(super) async fn send(
+    config: &Config,
+    request: Request,
+    on_reply: impl FnMut(Reply) -> Result<()>,
+) -> Result<Output> {
+    if !store::is_shared(config) {
+        if let Some(connection) = Connection::open(&config.data_dir).await? {
+            return connection.send(&request, on_reply).await;
+        }
+        check_store_exists(config)?;
+        if request.sends_email() {
+            eprintln!("postern: the portal is not running here; emails are sent when it is");
+        }
+    }
+    let (services, user) = (app::portal(config).await?, process::own_user());
+    let (sender, mut replies) = mpsc::channel(1);
+    let replies = stream::poll_fn(move |context| replies.poll_recv(context));
+    tokio::join!(Box::pin(execute(&services, request, &user, sender)), receive(replies, on_reply)).1
+}
+
+/// Opening a missing store would create an empty one.
+pub(super) fn check_store_exists(config: &Config) -> Result<()> {
+    ensure!(store::is_there(config), "there is no store in {}; is data_dir right?", config.data_dir.display());
+    Ok(())
+}
+
+async fn receive(replies: impl Stream<Item = Reply>, mut on_reply: impl FnMut(Reply) -> Result<()>) -> Result<Output> {
+    let mut replies = pin!(replies);
+    while let Some(reply) = replies.next().await {
+        match reply {
+            Reply::Done(output) => return Ok(output),
+            Reply::Failed(failure) => bail!(failure),
+            reply => on_reply(reply)?,
+        }
+    }
+    bail!(Failure("the portal stopped before the command was done".to_owned()))
+}
+
+/// A connection to the operator socket, for one request.
+pub(crate) struct Connection(UnixStream);
+
+impl Connection {
+    /// Connects to the portal that uses this data folder. Returns `None` if none is running.
+    pub async fn open(folder: &Path) -> Result<Option<Self>> {
+        let stream = match UnixStream::connect(socket_path(folder)).await {
+            Ok(stream) => stream,
+            Err(error) if matches!(error.kind(), NotFound | NotADirectory | ConnectionRefused) => return Ok(None),
+            Err(error) => bail!("data_dir {}: {error}; run the command as the portal's user or root", folder.display()),
+        };
+        check_folder(folder)?;
+        Ok(Some(Self(stream)))
+    }
+
+    pub async fn send(mut self, request: &Request, on_reply: impl FnMut(Reply) -> Result<()>) -> Result<Output> {
+        // An import contains secrets.
+        self.0.write_all(Secret::new(json_line(request)).expose().as_bytes()).await?;
+        let replies = stream::unfold(BufReader::new(self.0).lines(), |mut lines| async move {
+            let reply = match timeout(REPLY_TIMEOUT, lines.next_line()).await {
+                Ok(Ok(line)) => serde_json::from_str(&line?).map_err(|_| "unexpected reply from the portal".to_owned()),
+                Ok(Err(error)) => Err(format!("lost the connection to the portal: {error}")),
+                Err(_) => Err("the portal did not reply in time".to_owned()),
+            };
+            Some((reply.unwrap_or_else(|message| Reply::Failed(Failure(message))), lines))
+        });
+        receive(replies, on_reply).await
+    }
+}

@@ -1,0 +1,257 @@
+//! Commands for operators: `accounts`, `clients`, `backup` and `rotate-keys`.
+//!
+//! Only one process can open the embedded store, so `client` sends a request through the `socket` of the running portal.
+//! If there is none, it opens the store itself. A new command is a variant in `protocol` and an arm in `execute`.
+
+mod backup;
+mod client;
+mod execute;
+mod protocol;
+mod serverless_mfa;
+mod socket;
+mod text;
+mod transfer;
+
+use std::io::{self, BufRead, IsTerminal as _};
+
+use anyhow::{Result, bail, ensure};
+use clap::{Args, Subcommand};
+use postern_app::admin::AccountLine;
+use postern_core::model::{ApiKey, MailAddress};
+use serde_json::json;
+
+pub use self::backup::backup;
+pub(super) use self::client::Connection;
+pub use self::protocol::Request;
+use self::protocol::{AccountsCommand, ClientsCommand, Confirmed, Failure, Output, Reply};
+pub(super) use self::socket::listen;
+use self::transfer::{ClientCredentials, ImportArgs};
+use crate::config::Config;
+
+pub type AccountsArgs = OperatorArgs<AccountsCommand>;
+pub type ClientsArgs = OperatorArgs<ClientsSubcommand>;
+
+#[derive(Debug, Args)]
+#[command(arg_required_else_help = false)]
+pub struct OperatorArgs<C: Subcommand> {
+    #[command(subcommand)]
+    pub command: C,
+    /// Prints JSON
+    #[arg(long, global = true)]
+    pub json: bool,
+}
+
+#[derive(Debug, Subcommand)]
+pub enum ClientsSubcommand {
+    #[command(flatten)]
+    Request(ClientsCommand),
+    /// Adds the users of serverless-mfa-api or of another portal, who keep their factors
+    Import(ImportArgs),
+    /// Prints all users of an API key with their secrets, one per line
+    Export(ClientCredentials),
+}
+
+/// Runs `postern clients …`.
+///
+/// # Errors
+///
+/// Fails as [`run`] does, or if an input file is unreadable or belongs to another API key.
+pub async fn clients(config: &Config, args: ClientsArgs) -> Result<()> {
+    match args.command {
+        ClientsSubcommand::Request(command) => run(config, Request::Clients(command), args.json).await,
+        ClientsSubcommand::Import(files) => transfer::import(config, files).await.map(|report| report.print(args.json)),
+        ClientsSubcommand::Export(credentials) => transfer::export(config, credentials).await,
+    }
+}
+
+/// Runs a request and prints its result.
+///
+/// # Errors
+///
+/// Fails if the operator does not confirm it, the store is unavailable, or the portal refuses it.
+pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()> {
+    confirm(&request, io::stdin().is_terminal().then(|| io::stdin().lock()))?;
+    let (is_list, mut accounts) = (matches!(request, Request::Accounts(AccountsCommand::List)), Vec::new());
+    let collect = |reply| {
+        if let Reply::Accounts(page) = reply {
+            accounts.extend(page);
+        }
+        Ok(())
+    };
+    match client::send(config, request, collect).await {
+        Ok(_) if is_list => account_list(accounts).print(as_json),
+        Err(error) if as_json && error.is::<Failure>() => {
+            println!("{}", json!({ "error": error.to_string() }));
+            bail!("the command failed");
+        }
+        output => output?.print(as_json),
+    }
+    Ok(())
+}
+
+fn account_list(mut accounts: Vec<AccountLine>) -> Output {
+    accounts.sort_by(|a, b| a.address.address.cmp(&b.address.address));
+    // A scan may return an account twice.
+    accounts.dedup();
+    Output::new(accounts.as_slice(), text::accounts)
+}
+
+/// Has the operator type the target of an irreversible command again, unless `--yes` was given.
+fn confirm(request: &Request, terminal: Option<impl BufRead>) -> Result<()> {
+    let prompt = |effect: &str, noun: &str, matches: &dyn Fn(&str) -> bool| {
+        let Some(mut terminal) = terminal else { bail!("this would {effect}: add --yes, or run it on a terminal") };
+        eprint!("This will {effect}. To confirm, type the {noun} again: ");
+        let mut input = String::new();
+        terminal.read_line(&mut input)?;
+        ensure!(matches(input.trim()), "that is not the {noun}; nothing was done");
+        Ok(())
+    };
+    let (effect, account) = match request {
+        Request::Accounts(AccountsCommand::ResetFactors(args)) if !args.yes => ("remove all second factors", args),
+        Request::Accounts(AccountsCommand::Delete(args)) if !args.yes => ("permanently delete the account", args),
+        Request::Clients(ClientsCommand::Delete(Confirmed { target, yes: false })) => {
+            let matches = |input: &str| input.parse::<ApiKey>().is_ok_and(|key| key == target.key);
+            return prompt("permanently delete the key, with all records of its users", "key", &matches);
+        }
+        _ => return Ok(()),
+    };
+    let expected = account.target.address.lookup_form();
+    prompt(effect, "address", &|input| input.parse::<MailAddress>().is_ok_and(|input| input.lookup_form() == expected))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cli::Command;
+
+    const ADA: &str = "ada@example.org";
+    const KEY: &str = "3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2";
+
+    /// Returns the request and `--json`. Parses a whole command line, to detect conflicts with the names of settings.
+    fn parse(line: &str) -> Result<(Request, bool), clap::Error> {
+        Ok(match crate::cli::parse(format!("postern {line} --address 127.0.0.1:0").split_whitespace())?.command {
+            Command::Accounts(args) => (Request::Accounts(args.command), args.json),
+            Command::Clients(OperatorArgs { command: ClientsSubcommand::Request(command), json }) => {
+                (Request::Clients(command), json)
+            }
+            other => panic!("{other:?}"),
+        })
+    }
+
+    fn is_confirmed(line: &str, input: Option<&str>) -> bool {
+        confirm(&parse(line).expect(line).0, input.map(str::as_bytes)).is_ok()
+    }
+
+    #[test]
+    fn commands_are_parsed_and_round_trip_as_json() {
+        for (name, args, expected) in [
+            ("accounts list", "", json!(null)),
+            ("accounts show", ADA, json!(ADA)),
+            ("accounts why", ADA, json!({ "account": ADA, "from": null })),
+            ("accounts why", "ada@example.org --from 192.0.2.7", json!({ "account": ADA, "from": "192.0.2.7" })),
+            ("accounts unblock", ADA, json!(ADA)),
+            ("accounts reset-factors", ADA, json!(ADA)),
+            ("accounts end-sessions", ADA, json!(ADA)),
+            ("accounts delete", ADA, json!(ADA)),
+            ("accounts invite", ADA, json!({ "account": ADA, "language": "en" })),
+            ("accounts invite", "ada@example.org --language de", json!({ "account": ADA, "language": "de" })),
+            ("accounts group add", "ada@example.org Staff", json!({ "account": ADA, "group": "staff" })),
+            ("accounts group remove", "ada@example.org staff", json!({ "account": ADA, "group": "staff" })),
+            ("accounts group list", "", json!(null)),
+            ("clients list", "", json!(null)),
+            ("clients disable", &KEY.to_uppercase(), json!(KEY)),
+            ("clients delete", KEY, json!(KEY)),
+        ] {
+            let line = text::json_line(&parse(&format!("{name} {args}")).expect(name).0);
+            let request: Request = serde_json::from_str(&line).expect(name);
+            assert_eq!((request.name().as_str(), line.lines().count()), (name, 1));
+            assert_eq!(name.split(' ').fold(json!(request), |level, _| level["args"].clone()), expected, "{name}");
+        }
+    }
+
+    #[test]
+    fn json_goes_with_all_and_yes_with_what_is_final() {
+        for family in ["accounts", "clients"] {
+            for (args, as_json) in [("--json list", true), ("list --json", true), ("list", false)] {
+                assert_eq!(parse(&format!("{family} {args}")).expect("a command").1, as_json);
+            }
+        }
+        for line in
+            ["accounts delete a@b.example", "accounts reset-factors a@b.example", &format!("clients delete {KEY}")]
+        {
+            assert!(!is_confirmed(line, None) && is_confirmed(&format!("{line} --yes"), None), "{line}");
+        }
+        let (unblock, end_sessions) = ("accounts unblock a@b.example", "accounts end-sessions a@b.example");
+        for line in ["accounts list", "clients list", unblock, end_sessions, &format!("clients disable {KEY}")] {
+            assert!(is_confirmed(line, None) && parse(&format!("{line} --yes")).is_err(), "{line}");
+        }
+    }
+
+    #[test]
+    fn confirmation_needs_the_complete_address_or_key() {
+        let (account, client) = ("accounts delete Ada@example.org", &format!("clients delete {KEY}"));
+        assert!(is_confirmed(account, Some("ada@EXAMPLE.org\n")));
+        assert!(is_confirmed(client, Some(&format!("{}\n", KEY.to_uppercase()))));
+        for input in ["", "\n", "y\n", "yes\n", "bob@example.org\n", &KEY[..8], &"ac".repeat(20)] {
+            assert!(!is_confirmed(account, Some(input)) && !is_confirmed(client, Some(input)), "{input:?}");
+        }
+    }
+
+    #[test]
+    fn malformed_request_is_refused() {
+        for (command, args) in [
+            ("drop", json!(null)),
+            ("accounts", json!({})),
+            ("accounts", json!({ "command": "delete" })),
+            ("accounts", json!({ "command": "delete", "args": "not an address" })),
+            ("accounts", json!({ "command": "delete", "args": [ADA] })),
+            ("accounts", json!({ "command": "delete", "args": ADA, "yes": true })),
+            ("clients", json!({ "command": "delete", "args": "abab" })),
+        ] {
+            assert!(serde_json::from_value::<Request>(json!({ "command": command, "args": args })).is_err(), "{args}");
+        }
+    }
+
+    #[test]
+    fn account_list_is_sorted_and_deduplicated_and_has_ascii_addresses() {
+        let line = |address: &str| AccountLine {
+            address: (&address.parse::<MailAddress>().expect("an address")).into(),
+            created_at: String::new(),
+            last_used_at: String::new(),
+            factors: Vec::new(),
+            sessions: 0,
+            app_passwords: 0,
+            groups: Vec::new(),
+        };
+        let [ada, bob, zoe] = ["Ada@ex\u{430}mple.org", "bob@a.example", "zoe@a.example"];
+        let list = account_list([zoe, bob, ada, bob].map(line).to_vec()).json;
+        assert_eq!(list, json!([ada, bob, zoe].map(line)));
+        assert_eq!((&list[0]["address"], &list[0]["ascii_address"]), (&json!(ada), &json!("Ada@xn--exmple-4nf.org")));
+    }
+
+    #[test]
+    fn invalid_commands_are_refused() {
+        for line in [
+            "accounts",
+            "accounts drop",
+            "accounts show",
+            "accounts show nobody",
+            "accounts group",
+            "accounts group add staff",
+            "accounts group add ada@example.org a,b",
+            "accounts why a@b.example --from x",
+            "accounts invite a@b.example --language xx",
+            "clients",
+            "clients drop",
+            "clients disable",
+            "clients delete 3f9a12c4",
+            "clients disable a@b.example",
+            "clients import --api-key 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2 --secret-file s",
+            "clients import --api-key 3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2 file",
+            "clients export --api-key 3f9a --secret-file s",
+        ] {
+            let error = parse(line).expect_err(line);
+            assert_eq!(error.exit_code(), 2, "{line}");
+        }
+    }
+}
