@@ -21,6 +21,7 @@
 
 // The type of a page contains the types of all its parts, in some pages nested deeper than the default limit.
 #![recursion_limit = "256"]
+#![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
 
 // First, so that all other modules can use its macros.
 #[macro_use]
@@ -44,6 +45,7 @@ mod samples;
 mod services;
 pub mod session;
 pub mod sign_in;
+pub mod ui;
 pub mod vault;
 pub mod walkthrough;
 pub mod web;

@@ -9,14 +9,12 @@ use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::{MethodRouter, get};
 use http::request::Parts;
 use http::{HeaderValue, StatusCode, header};
-use leptos::prelude::{IntoView, Owner, RenderHtml as _, ScopedFuture, provide_context};
+use leptos::prelude::{IntoView, Owner, RenderHtml as _, ScopedFuture};
 use leptos_axum::handle_response_inner;
 use leptos_integration_utils::{BoxedFnOnce, PinnedFuture, PinnedStream};
 use postern_app::api::media_type;
 use postern_app::web::context::{AppState, RequestContext};
 use postern_app::web::form::{FormContent, FormReply, FormRoute};
-use postern_app::web::refusal_mark;
-use postern_app::web::submission::provide_token;
 use postern_core::model::Secret;
 
 use crate::http::outcome;
@@ -24,11 +22,7 @@ use crate::http::outcome;
 /// Returns the route of a page.
 pub fn page<V: IntoView + 'static>(view: fn() -> V) -> MethodRouter<AppState> {
     get(async move |State(app): State<AppState>, request: Request| {
-        let provide = move || {
-            provide_token(&app.portal);
-            refusal_mark::provide();
-            provide_context(app.clone());
-        };
+        let provide = move || postern_app::ui::provide_request(&app);
         // Leptos leaves the page's owner in a thread-local, where other requests would find its context. The scope
         // restores the thread-local after every poll.
         let rendering =

@@ -12,6 +12,7 @@ use postern_app::admin::api::Operators;
 use postern_app::factors::{FactorModule, FactorModules, email, hotp, totp, webauthn};
 use postern_app::pages::views::message::Message;
 use postern_app::session::{CurrentSession, Sessions};
+use postern_app::ui::{Routes, SessionPolicy};
 use postern_app::web::context::AppState;
 use postern_app::web::path::{BEGIN_SESSION, CHOOSE_LANGUAGE, Page};
 use postern_app::{account, admin, api, clients, pages, sign_in, vault};
@@ -65,22 +66,41 @@ pub struct RouterConfig {
     pub factors: FactorModules,
 }
 
+/// Returns the routes of all features.
+fn features(app: &AppState) -> Routes {
+    Routes::from_iter([
+        // One line for each feature.
+        postern_app::gate::routes(app.gate.clone()),
+    ])
+}
+
 pub fn router(wiring: RouterConfig) -> Router {
     let RouterConfig { app, assets, sessions, origin, client_hosts, .. } = wiring;
     let RouterConfig { proxies, health, streams, operators, factors, .. } = wiring;
     let https = origin.is_https();
     let of_sessions = |of_sessions| Submissions { app: app.clone(), sessions: sessions.clone(), of_sessions };
     let mut described = api::Description::new(origin.as_str(), app.quorum.max_shares());
+    let mut routers = features(&app).into_routers();
+    let [start, start_on_post, required, optional, anonymous, sessionless] = {
+        use SessionPolicy::{Anonymous, None, Optional, Required, Start, StartOnPost};
+        [Start, StartOnPost, Required, Optional, Anonymous, None].map(|policy| {
+            routers.remove(&policy).into_iter().flatten().fold(Router::new(), |all, one| all.merge(described.of(one)))
+        })
+    };
     let visits = |begins| shared(from_fn_with_state(Visits { app: app.clone(), begins }, session::require));
     let is_read = |method: &Method| matches!(*method, Method::GET | Method::HEAD);
     let factor_api =
         email::api::routes().merge(totp::api::routes()).merge(hotp::api::routes()).merge(webauthn::api::routes());
-    let visited = pages(&factors, app.demo)
+    let visited = start
+        .merge(pages(&factors, app.demo))
         .merge(described.of(account::api::routes()))
         .layer(visits(is_read))
-        .merge(described.of(sign_in::api::routes()).layer(visits(|method| *method == Method::POST)))
-        .merge(forms(&factors, app.demo).merge(described.of(factor_api)).layer(visits(|_| false)));
+        .merge(
+            start_on_post.merge(described.of(sign_in::api::routes())).layer(visits(|method| *method == Method::POST)),
+        )
+        .merge(required.merge(forms(&factors, app.demo)).merge(described.of(factor_api)).layer(visits(|_| false)));
     let with_session = visited
+        .merge(optional)
         .route(BEGIN_SESSION, post(begin_session))
         .route(CHOOSE_LANGUAGE, post(language::choose))
         .route(Page::Gate.path(), get(gate::open_application))
@@ -89,7 +109,9 @@ pub fn router(wiring: RouterConfig) -> Router {
                 .layer(shared(from_fn_with_state(of_sessions(true), submission::layer)))
                 .layer(shared(from_fn_with_state((app.clone(), sessions.clone()), session::layer))),
         );
-    let quorums = quorum::routes(streams).layer(shared(from_fn_with_state(of_sessions(false), submission::layer)));
+    let quorums = anonymous
+        .merge(quorum::routes(streams))
+        .layer(shared(from_fn_with_state(of_sessions(false), submission::layer)));
     let vaults = described
         .of(vault::api::routes().with_state(app.vaults.clone()))
         .layer(DefaultBodyLimit::max(VAULT))
@@ -117,6 +139,7 @@ pub fn router(wiring: RouterConfig) -> Router {
     let gate = described.of(gate::routes()).layer(body_limit.clone()).layer(middleware.clone()).layer(let_through);
     Router::new()
         .merge(with_session)
+        .merge(sessionless)
         .merge(described.of(clients::api::routes().with_state(app.clients.clone())))
         .merge(described.of(postern_app::quorum::api::routes().with_state(app.quorum.clone())))
         .merge(for_operators.unwrap_or_default())
@@ -162,7 +185,6 @@ fn pages(factors: &FactorModules, demo: bool) -> Router<AppState> {
         .route(Page::EndSessions.path(), page(pages::end_sessions_page))
         .route(Page::ChangeAddress.path(), page(pages::change_address_page))
         .route(Page::DeleteAccount.path(), page(pages::delete_account_page))
-        .route(Page::NewAppPassword.path(), page(pages::app_password_page))
         .route(Page::NotMe.path(), page(pages::not_me_page))
         .route(Page::Recover.path(), page(pages::recovery_page))
         .route(Page::Clients.path(), page(pages::clients_page))

@@ -56,6 +56,12 @@ pub type Answer<T> = engine::Answer<T, ClientRefusal>;
 
 impl ProductRefusal for ClientRefusal {}
 
+impl crate::ui::FlashRefusal for ClientRefusal {
+    fn shared(&self) -> Option<&Refusal> {
+        if let Self::Shared(refusal) = self { Some(refusal) } else { None }
+    }
+}
+
 impl From<Refusal> for ClientRefusal {
     fn from(refusal: Refusal) -> Self {
         Self::Shared(refusal)
@@ -88,5 +94,22 @@ impl ClientRefusal {
     /// Returns the name of the problem type, for the log.
     pub fn code(&self) -> &'static str {
         self.to_problem().code()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ui::flash::FlashMessage;
+
+    #[test]
+    fn own_and_shared_refusals_survive_a_flash_message() {
+        let until = Timestamp::from_secs(20);
+        let shared = [Refusal::Missing.into(), Refusal::Throttled { until }.into()];
+        for refusal in [[ClientRefusal::NoApiKey, ClientRefusal::TooManyRefusals { until }], shared].concat() {
+            let bytes = rmp_serde::to_vec_named(&FlashMessage::from(refusal.clone())).expect("a record");
+            let read: FlashMessage = rmp_serde::from_slice(&bytes).expect("a message");
+            assert_eq!(read.refusal_as(), Some(refusal));
+        }
     }
 }

@@ -11,6 +11,7 @@
 //! | `programs` | app passwords, by which the gate recognises programs |
 //! | `return_address` | where a browser goes back to after signing in |
 
+mod app_password_page;
 mod app_passwords;
 pub mod cookies;
 mod errors;
@@ -214,3 +215,11 @@ fn check_session(requirement: &Requirement, state: &VisitState, level: Level, un
     requirement.check(&session, state.now).map_err(GateRefusal::Session)?;
     if state.must_enrol { Err(GateRefusal::SecondFactorNeeded.into()) } else { Ok(address) }
 }
+
+/// Returns the gate's routes.
+pub fn routes(gate: Gate) -> crate::ui::Routes {
+    app_password_page::routes().provide(gate)
+}
+
+#[cfg(test)]
+pub(crate) use app_password_page::samples;

@@ -4,7 +4,6 @@
 
 mod account;
 mod acts;
-mod app_password;
 mod cards;
 mod clients;
 mod keys;
@@ -17,13 +16,10 @@ mod vault;
 use leptos::prelude::*;
 
 use crate::factors::FactorModules;
-use crate::pages::parts::{self, DemoLinks, Frame, Link, Person};
-use crate::pages::views::{front, message, outbox, phone};
-use crate::web::context::{Assets, Script};
+use crate::pages::views::{front, outbox, phone};
+use crate::ui::samples::{Samples, at};
 use crate::web::factor::FactorLabel;
-use crate::web::refusal_mark;
-use crate::web::submission::provide_sample_token;
-use postern_core::model::{FactorKind, Timestamp};
+use postern_core::model::FactorKind;
 
 const LETTER: &str = "Your code is\n\n    482 913\n\nIt proves your mail address to Postern and lasts 5 minutes.\nType it here: http://localhost:3000/email-code\n\nWas it not you? Then do nothing: without the code, nobody gets in.\n";
 
@@ -38,7 +34,6 @@ pub fn all() -> Vec<(String, String)> {
     sign_in::sign_ins(&mut pages);
     sign_in::step_ups(&mut pages);
     account::accounts(&mut pages);
-    app_password::app_passwords(&mut pages);
     acts::keeps(&mut pages);
     acts::recovery_codes(&mut pages);
     acts::acts(&mut pages);
@@ -48,8 +43,10 @@ pub fn all() -> Vec<(String, String)> {
     vault::vaults(&mut pages);
     quorum::quorums(&mut pages);
     helpers(&mut pages);
-    messages(&mut pages);
-    pages
+    let mut samples = Samples(pages);
+    crate::ui::samples::error_pages(&mut samples);
+    crate::gate::samples(&mut samples);
+    samples.0
 }
 
 /// Returns the label of a kind of factor.
@@ -57,62 +54,10 @@ fn label(kind: &FactorKind) -> FactorLabel {
     FactorModules::built_in(1).catalog().label(kind)
 }
 
-fn at() -> Timestamp {
-    Timestamp::from_secs(1_790_000_000)
-}
-
-fn document<V, P>(title: impl Into<String>, here: &'static str, page: P) -> String
-where
-    V: IntoView + 'static,
-    P: FnOnce() -> V + Send + 'static,
-{
-    let assets = Assets {
-        stylesheet: "/assets/postern.css".to_owned(),
-        icon: "/assets/favicon.svg".to_owned(),
-        touch_icon: "/assets/touch-icon.png".to_owned(),
-        social_card: "/assets/social-card.png".to_owned(),
-        scripts: [
-            "local-time.js",
-            "countdown.js",
-            "copy.js",
-            "security-key.js",
-            "save.js",
-            "submit-code.js",
-            "quorum.js",
-        ]
-        .map(|name| Script { name, path: format!("/assets/{name}"), needs: Vec::new() })
-        .to_vec(),
-    };
-    let frame = Frame {
-        name: "Postern",
-        title: title.into(),
-        assets: &assets,
-        social_card: format!("http://localhost:3000{}", assets.social_card),
-        scripts: assets.scripts.iter().collect(),
-        manifest: None,
-        home: "/",
-        here,
-        nav: vec![
-            Link { label: t!("layout-walkthrough"), path: "/" },
-            Link { label: t!("layout-vault"), path: "/vault" },
-            Link { label: t!("layout-quorum"), path: "/quorum" },
-            Link { label: t!("layout-api"), path: "/clients" },
-        ],
-        // Only signed-in users can open the pages below `/account`.
-        person: if here.starts_with("/account") {
-            Person::SignedIn { account: "/account", sign_out: "/forms/sign-out" }
-        } else {
-            Person::Visitor { sign_in: "/sign-in" }
-        },
-        footer: vec![Link { label: t!("layout-api-reference"), path: "/api/docs" }],
-        demo: Some(DemoLinks { outbox: "/outbox", phone: "/phone" }),
-        version: "0.1.0",
-    };
-    Owner::default().with(|| {
-        provide_sample_token();
-        refusal_mark::provide();
-        parts::document(&frame, page().into_any())
-    })
+fn document<V: IntoAny>(_: impl Into<String>, here: &str, page: impl FnOnce() -> V) -> String {
+    let mut samples = Samples::default();
+    samples.add("", here, page);
+    samples.0.remove(0).1
 }
 
 fn helpers(pages: &mut Vec<(String, String)>) {
@@ -170,34 +115,5 @@ fn helpers(pages: &mut Vec<(String, String)>) {
     ] {
         let view = phone::PhoneView { actions, waiting, entries, note };
         pages.push((name.to_owned(), document("Demo authenticator", "/phone", move || phone::phone(view))));
-    }
-}
-
-fn messages(pages: &mut Vec<(String, String)>) {
-    use message::{Message, MessageLinks};
-    for (name, it) in [
-        ("not-found", Message::NotFound),
-        ("refused", Message::Refused),
-        ("unreadable", Message::Unreadable),
-        ("too-large", Message::TooLarge),
-        ("time-over", Message::TimeOver),
-        ("ended", Message::Ended),
-        ("too-many", Message::TooMany { wait_secs: 40 }),
-        ("fault", Message::InternalError { reference: "f3k9-22xq".to_owned() }),
-        ("away", Message::Away { wait_secs: 5 }),
-        ("busy", Message::Busy { wait_secs: 5 }),
-    ] {
-        let html = document(it.title(), "", move || {
-            message::message(
-                &it,
-                MessageLinks {
-                    support: Some("the front desk, extension 12"),
-                    again: "/",
-                    overview: "/",
-                    begin: "/forms/session/begin",
-                },
-            )
-        });
-        pages.push((format!("message-{name}"), html));
     }
 }

@@ -14,12 +14,12 @@ use crate::pages::views::challenge::{ChallengeView, ChoiceView, Current, MailCha
 use crate::pages::views::email_code_cards::{Actions, AddressForm, Sent};
 use crate::pages::views::sign_in::{self as view, SignInView, SignInWording, Stage};
 use crate::pages::views::step_up::{self, PendingAction, StepUpView};
+use crate::ui::samples::provide_sample_token;
 use crate::web::factor::{ChallengeForm, ChallengeRequest, SoleChallengeRequest};
 use crate::web::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
 use crate::web::path::Page;
 use crate::web::refusals::{General, Wording, describe};
 use crate::web::reply::RefusedForm;
-use crate::web::submission::provide_sample_token;
 use postern_core::factor::{hotp, recovery_codes, security_key, totp};
 use postern_core::model::{AddressError, FactorId, FactorKind, KeyFlaw, NextTry, Refusal, SendLimit};
 

@@ -146,6 +146,24 @@ pub enum FormContent {
     File { name: &'static str, json: Vec<u8> },
 }
 
+impl From<(Outcome, Page)> for crate::ui::Reply {
+    fn from((outcome, page): (Outcome, Page)) -> Self {
+        Self::done(outcome, page)
+    }
+}
+
+impl From<FormResponse> for crate::ui::Reply {
+    fn from(response: FormResponse) -> Self {
+        match response {
+            FormResponse::SeeOther(outcome, page) => Self::done(outcome, page),
+            FormResponse::Html(html) => Self::html(html.expose().clone()),
+            FormResponse::File { name, json } => {
+                Self::file(name, &serde_json::from_slice::<serde_json::Value>(&json).ok())
+            }
+        }
+    }
+}
+
 type Handler = dyn Fn(RequestContext, FormFields) -> Pin<Box<dyn Future<Output = Answer<FormResponse, FormRefusal>> + Send>>
     + Send
     + Sync;

@@ -1,16 +1,17 @@
-//! The layer between HTTP requests and use cases: the request context, sessions, cookies, forms, and what the next page
-//! is told.
+//! The previous form mechanism and module paths, until all pages use [`crate::ui`].
 
-pub mod answer;
-pub mod context;
-pub mod factor;
-pub mod flash;
 pub mod form;
-pub mod note;
-mod outcome;
-pub mod path;
 pub mod reference;
-pub mod refusal_mark;
-pub mod refusals;
 pub mod reply;
-pub mod submission;
+
+pub use crate::ui::{components as note, factor, factor as answer, flash, path, refusals};
+
+pub mod context {
+    pub use crate::ui::{
+        Assets, LoadedState, RequestContext, Script, Site as AppState, SiteData as AppServices, query,
+    };
+}
+
+pub mod submission {
+    pub use crate::ui::TOKEN_FIELD as FIELD;
+}

@@ -4,14 +4,13 @@
 use http::{HeaderName, HeaderValue, StatusCode, header};
 use leptos::prelude::use_context;
 use leptos_axum::ResponseOptions;
-use serde::{Deserialize, Serialize};
 
 use super::context::RequestContext;
-use super::flash::{EchoedFields, FlashContent, FlashMessage, FormRefusal, Outcome, shown_again};
+use super::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
 use super::path::Page;
+pub use crate::ui::{INTENT, Intent, RefusedForm, refused};
 use postern_core::engine::InternalError;
 use postern_core::figures;
-use postern_core::model::{FactorKind, Refusal};
 use postern_core::port::WorkError;
 
 /// The response header with the reference of an internal error. The log contains the same reference.
@@ -35,64 +34,6 @@ pub async fn redirect_with_outcome(context: &RequestContext, done: Outcome, next
         leave_outcome(context, next, &FlashMessage::new(FlashContent::Done(done), EchoedFields::new())).await;
     }
     next
-}
-
-/// A form that was refused, with the fields that may be shown again.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct RefusedForm {
-    pub path: String,
-    /// Whether it had a submission token.
-    pub runs_once: bool,
-    /// Whether `typed` contains all of its fields, so that it can be sent again unchanged.
-    pub is_whole: bool,
-    pub page: Page,
-    pub typed: EchoedFields,
-}
-
-impl RefusedForm {
-    /// Returns what was typed in a field, if it may be shown again.
-    pub fn typed(&self, field: &str) -> Option<&str> {
-        self.typed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
-    }
-}
-
-/// Handles a refusal and returns the page to go to. If a factor has to be passed first, stores the form until that is
-/// done; otherwise tells the form's page why it was refused.
-pub async fn refused(context: &RequestContext, form: RefusedForm, refusal: FormRefusal) -> Result<Page, InternalError> {
-    let page = form.page;
-    match refusal {
-        FormRefusal::Shared(Refusal::StepUp { with }) => {
-            let form = RefusedForm { typed: shown_again(form.typed), ..form };
-            context.portal().notes.put(&context.visit, INTENT, &Intent { form, with, is_confirmed: false }).await?;
-            Ok(Page::StepUp)
-        }
-        // The session of an account has ended: the next request reports it.
-        FormRefusal::Shared(Refusal::NoSession) if context.visit.is_signed_in() => Ok(page),
-        // The person signed out in another tab, which began a visitor's session.
-        FormRefusal::Shared(Refusal::NoSession) => {
-            let note = FlashMessage::new(FlashContent::Refused(Refusal::NoSession.into()), EchoedFields::new());
-            context.leave_message(Page::SignIn, &note).await?;
-            Ok(Page::SignIn)
-        }
-        refusal => {
-            let note = FlashMessage::new(FlashContent::Refused(refusal), form.typed);
-            context.leave_message(page, &note).await?;
-            Ok(page)
-        }
-    }
-}
-
-/// The key of the note with the form that waits until a factor is passed.
-pub const INTENT: &str = "/step-up";
-
-/// A form that waits until a factor is passed.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Intent {
-    pub form: RefusedForm,
-    /// The kinds of factor that are strong enough.
-    pub with: Vec<FactorKind>,
-    /// Whether the factor was passed.
-    pub is_confirmed: bool,
 }
 
 /// Continues with the stored form after a factor was passed, and returns the page to go to. That page offers to send

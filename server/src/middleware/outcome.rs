@@ -4,7 +4,6 @@ use std::any::Any;
 use std::time::{Duration, Instant};
 
 use axum::Extension;
-use axum::body::Body;
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{Html, IntoResponse, Response};
@@ -13,9 +12,9 @@ use postern_app::api::{Problem, set_retry_after};
 use postern_app::pages::views::message::Message;
 use postern_app::pages::{self, StyledPage};
 use postern_app::web::context::AppState;
-use postern_app::web::reply::{FaultKind, FaultReport, REFERENCE};
+use postern_app::web::reply::{FaultKind, REFERENCE};
 use postern_core::engine::UseCaseError;
-use postern_core::model::{Network, Refusal};
+use postern_core::model::Network;
 use tracing::Instrument as _;
 
 use super::audience::Audience;
@@ -144,36 +143,12 @@ pub fn styled_page(status: StatusCode, StyledPage { html, style_source }: Styled
 
 /// Renders a page that says why a request failed.
 pub fn page(message: &Message, status: StatusCode, app: &AppState, path: &str) -> Response {
-    let mut response = Response::new(Body::from(pages::message(app, message, path)));
-    *response.status_mut() = status;
-    let headers = response.headers_mut();
-    headers.insert(header::CONTENT_TYPE, HeaderValue::from_static("text/html; charset=utf-8"));
-    if let Message::Away { wait_secs } | Message::TooMany { wait_secs } | Message::Busy { wait_secs } = message {
-        headers.insert(header::RETRY_AFTER, HeaderValue::from(*wait_secs));
-    }
-    response
+    message.reply(status, app, path).into_response()
 }
 
 /// Renders the page for the error of a use case.
 pub fn error_page(error: &UseCaseError, app: &AppState, path: &str) -> Response {
-    match error {
-        UseCaseError::Refused(Refusal::TooManySessions { until }) => {
-            let wait_secs = app.portal.backend.now().secs_until(*until);
-            page(&Message::TooMany { wait_secs }, StatusCode::TOO_MANY_REQUESTS, app, path)
-        }
-        UseCaseError::Refused(_) => page(&Message::Refused, StatusCode::FORBIDDEN, app, path),
-        UseCaseError::InternalError(fault) => {
-            let FaultReport { kind, reference } = FaultReport::log(fault);
-            let wait_secs = FaultKind::RETRY_AFTER;
-            let message = match kind {
-                FaultKind::Unavailable => Message::Away { wait_secs },
-                FaultKind::ShareExceeded => Message::TooMany { wait_secs },
-                FaultKind::Overloaded => Message::Busy { wait_secs },
-                FaultKind::Internal => Message::InternalError { reference },
-            };
-            page(&message, kind.status(), app, path)
-        }
-    }
+    postern_app::ui::error_reply(error, app, path).into_response()
 }
 
 /// Logs a panic and returns an internal server error with the reference of the log line.

@@ -62,7 +62,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
     };
     let (Some(owner), Some(found)) = (owner, found) else {
         // The page that lists the keys shows the refusal.
-        if let Some(note) = note.filter(|note| note.client_refusal().is_some()) {
+        if let Some(note) = note.filter(|note| note.refusal_as::<crate::clients::ClientRefusal>().is_some()) {
             context.leave_message(Page::Clients, &note).await?;
         }
         see_other(Page::Clients);
@@ -98,7 +98,7 @@ fn said(note: &FlashMessage, state: &VisitState) -> Option<NoteView> {
     match note.done() {
         Some(Outcome::SteppedUp | Outcome::AddressProved) => Some(NoteView::done(message!("clients-confirmed"))),
         Some(_) => None,
-        None => Some(views::refused(&note.client_refusal()?, Typed::Key, state.now)),
+        None => Some(views::refused(&note.refusal_as::<crate::clients::ClientRefusal>()?, Typed::Key, state.now)),
     }
 }
 
@@ -137,7 +137,7 @@ pub fn by_secret_page() -> impl IntoView {
 
 async fn load_by_secret(context: RequestContext) -> Answer<AnyView> {
     let note = context.message(Page::DisableBySecret).await?;
-    let refusal = note.as_ref().and_then(FlashMessage::client_refusal);
+    let refusal = note.as_ref().and_then(FlashMessage::refusal_as::<crate::clients::ClientRefusal>);
     let view = BySecretView {
         action: BY_SECRET,
         key: note.as_ref().and_then(|note| note.typed("key")).unwrap_or_default().to_owned(),

@@ -145,7 +145,10 @@ async fn own(
         typed: note.and_then(|note| note.typed("key")).unwrap_or_default().to_owned(),
         key_field: if note.and_then(FlashMessage::done) == Some(Outcome::ApiKeySent) {
             KeyField::Expected
-        } else if note.and_then(FlashMessage::client_refusal).is_some_and(|refusal| concerns_fields(&refusal)) {
+        } else if note
+            .and_then(FlashMessage::refusal_as::<crate::clients::ClientRefusal>)
+            .is_some_and(|refusal| concerns_fields(&refusal))
+        {
             KeyField::Refused
         } else {
             KeyField::Optional
@@ -193,7 +196,7 @@ fn said(note: &FlashMessage, state: &VisitState) -> Option<NoteView> {
         Some(Outcome::ClientDisabled) => Some(NoteView::done(message!("clients-key-disabled"))),
         Some(Outcome::ClientGone) => Some(NoteView::info(message!("clients-key-gone"))),
         Some(_) => None,
-        None => Some(refused(&note.client_refusal()?, Typed::Key, state.now)),
+        None => Some(refused(&note.refusal_as::<crate::clients::ClientRefusal>()?, Typed::Key, state.now)),
     }
 }
 

@@ -16,7 +16,7 @@ pub fn rotate_client_page() -> impl IntoView {
 
 async fn load(context: RequestContext) -> Answer<AnyView> {
     let note = context.message(Page::RotateClient).await?;
-    let refusal = note.as_ref().and_then(FlashMessage::client_refusal);
+    let refusal = note.as_ref().and_then(FlashMessage::refusal_as::<crate::clients::ClientRefusal>);
     let typed = |field| note.as_ref().and_then(|note| note.typed(field)).unwrap_or_default().to_owned();
     let view = RotateView {
         action: ROTATE,

@@ -1,7 +1,6 @@
 //! Whole pages as pure functions of plain structs, one module for each page. The targets of their forms are parameters.
 
 pub mod account;
-pub mod app_password;
 pub mod challenge;
 pub mod change_address;
 pub mod clients;
@@ -11,7 +10,9 @@ pub mod email_code_cards;
 pub mod end_sessions;
 pub mod front;
 pub mod keep;
-pub mod message;
+pub mod message {
+    pub use crate::ui::ErrorPage as Message;
+}
 pub mod not_me;
 pub mod outbox;
 pub mod overview;

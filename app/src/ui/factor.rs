@@ -1,17 +1,17 @@
-//! How a kind of factor appears on pages that deal with several kinds. The process chooses the kinds at start; such
-//! pages get them from the [`FactorCatalog`] and name none themselves.
+//! How a kind of factor appears on pages that deal with several kinds. Such pages get the kinds from the
+//! [`FactorCatalog`] and name none themselves.
 
 use std::sync::Arc;
 
 use leptos::prelude::AnyView;
 
-use super::answer::AnswerState;
+pub use super::components::FactorLabel;
+use super::components::NoteView;
 use super::path::Page;
+use super::refusals::{Wording, describe};
 use crate::holders::{Choice, FactorMethod};
-use crate::web::note::NoteView;
-use crate::web::refusals::Wording;
 use postern_core::factor::email_code;
-use postern_core::model::{FactorKind, Refusal, Timestamp};
+use postern_core::model::{FactorKind, NextTry, Refusal, Timestamp};
 
 /// The words and forms of a kind of factor.
 pub trait FactorDisplay: FactorMethod {
@@ -118,35 +118,91 @@ impl FactorCatalog {
     }
 }
 
-/// The texts for one kind of factor.
+/// The state of a form that takes answers to a factor.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FactorLabel {
-    /// `Authenticator app`
-    pub name: String,
-    /// The technical name: `TOTP`.
-    pub technical: String,
-    /// A sentence that describes the factor.
-    pub summary: String,
-    /// What using it takes, without a full stop: `a code from your phone`.
-    pub requirement: String,
-    /// On the button that begins to add one: `Set up an authenticator app`.
-    pub set_up: String,
-    /// On the button that leads to its page.
-    pub continue_to: String,
-    /// What remains to be done on the phone or the key, once the factor is removed here.
-    pub after_removal: String,
+pub struct AnswerState {
+    /// The note about the last answer, or about a wait or a lock.
+    pub note: Option<NoteView>,
+    /// Whether the refusal is about what was typed, so that the field is marked.
+    pub is_marked: bool,
+    /// After a wrong answer: how many attempts are left before the first wait.
+    pub attempts_left: Option<u32>,
+    /// Seconds until the next attempt is allowed.
+    pub wait_secs: Option<u64>,
 }
 
-impl FactorLabel {
-    pub fn email_code() -> Self {
+impl AnswerState {
+    /// `refusal` belongs to the last answer; `next` is when the next attempt is allowed.
+    pub fn new(refusal: Option<&Refusal>, next: NextTry, now: Timestamp, wording: &dyn Wording) -> Self {
+        let in_force = in_force(refusal, next);
+        let attempts_left = match (&in_force, next) {
+            (Some(Refusal::Wrong { .. }), NextTry::Left(left)) => Some(left),
+            _ => None,
+        };
+        let wait_secs = match &in_force {
+            Some(Refusal::Throttled { until }) => Some(now.secs_until(*until)),
+            _ => None,
+        };
         Self {
-            name: t!("factor-email-code-name"),
-            technical: t!("factor-email-code-technical"),
-            summary: t!("factor-email-code-summary"),
-            requirement: t!("factor-email-code-requirement"),
-            set_up: t!("factor-email-code-set-up"),
-            continue_to: t!("factor-email-code-continue"),
-            after_removal: String::new(),
+            note: in_force.as_ref().map(|refusal| describe(refusal, now, wording)),
+            is_marked: in_force.as_ref().is_some_and(Refusal::is_about_input),
+            attempts_left,
+            wait_secs,
         }
+    }
+}
+
+/// Returns the refusal that a person needs to know first: that the factor is locked; else that the last answer will
+/// never be accepted; else that there is a wait; else why the last answer was refused.
+fn in_force(refusal: Option<&Refusal>, next: NextTry) -> Option<Refusal> {
+    match (refusal, next) {
+        (_, NextTry::Never) => Some(Refusal::Blocked),
+        (Some(refusal @ (Refusal::Replayed { .. } | Refusal::Cloned { .. })), _) => Some(refusal.clone()),
+        (_, NextTry::At(until)) => Some(Refusal::Throttled { until }),
+        // This refusal was about a wait that is over.
+        (Some(Refusal::Throttled { .. }), NextTry::Left(_)) => None,
+        (refusal, NextTry::Left(_)) => refusal.cloned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::ui::refusals::General;
+    use std::time::Duration;
+
+    fn state(refusal: Option<&Refusal>, next: NextTry) -> AnswerState {
+        AnswerState::new(refusal, next, now(), &General)
+    }
+
+    fn now() -> Timestamp {
+        Timestamp::from_secs(1_000)
+    }
+
+    #[test]
+    fn wait_outlives_the_refusal_that_began_it_and_ends_by_itself() {
+        let until = now() + Duration::from_secs(30);
+        let wrong = Refusal::Wrong { next: NextTry::At(until), hint: None };
+        assert_eq!(state(Some(&wrong), NextTry::At(until)).wait_secs, Some(30));
+        assert_eq!(state(None, NextTry::At(until)).wait_secs, Some(30));
+        let later = state(Some(&Refusal::Throttled { until }), NextTry::Left(1));
+        assert_eq!((later.note, later.wait_secs), (None, None));
+    }
+
+    #[test]
+    fn lock_is_told_before_anything_else() {
+        let replayed = Refusal::Replayed { fresh_at: None, next: NextTry::Never };
+        let locked = state(Some(&replayed), NextTry::Never);
+        assert!(!locked.is_marked);
+        assert_eq!(locked.note, Some(describe(&Refusal::Blocked, now(), &General)));
+    }
+
+    #[test]
+    fn attempts_left_are_told_after_wrong_answers_alone() {
+        let wrong = Refusal::Wrong { next: NextTry::Left(3), hint: None };
+        assert_eq!(state(Some(&wrong), NextTry::Left(3)).attempts_left, Some(3));
+        let replayed = Refusal::Replayed { fresh_at: None, next: NextTry::Left(3) };
+        assert_eq!(state(Some(&replayed), NextTry::Left(3)).attempts_left, None);
+        assert_eq!(state(None, NextTry::Left(3)).note, None);
     }
 }

@@ -4,8 +4,8 @@ use askama::Template;
 use data_encoding::BASE64;
 use sha2::{Digest, Sha256};
 
+use super::context::Site;
 use crate::i18n;
-use crate::web::context::AppState;
 
 /// What the page says, and its only link.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,8 +35,8 @@ pub struct StyledPage {
     pub style_source: String,
 }
 
-pub fn render_notice(app: &AppState, notice: &Notice) -> StyledPage {
-    let page = Document { language: i18n::current().tag(), portal: app.portal.backend.name(), notice };
+pub fn render_notice(site: &Site, notice: &Notice) -> StyledPage {
+    let page = Document { language: i18n::current().tag(), portal: site.name(), notice };
     let html = page.render().unwrap_or_default();
     // The text between the tags of the template's only style element.
     let style = html.split("style>").nth(1).and_then(|inside| inside.strip_suffix("</")).unwrap_or_default();
@@ -45,13 +45,13 @@ pub fn render_notice(app: &AppState, notice: &Notice) -> StyledPage {
 }
 
 /// Renders the page for a request that names another host than the portal's, such as one from a misconfigured proxy.
-pub fn other_host(app: &AppState) -> StyledPage {
+pub fn other_host(site: &Site) -> StyledPage {
     let notice = Notice {
         heading: t!("error-other-host"),
-        text: t!("error-answers-at", origin = &app.origin),
-        link: t!("error-go-to", origin = &app.origin),
-        href: format!("{}/", app.origin),
+        text: t!("error-answers-at", origin = &site.origin),
+        link: t!("error-go-to", origin = &site.origin),
+        href: format!("{}/", site.origin),
         refreshes: false,
     };
-    render_notice(app, &notice)
+    render_notice(site, &notice)
 }

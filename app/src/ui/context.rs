@@ -7,10 +7,12 @@ use std::time::Duration;
 
 use http::Extensions;
 use http::request::Parts;
-use leptos::prelude::use_context;
+use leptos::prelude::{expect_context, provide_context, use_context};
 
+use super::components::ShowsRefusal;
 use super::factor::FactorCatalog;
 use super::flash::FlashMessage;
+use super::form::PageToken;
 use super::path::Page;
 use crate::Services;
 use crate::clients::Clients;
@@ -20,7 +22,7 @@ use crate::quorum::Quorum;
 use crate::session::CurrentSession;
 use crate::vault::Vaults;
 use postern_core::engine::{Answer, InternalError};
-use postern_core::model::{Session, Visit};
+use postern_core::model::{Session, Timestamp, Visit};
 
 /// The key of the note with the message of the session's last form.
 const MESSAGE: &str = "message";
@@ -31,10 +33,10 @@ const MESSAGE_LIFETIME: Duration = Duration::from_mins(2);
 /// The application state, which is the same for every request. It is one pointer, because every layer of the router has
 /// a copy.
 #[derive(Clone)]
-pub struct AppState(Arc<AppServices>);
+pub struct Site(Arc<SiteData>);
 
 /// The use cases of all products, and the settings of the pages.
-pub struct AppServices {
+pub struct SiteData {
     pub portal: Arc<Services>,
     pub clients: Clients,
     pub vaults: Vaults,
@@ -53,21 +55,30 @@ pub struct AppServices {
     pub begins_with_walkthrough: bool,
 }
 
-impl From<AppServices> for AppState {
-    fn from(services: AppServices) -> Self {
+impl From<SiteData> for Site {
+    fn from(services: SiteData) -> Self {
         Self(Arc::new(services))
     }
 }
 
-impl Deref for AppState {
-    type Target = AppServices;
+impl Deref for Site {
+    type Target = SiteData;
 
-    fn deref(&self) -> &AppServices {
+    fn deref(&self) -> &SiteData {
         &self.0
     }
 }
 
-impl AppServices {
+impl SiteData {
+    /// Returns the portal's name.
+    pub fn name(&self) -> &str {
+        self.portal.backend.name()
+    }
+
+    pub fn now(&self) -> Timestamp {
+        self.portal.backend.now()
+    }
+
     /// Returns the page with the walkthrough.
     pub const fn walkthrough(&self) -> Page {
         if self.begins_with_walkthrough { Page::Overview } else { Page::Walkthrough }
@@ -80,7 +91,7 @@ impl AppServices {
 }
 
 /// The paths of the files that pages load, each with a fingerprint.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Assets {
     pub stylesheet: String,
     pub icon: String,
@@ -119,7 +130,7 @@ pub fn query(name: &str) -> Option<String> {
 /// One request: its session, the application state, and the cookies of its response.
 #[derive(Clone)]
 pub struct RequestContext {
-    pub app: AppState,
+    pub app: Site,
     pub visit: Visit,
     pub session: CurrentSession,
     loaded: Option<LoadedState>,
@@ -135,13 +146,12 @@ impl RequestContext {
     /// Returns the context of the page that is being rendered. Fails with [`InternalError::MissingSession`] if the route
     /// lacks the middleware that identifies the session.
     pub fn of_request() -> Result<Self, InternalError> {
-        let (app, parts) =
-            use_context::<AppState>().zip(use_context::<Parts>()).ok_or(InternalError::MissingSession)?;
+        let (app, parts) = use_context::<Site>().zip(use_context::<Parts>()).ok_or(InternalError::MissingSession)?;
         Self::of(app, &parts.extensions)
     }
 
     /// As [`of_request`](Self::of_request), for handlers that are not called by Leptos.
-    pub fn of(app: AppState, found: &Extensions) -> Result<Self, InternalError> {
+    pub fn of(app: Site, found: &Extensions) -> Result<Self, InternalError> {
         let visit = found.get::<Visit>().ok_or(InternalError::MissingSession)?.clone();
         let session = found.get::<CurrentSession>().ok_or(InternalError::MissingSession)?.clone();
         let loaded = found.get::<LoadedState>().cloned();
@@ -175,7 +185,7 @@ impl RequestContext {
     }
 
     /// Deletes the message of an earlier form.
-    pub(super) async fn clear_message(&self) -> Result<(), InternalError> {
+    pub(crate) async fn clear_message(&self) -> Result<(), InternalError> {
         if self.has_left_message.load(Ordering::Relaxed) {
             return Ok(());
         }
@@ -222,4 +232,38 @@ impl RequestContext {
     pub async fn replace_with_visitor_session(&self) -> Answer<Self> {
         Ok(Self { visit: self.session.begin().await?, loaded: None, ..self.clone() })
     }
+}
+
+/// Provides what every page needs and, if the request has a session, its [`RequestContext`].
+pub fn provide_request(site: &Site) {
+    provide_context(PageToken(site.portal.submissions.new_token().as_str().to_owned()));
+    provide_context(ShowsRefusal::default());
+    provide_context(site.clone());
+    if let Ok(context) = RequestContext::of_request() {
+        provide_context(context);
+    }
+}
+
+/// Returns the site. Panics outside of a page loader or server function.
+pub fn site() -> Site {
+    expect_context()
+}
+
+/// Returns the context of the current request.
+///
+/// # Errors
+///
+/// [`InternalError::MissingSession`] if the route has no session.
+pub fn request() -> Result<RequestContext, InternalError> {
+    use_context().ok_or(InternalError::MissingSession)
+}
+
+/// Returns the context of the current request and a service. Panics unless the route
+/// [provides](super::Routes::provide) the service.
+///
+/// # Errors
+///
+/// [`InternalError::MissingSession`] if the route has no session.
+pub fn context<S: Clone + 'static>() -> Result<(RequestContext, S), InternalError> {
+    Ok((request()?, expect_context()))
 }

@@ -2,8 +2,8 @@
 //! kind of factor replaces it.
 #![warn(clippy::wildcard_enum_match_arm)]
 
+use super::components::{NoteText, NoteView};
 use crate::i18n::{Message, Pause, time};
-use crate::web::note::{NoteText, NoteView};
 use postern_core::model::{AddressError, FactorId, Hint, KeyFlaw, Refusal, SendLimit, Timestamp};
 
 /// The messages that a page or a kind of factor can replace with its own.

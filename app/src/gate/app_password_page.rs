@@ -1,0 +1,214 @@
+//! `/account/app-password`: creates an app password and shows it once.
+
+use std::time::Duration;
+
+use super::{Gate, ProgramAccess};
+use crate::holders::{NAME_MEMBER, checked_name};
+use crate::i18n::Message;
+use crate::ui::prelude::*;
+use postern_core::model::{Refusal, Secret, Timestamp};
+
+const HERE: Page = Page::NewAppPassword;
+
+/// The lifetimes on offer, in days.
+const LIFETIMES: [&str; 4] = ["30", "90", DEFAULT_LIFETIME, "forever"];
+const DEFAULT_LIFETIME: &str = "365";
+
+pub fn routes() -> Routes {
+    let echoed = [field!(Create.name), field!(Create.host), field!(Create.protected), field!(Create.lasts)];
+    Routes::new().page(HERE, load).form::<Create>(HERE, &echoed)
+}
+
+async fn load() -> UiResult {
+    let (context, gate) = context::<Gate>()?;
+    let state = context.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let flash = context.message(HERE).await?;
+    let offered = gate.offered_hosts(&state);
+    let has_protected = offered.iter().any(|host| host.lowest_level < host.highest_level);
+    let hosts = offered.into_iter().map(|offered| offered.host).collect();
+    let page = view! { <NewAppPasswordPage hosts has_protected flash now=state.now /> };
+    Ok(Reply::page(t!("app-password-create"), &[], page))
+}
+
+#[server(prefix = "/forms", endpoint = "account/app-password")]
+async fn create(name: Input, #[server(default)] host: Vec<String>, protected: Input, lasts: Input) -> UiResult {
+    let (context, gate) = context::<Gate>()?;
+    let state = context.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let name = checked_name(name.text())?;
+    if !LIFETIMES.contains(&lasts.text()) {
+        return Err(Refusal::BadSetting(field!(Create.lasts).to_owned()).into());
+    }
+    let lasts = lasts.text().parse().ok().map(|days: u64| Duration::from_hours(24 * days));
+    let access = ProgramAccess { name: &name, hosts: &host, has_highest_level: protected.is_checked(), lasts };
+    let password = gate.create_app_password(&context.visit, &state, access).await?;
+    Ok(Reply::page(t!("app-password-password"), &["copy.js"], view! { <CreatedPage name hosts=host password /> }))
+}
+
+#[component]
+fn NewAppPasswordPage(
+    hosts: Vec<String>,
+    /// Whether an application has areas that need a higher level than the rest.
+    has_protected: bool,
+    flash: Option<FlashMessage>,
+    now: Timestamp,
+) -> impl IntoView {
+    let flash = flash.unwrap_or_default();
+    let note = flash.refusal().map(|refusal| describe(refusal, now, &AppPasswordWording));
+    let note = note.or_else(|| hosts.is_empty().then(|| NoteView::info(message!("app-password-no-application"))));
+    let is_bad_name = matches!(flash.refusal(), Some(Refusal::BadSetting(member)) if member == NAME_MEMBER);
+    let content = if hosts.is_empty() {
+        view! { <p><a href=Page::Account.path()>{t!("app-password-back")}</a></p> }.into_any()
+    } else {
+        view! {
+            <Card>
+                <PostForm once=true action=Create::PATH class="stack">
+                    <TextField
+                        label=t!("app-password-name")
+                        name=field!(Create.name)
+                        value=flash.typed(field!(Create.name)).unwrap_or_default()
+                        autocomplete="off"
+                        maxlength=40
+                        hint=t!("app-password-name-hint")
+                        refused=is_bad_name
+                        autofocus=is_bad_name
+                    />
+                    {applications(&hosts, has_protected, &flash)}
+                    {lifetimes(&flash)}
+                    <div class="actions">
+                        <Submit label=t!("app-password-create") />
+                        <ButtonLink label=t!("app-password-back") href=Page::Account.path() kind=Kind::Quiet />
+                    </div>
+                </PostForm>
+            </Card>
+        }
+        .into_any()
+    };
+    view! {
+        <Plain class="act">
+            <Heading title=t!("app-password-heading") lede=t!("app-password-intro") />
+            {note.map(|note| view! { <Note note /> })}
+            {content}
+        </Plain>
+    }
+}
+
+fn applications(hosts: &[String], has_protected: bool, flash: &FlashMessage) -> AnyView {
+    let checkbox = |host: &String| {
+        let checked = hosts.len() == 1 || flash.all_typed(field!(Create.host)).any(|chosen| chosen == host);
+        view! {
+            <label class="tick">
+                <input type="checkbox" name=field!(Create.host) value=host.clone() checked=checked />
+                <span class="tick-words">{host.clone()}</span>
+            </label>
+        }
+    };
+    let protected = has_protected.then(|| {
+        let checked = flash.typed(field!(Create.protected)).is_some_and(|value| !value.is_empty());
+        view! {
+            <label class="tick">
+                <input type="checkbox" name=field!(Create.protected) value="1" checked=checked />
+                <span class="tick-words">
+                    <span class="tick-name">{t!("app-password-protected")}</span>
+                    <span class="quiet small">{t!("app-password-protected-hint")}</span>
+                </span>
+            </label>
+        }
+    });
+    view! {
+        <fieldset class="ticks">
+            <legend>{t!("app-password-applications")}</legend>
+            {hosts.iter().map(checkbox).collect_view()}
+            {protected}
+        </fieldset>
+    }
+    .into_any()
+}
+
+fn lifetimes(flash: &FlashMessage) -> AnyView {
+    let chosen = flash.typed(field!(Create.lasts)).filter(|days| !days.is_empty()).unwrap_or(DEFAULT_LIFETIME);
+    let labels = [
+        t!("app-password-duration-30-days"),
+        t!("app-password-duration-90-days"),
+        t!("app-password-duration-1-year"),
+        t!("app-password-duration-unlimited"),
+    ];
+    let choices = LIFETIMES.into_iter().zip(labels).map(|(value, label)| {
+        view! {
+            <label class="choice">
+                <input type="radio" name=field!(Create.lasts) value=value checked=value == chosen />
+                <span>{label}</span>
+            </label>
+        }
+    });
+    view! {
+        <fieldset>
+            <legend>{t!("app-password-duration")}</legend>
+            <div class="choices">{choices.collect_view()}</div>
+        </fieldset>
+    }
+    .into_any()
+}
+
+#[component]
+fn CreatedPage(name: String, hosts: Vec<String>, password: Secret<String>) -> impl IntoView {
+    view! {
+        <Plain class="act">
+            <Heading title=t!("app-password-created-heading", name = &name) lede=t!("app-password-created-intro") />
+            <Note note=NoteView::wait(message!("app-password-shown-once")) />
+            <Card class="secret-sheet">
+                <CopyBox
+                    id="app-password"
+                    text=password.expose().clone()
+                    label=t!("app-password-password")
+                    copy=t!("app-password-copy")
+                    copied=t!("app-password-copied")
+                    not_copied=t!("app-password-not-copied")
+                />
+                <Facts>
+                    <Fact name=t!("app-password-user")>{t!("app-password-any-user")}</Fact>
+                    <Fact name=t!("app-password-opens")>{hosts.join(", ")}</Fact>
+                </Facts>
+            </Card>
+            <p class="next-step"><ButtonLink label=t!("app-password-saved") href=Page::Account.path() /></p>
+        </Plain>
+    }
+}
+
+/// The messages for a refused app password.
+struct AppPasswordWording;
+
+impl Wording for AppPasswordWording {
+    fn bad_setting(&self, member: &str) -> Message {
+        match member {
+            "host" => message!("app-password-choose-applications"),
+            "lasts" => message!("app-password-choose-duration"),
+            _ => message!("refusal-bad-name"),
+        }
+    }
+}
+
+#[cfg(test)]
+pub fn samples(samples: &mut crate::ui::samples::Samples) {
+    let (now, hosts) = (crate::ui::samples::at(), ["calendar.example.org", "*.apps.example.org"].map(str::to_owned));
+    let refused = |refusal: Refusal| {
+        let flash = FlashMessage::from(refusal).with("name", "Calendar").with("protected", "1");
+        Some(flash.with("host", &hosts[0]).with("host", &hosts[1]))
+    };
+    let bad = |member: &str| refused(Refusal::BadSetting(member.to_owned()));
+    for (name, hosts, flash) in [
+        ("new", &hosts[..], None),
+        ("bad-name", &hosts, bad("name")),
+        ("no-hosts", &hosts, bad("host")),
+        ("no-duration", &hosts, bad("lasts")),
+        ("too-many", &hosts, refused(Refusal::TooManyAppPasswords)),
+        ("nothing-to-open", &[], None),
+    ] {
+        let page = || view! { <NewAppPasswordPage hosts=hosts.to_vec() has_protected=flash.is_some() flash now /> };
+        samples.add(format!("app-password-{name}"), HERE, page);
+    }
+    let password = Secret::new(format!("postern_{}", "q3Zl0VvT".repeat(8)));
+    let page = || view! { <CreatedPage name="Calendar".to_owned() hosts=hosts[..1].to_vec() password /> };
+    samples.add("app-password-created", Create::PATH, page);
+}

@@ -1,0 +1,349 @@
+//! Forms, fields and buttons. Browser validation is off, because the server shows its own messages. A page has at most
+//! one filled button.
+
+use leptos::prelude::*;
+
+use super::note::REFUSAL_ID;
+use super::text::with_addresses;
+use crate::ui::form::{PageToken, TOKEN_FIELD};
+
+/// The visual weight of a button.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Kind {
+    /// For the most likely next step.
+    #[default]
+    Filled,
+    Outlined,
+    /// Looks like a link.
+    Quiet,
+    /// For destructive actions.
+    Danger,
+}
+
+impl Kind {
+    pub const fn class(self) -> &'static str {
+        match self {
+            Self::Filled => "button filled",
+            Self::Outlined => "button outlined",
+            Self::Quiet => "button quiet",
+            Self::Danger => "button danger",
+        }
+    }
+}
+
+/// A button that submits its form.
+#[component]
+pub fn Submit(
+    #[prop(optional)] kind: Kind,
+    #[prop(into)] label: String,
+    /// The accessible name, if several buttons have the same `label`.
+    #[prop(optional, into)]
+    described: Option<String>,
+    /// The name of the field that identifies this button in a form with several buttons.
+    #[prop(optional, into)]
+    name: Option<&'static str>,
+) -> impl IntoView {
+    let value = name.map(|_| "1");
+    view! { <button type="submit" class=kind.class() aria-label=described name=name value=value>{label}</button> }
+}
+
+/// A link that looks like a button.
+#[component]
+pub fn ButtonLink(
+    #[prop(optional)] kind: Kind,
+    #[prop(into)] label: String,
+    #[prop(into)] href: String,
+    /// The accessible name, if several links have the same `label`.
+    #[prop(optional, into)]
+    described: Option<String>,
+) -> impl IntoView {
+    view! { <a class=kind.class() href=href aria-label=described>{label}</a> }
+}
+
+#[component]
+pub fn PostForm(
+    #[prop(into)] action: String,
+    #[prop(optional, into)] class: Option<String>,
+    /// Whether the form must not run twice. It then contains the submission token of the page.
+    #[prop(optional)]
+    once: bool,
+    /// Whether the response opens in a new tab, because this page cannot be shown again.
+    #[prop(optional)]
+    new_tab: bool,
+    children: Children,
+) -> impl IntoView {
+    view! {
+        <form method="post" action=action class=class novalidate=true target=new_tab.then_some("_blank")>
+            {once.then(submission_token)}
+            {children()}
+        </form>
+    }
+}
+
+/// Returns the hidden field with the submission token of the page.
+pub fn submission_token() -> Option<AnyView> {
+    use_context().map(|PageToken(token)| view! { <input type="hidden" name=TOKEN_FIELD value=token /> }.into_any())
+}
+
+/// A form that consists of one button and hidden fields.
+#[component]
+pub fn OneButton(
+    #[prop(into)] action: String,
+    #[prop(into)] label: String,
+    #[prop(optional)] kind: Kind,
+    #[prop(optional)] hidden: Vec<(&'static str, String)>,
+    #[prop(optional, into)] described: Option<String>,
+    /// Whether the form must not run twice. It then contains the submission token of the page.
+    #[prop(optional)]
+    once: bool,
+) -> impl IntoView {
+    let hidden =
+        hidden.into_iter().map(|(name, value)| view! { <input type="hidden" name=name value=value /> }).collect_view();
+    let button = match described {
+        Some(described) => view! { <Submit kind=kind label=label described=described /> }.into_any(),
+        None => view! { <Submit kind=kind label=label /> }.into_any(),
+    };
+    view! {
+        <PostForm action=action class="one-button" once=once>
+            {hidden}
+            {button}
+        </PostForm>
+    }
+}
+
+/// A field for a code. It accepts more characters than a code has, because pasted codes may contain spaces.
+#[component]
+pub fn CodeField(
+    #[prop(into)] label: String,
+    #[prop(optional, into)] id: Option<String>,
+    #[prop(default = "code")] name: &'static str,
+    /// The number of digits of the code, if the form may submit itself after the last one.
+    #[prop(optional_no_strip, into)]
+    digits: Option<u8>,
+    /// Whether the last attempt was refused. The note of the page explains why.
+    #[prop(optional)]
+    refused: bool,
+    #[prop(optional)] autofocus: bool,
+    /// The text below the field.
+    #[prop(optional, into)]
+    hint: Option<AnyView>,
+    /// The button beside the field.
+    #[prop(optional)]
+    children: Option<Children>,
+) -> impl IntoView {
+    let id = id.unwrap_or_else(|| "code".to_owned());
+    let hint_id = format!("{id}-hint");
+    let described = described(hint.is_some(), &hint_id, refused);
+    view! {
+        <div class="field">
+            <label for=id.clone()>{label}</label>
+            <div class="field-row">
+                <input
+                    class="input code"
+                    dir="ltr"
+                    data-digits=digits.map(|digits| digits.to_string())
+                    id=id
+                    name=name
+                    type="text"
+                    inputmode="numeric"
+                    autocomplete="one-time-code"
+                    autocapitalize="off"
+                    spellcheck="false"
+                    maxlength="64"
+                    required=true
+                    autofocus=autofocus
+                    aria-invalid=refused.then_some("true")
+                    aria-describedby=described
+                />
+                {children.map(|children| children())}
+            </div>
+            {hint.map(|hint| view! { <p class="hint" id=hint_id>{hint}</p> })}
+            {digits.map(submit_at)}
+        </div>
+    }
+}
+
+/// The option to submit the form after the last digit. `public/submit-code.js` shows it and remembers the choice.
+fn submit_at(digits: u8) -> impl IntoView {
+    view! {
+        <label class="tick submit-at" hidden=true data-submit-at="">
+            <input type="checkbox" />
+            <span>{t!("layout-submit-at", digits = digits)}</span>
+        </label>
+    }
+}
+
+/// A field for any other text on one line.
+#[component]
+pub fn TextField(
+    #[prop(into)] label: String,
+    #[prop(into)] name: String,
+    /// The id of the field. The default is `name`, which must then be unique on the page.
+    #[prop(optional, into)]
+    id: Option<String>,
+    #[prop(optional, into)] value: String,
+    #[prop(default = "text")] kind: &'static str,
+    #[prop(optional, into)] autocomplete: Option<&'static str>,
+    #[prop(optional, into)] inputmode: Option<&'static str>,
+    #[prop(default = 254)] maxlength: u16,
+    #[prop(optional, into)] hint: Option<String>,
+    #[prop(optional)] refused: bool,
+    #[prop(optional)] autofocus: bool,
+    /// Uses a monospaced font, for text that is compared character by character.
+    #[prop(optional)]
+    mono: bool,
+    /// The names of the notes by which scripts refuse this field.
+    #[prop(optional, into)]
+    errors: Option<&'static str>,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    let id = id.unwrap_or_else(|| name.clone());
+    let hint_id = format!("{id}-hint");
+    let described = described(hint.is_some(), &hint_id, refused);
+    let is_left_to_right = mono || inputmode == Some("numeric") || matches!(kind, "email" | "password");
+    view! {
+        <div class="field">
+            <label for=id.clone()>{with_addresses(&label)}</label>
+            <div class="field-row">
+                <input
+                    class="input"
+                    class:mono=mono
+                    dir=is_left_to_right.then_some("ltr")
+                    id=id
+                    name=name
+                    type=kind
+                    value=value
+                    autocomplete=autocomplete
+                    inputmode=inputmode
+                    autocapitalize="off"
+                    spellcheck="false"
+                    maxlength=maxlength.to_string()
+                    required=true
+                    autofocus=autofocus
+                    aria-invalid=refused.then_some("true")
+                    aria-describedby=described
+                    data-errors=errors
+                />
+                {children.map(|children| children())}
+            </div>
+            {hint.map(|hint| view! { <p class="hint" id=hint_id>{hint}</p> })}
+        </div>
+    }
+}
+
+/// Returns the ids of the elements that describe a field: the note that explains a refusal, and the hint.
+fn described(has_hint: bool, hint_id: &str, refused: bool) -> Option<String> {
+    match (has_hint, refused) {
+        (true, true) => Some(format!("{REFUSAL_ID} {hint_id}")),
+        (true, false) => Some(hint_id.to_owned()),
+        (false, true) => Some(REFUSAL_ID.to_owned()),
+        (false, false) => None,
+    }
+}
+
+/// A field for long text or several lines.
+#[component]
+pub fn TextArea(
+    #[prop(into)] label: String,
+    name: &'static str,
+    #[prop(optional, into)] value: String,
+    #[prop(default = 3)] rows: u8,
+    #[prop(default = 4096)] maxlength: u16,
+    #[prop(optional, into)] hint: Option<String>,
+    #[prop(optional)] refused: bool,
+    /// Uses a monospaced font, for text that is compared character by character.
+    #[prop(optional)]
+    mono: bool,
+    /// The names of the notes by which scripts refuse this field.
+    #[prop(optional, into)]
+    errors: Option<&'static str>,
+    /// Content below the field.
+    #[prop(optional)]
+    children: Option<Children>,
+) -> impl IntoView {
+    let hint_id = format!("{name}-hint");
+    let described = described(hint.is_some(), &hint_id, refused);
+    view! {
+        <div class="field">
+            <label for=name>{label}</label>
+            <textarea
+                class="input area"
+                class:mono=mono
+                id=name
+                name=name
+                rows=rows.to_string()
+                maxlength=maxlength.to_string()
+                autocomplete="off"
+                autocapitalize="off"
+                spellcheck="false"
+                aria-invalid=refused.then_some("true")
+                aria-describedby=described
+                data-errors=errors
+            >
+                {escapable_text(&value)}
+            </textarea>
+            {children.map(|children| children())}
+            {hint.map(|hint| view! { <p class="hint" id=hint_id>{hint}</p> })}
+        </div>
+    }
+}
+
+/// Escapes the text of a `<textarea>`, which the renderer writes unescaped, like that of `<style>` and `<script>`. A
+/// line break at the beginning is doubled, because HTML drops the first one after `<textarea>` (HTML Standard
+/// §13.2.6.4.7).
+pub fn escapable_text(text: &str) -> String {
+    let mut escaped = String::with_capacity(text.len());
+    if text.starts_with(['\n', '\r']) {
+        escaped.push('\n');
+    }
+    for c in text.chars() {
+        match c {
+            '&' => escaped.push_str("&amp;"),
+            '<' => escaped.push_str("&lt;"),
+            // HTML does not require this, but simpler parsers may.
+            '>' => escaped.push_str("&gt;"),
+            c => escaped.push(c),
+        }
+    }
+    escaped
+}
+
+/// The name of the field.
+pub const TRUST_FIELD: &str = "trust";
+
+/// Renders nothing if browsers cannot be trusted.
+#[component]
+pub fn TrustBrowser(
+    /// For how many days the browser is trusted.
+    days: Option<u64>,
+) -> impl IntoView {
+    days.map(|days| {
+        view! {
+            <label class="tick">
+                <input type="checkbox" name=TRUST_FIELD value="yes" />
+                <span class="tick-words">
+                    <span>{t!("challenge-trust-browser", count = days)}</span>
+                    <span class="quiet small">{t!("challenge-trust-meaning")}</span>
+                </span>
+            </label>
+        }
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn markup_and_character_references_are_escaped() {
+        let escaped = escapable_text("</textarea><h1>a &amp; b</h1>");
+        assert_eq!(escaped, "&lt;/textarea&gt;&lt;h1&gt;a &amp;amp; b&lt;/h1&gt;");
+    }
+
+    #[test]
+    fn leading_line_break_is_doubled() {
+        assert_eq!(escapable_text("\na\nb"), "\n\na\nb");
+        assert_eq!(escapable_text("\r\na"), "\n\r\na");
+        assert_eq!(escapable_text("a\n"), "a\n");
+    }
+}

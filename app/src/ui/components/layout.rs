@@ -1,0 +1,89 @@
+//! Headings, cards and other containers.
+
+use leptos::prelude::*;
+use leptos::tachys::html::InertElement;
+
+use super::text::with_addresses;
+
+/// The main heading of the page, and the sentence below it as text or as children.
+#[component]
+pub fn Heading(
+    #[prop(into)] title: String,
+    #[prop(optional, into)] lede: Option<String>,
+    #[prop(optional)] children: Option<Children>,
+) -> impl IntoView {
+    let lede = lede.map(|lede| with_addresses(&lede)).or_else(|| children.map(|children| children()));
+    view! {
+        <div class="heading">
+            <h1>{title}</h1>
+            {lede.map(|lede| view! { <p class="lede">{lede}</p> })}
+        </div>
+    }
+}
+
+/// A page with one column.
+#[component]
+pub fn Plain(#[prop(optional, into)] class: String, children: Children) -> impl IntoView {
+    view! {
+        <main id="page" tabindex="-1" class=format!("plain {class}").trim_end().to_owned()>
+            {children()}
+        </main>
+    }
+}
+
+#[component]
+pub fn Card(#[prop(optional, into)] class: String, children: Children) -> impl IntoView {
+    view! { <div class=format!("card {class}").trim_end().to_owned()>{children()}</div> }
+}
+
+/// A section that opens and closes without scripts.
+#[component]
+pub fn Disclosure(#[prop(into)] summary: String, #[prop(optional)] open: bool, children: Children) -> impl IntoView {
+    view! {
+        <details class="disclosure" open=open>
+            <summary>{summary}</summary>
+            <div class="disclosed">{children()}</div>
+        </details>
+    }
+}
+
+#[component]
+pub fn Facts(children: Children) -> impl IntoView {
+    view! { <dl class="facts">{children()}</dl> }
+}
+
+#[component]
+pub fn Fact(#[prop(into)] name: String, children: Children) -> impl IntoView {
+    view! {
+        <div>
+            <dt>{name}</dt>
+            <dd>{children()}</dd>
+        </div>
+    }
+}
+
+/// A picture that can be enlarged and reduced by pressing it. Works without scripts.
+#[component]
+pub fn Enlarge(children: Children) -> impl IntoView {
+    view! {
+        <details class="enlarge">
+            <summary>
+                {children()}
+                <span class="enlarge-label">{t!("layout-enlarge")}</span>
+                <span class="shrink-label">{t!("layout-shrink")}</span>
+            </summary>
+        </details>
+    }
+}
+
+/// The logo: an arch with a smaller, off-centre arch in it. `public/favicon.svg` is the same drawing.
+#[component]
+pub fn Mark() -> impl IntoView {
+    InertElement::new(include_str!("../../../templates/mark.svg")).into_any()
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Link {
+    pub label: String,
+    pub path: &'static str,
+}

@@ -1,0 +1,324 @@
+//! The progress of a session: which factors it has passed, its level, and its remaining time.
+
+use leptos::prelude::*;
+
+use super::form::{Kind, OneButton};
+use super::layout::{Disclosure, Link};
+use super::text::embed;
+use super::time::{Countdown, Moment};
+use crate::i18n::SLOT;
+use postern_core::model::Timestamp;
+
+/// The texts for one kind of factor.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FactorLabel {
+    /// `Authenticator app`
+    pub name: String,
+    /// The technical name: `TOTP`.
+    pub technical: String,
+    /// A sentence that describes the factor.
+    pub summary: String,
+    /// What using it takes, without a full stop: `a code from your phone`.
+    pub requirement: String,
+    /// On the button that begins to add one: `Set up an authenticator app`.
+    pub set_up: String,
+    /// On the button that leads to its page.
+    pub continue_to: String,
+    /// What remains to be done on the phone or the key, once the factor is removed here.
+    pub after_removal: String,
+}
+
+impl FactorLabel {
+    pub fn email_code() -> Self {
+        Self {
+            name: t!("factor-email-code-name"),
+            technical: t!("factor-email-code-technical"),
+            summary: t!("factor-email-code-summary"),
+            requirement: t!("factor-email-code-requirement"),
+            set_up: t!("factor-email-code-set-up"),
+            continue_to: t!("factor-email-code-continue"),
+            after_removal: String::new(),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FactorCardState {
+    Closed,
+    Next,
+    Passed(Timestamp),
+}
+
+impl FactorCardState {
+    pub const fn is_passed(self) -> bool {
+        matches!(self, Self::Passed(_))
+    }
+
+    const fn class(self) -> &'static str {
+        match self {
+            Self::Closed => "closed",
+            Self::Next => "next",
+            Self::Passed(_) => "passed",
+        }
+    }
+}
+
+/// A factor in the list of all factors.
+#[derive(Clone, Debug)]
+pub struct CardView {
+    pub label: FactorLabel,
+    pub path: &'static str,
+    pub state: FactorCardState,
+    /// Whether the previous request passed the factor, which animates the picture.
+    pub just_passed: bool,
+}
+
+/// Returns the link to the next factor or, if all are passed, to `after_all`. Returns `None` if `here` is the page of
+/// the next factor.
+pub fn next_step(cards: &[CardView], here: &str, after_all: &'static str) -> Option<Link> {
+    if cards.iter().all(|card| card.state.is_passed()) {
+        return Some(Link { label: t!("walkthrough-continue"), path: after_all });
+    }
+    let next = cards.iter().find(|card| card.state == FactorCardState::Next && card.path != here)?;
+    Some(Link { label: next.label.continue_to.clone(), path: next.path })
+}
+
+/// The picture alone. The text beside it always states the same.
+#[component]
+pub fn Door(state: FactorCardState, #[prop(optional)] just_passed: bool) -> impl IntoView {
+    let class = format!("door {}{}", state.class(), if just_passed { " opening" } else { "" });
+    view! {
+        <svg class=class viewBox="0 0 72 92" width="72" height="92" aria-hidden="true" focusable="false">
+            <path class="door-frame" d="M3 89V36a33 33 0 0 1 66 0v53Z" />
+            <path class="door-leaf" d="M14 89V38a22 22 0 0 1 44 0v51Z" />
+            <path class="door-fill" d="M12 91V38a24 24 0 0 1 48 0v53Z" />
+            <circle class="door-knob" cx="48.500" cy="60" r="3.600" />
+        </svg>
+    }
+}
+
+/// A card that links to the page of the factor.
+#[component]
+pub fn FactorCard(card: CardView) -> impl IntoView {
+    let CardView { label, path, state, just_passed } = card;
+    let said = match state {
+        FactorCardState::Closed => t!("factor-not-set-up").into_any(),
+        FactorCardState::Next => t!("factor-next").into_any(),
+        FactorCardState::Passed(at) => embed(&t!("factor-verified-at", time = SLOT), view! { <Moment at=at /> }),
+    };
+    view! {
+        <li class=format!("door-card {}", state.class())>
+            <Door state=state just_passed=just_passed />
+            <div class="door-words">
+                <h2><a href=path>{label.name}</a></h2>
+                <p class="promise">{label.summary}</p>
+                <p class="state">{said}</p>
+            </div>
+        </li>
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct StepView {
+    pub state: FactorCardState,
+    pub name: String,
+    /// The description of the state.
+    pub small: String,
+}
+
+/// A list of steps with their states.
+#[component]
+pub fn Steps(steps: Vec<StepView>, #[prop(into)] label: String) -> impl IntoView {
+    let steps = steps
+        .into_iter()
+        .map(|StepView { state, name, small }| {
+            let current = (state == FactorCardState::Next).then_some("step");
+            view! {
+                <li class="step" aria-current=current>
+                    <Door state=state />
+                    <span class="step-words">
+                        <span class="step-name">{name}</span>
+                        <span class="step-small">{small}</span>
+                    </span>
+                </li>
+            }
+        })
+        .collect_view();
+    view! { <ol class="step-doors" aria-label=label>{steps}</ol> }
+}
+
+/// The rail: each factor with its picture, and the session under them. On a phone the factors are a row.
+#[component]
+pub fn Rail(cards: Vec<CardView>, session: SessionView, here: &'static str) -> impl IntoView {
+    let steps = cards.into_iter().map(|card| view! { <Step card=card here=here /> }).collect_view();
+    view! {
+        <div class="rail">
+            <nav aria-label=t!("factor-list")>
+                <ol class="rail-doors">{steps}</ol>
+            </nav>
+            <SessionPanel session=session />
+        </div>
+    }
+}
+
+#[component]
+fn Step(card: CardView, here: &'static str) -> impl IntoView {
+    let CardView { label, path, state, just_passed } = card;
+    let small = match state {
+        FactorCardState::Closed => label.technical.into_any(),
+        FactorCardState::Next => view! { {label.technical}" \u{b7} "{t!("factor-short-next")} }.into_any(),
+        FactorCardState::Passed(at) => embed(&t!("factor-short-verified-at", time = SLOT), view! { <Moment at=at /> }),
+    };
+    let inside = view! {
+        <Door state=state just_passed=just_passed />
+        <span class="rail-words">
+            <span class="rail-name">{label.name}</span>
+            <span class="rail-small">{small}</span>
+        </span>
+    };
+    let current = (path == here).then_some("page");
+    view! { <li><a class="rail-door" href=path aria-current=current>{inside}</a></li> }
+}
+
+/// The session of a visitor or of an account.
+#[derive(Clone, Debug)]
+pub enum SessionView {
+    Visitor(VisitorSession),
+    Account(AccountSession),
+}
+
+#[derive(Clone, Copy, Debug)]
+pub struct VisitorSession {
+    pub left_secs: u64,
+    pub whole_secs: u64,
+    /// 0 to 3.
+    pub level: u8,
+    /// Whether the session has factors, which are deleted when it ends.
+    pub has_factors: bool,
+    /// The target of the form that ends the session.
+    pub end_action: &'static str,
+}
+
+#[derive(Clone, Debug)]
+pub struct AccountSession {
+    pub address: String,
+    /// 1 to 3.
+    pub level: u8,
+    /// The account's page.
+    pub account: &'static str,
+    /// The target of the form that signs out.
+    pub sign_out: &'static str,
+}
+
+/// The session below the rail. The session of a visitor has a bar that shows the remaining time.
+#[component]
+pub fn SessionPanel(session: SessionView) -> impl IntoView {
+    match session {
+        SessionView::Visitor(session) => view! {
+            <section class="session-panel" aria-label=t!("session-label")>
+                <p><Countdown text=countdown!("session-ends") secs=session.left_secs short=true /></p>
+                <progress
+                    class="bar"
+                    aria-label=t!("session-bar")
+                    max=session.whole_secs.to_string()
+                    value=session.left_secs.to_string()
+                    data-drain=""
+                ></progress>
+                <p class="level">{level_text(session.level)}</p>
+                {end(session)}
+            </section>
+        }
+        .into_any(),
+        SessionView::Account(account) => view! {
+            <section class="session-panel" aria-label=t!("session-account-label")>{signed_in(account)}</section>
+        }
+        .into_any(),
+    }
+}
+
+fn end(session: VisitorSession) -> impl IntoView {
+    let VisitorSession { has_factors, end_action, .. } = session;
+    let deleting = t!("walkthrough-end-deleting");
+    view! { <LeaveSession action=end_action label=t!("session-end") label_deleting=deleting deletes=has_factors /> }
+}
+
+/// The session in one line, at the end of the walkthrough. `start_over` is the target of the form that replaces the
+/// session with a new one; it is offered once all factors are passed.
+#[component]
+pub fn SessionFoot(session: SessionView, start_over: Option<&'static str>) -> impl IntoView {
+    let start_over = start_over.map(|action| {
+        let deleting = t!("walkthrough-start-over-deleting");
+        view! { <LeaveSession action=action label=t!("session-start-over") label_deleting=deleting deletes=true /> }
+    });
+    match session {
+        SessionView::Visitor(session) => view! {
+            <section class="session-foot" aria-label=t!("session-label")>
+                <p><Countdown text=countdown!("session-ends") secs=session.left_secs short=true /></p>
+                <p class="level">{level_text(session.level)}</p>
+                <div class="ways-out">
+                    {start_over}
+                    {end(session)}
+                </div>
+            </section>
+        }
+        .into_any(),
+        SessionView::Account(account) => view! {
+            <section class="session-foot" aria-label=t!("session-account-label")>{signed_in(account)}</section>
+        }
+        .into_any(),
+    }
+}
+
+fn signed_in(session: AccountSession) -> impl IntoView {
+    let AccountSession { address, level, account, sign_out } = session;
+    view! {
+        <p class="who">{embed(&t!("session-signed-in-as", address = SLOT), view! { <a href=account>{address}</a> })}</p>
+        // During a recovery, the session has no level yet.
+        {(level > 0).then(|| view! { <p class="level">{level_text(level)}</p> })}
+        <OneButton action=sign_out label=t!("session-sign-out") kind=Kind::Outlined />
+    }
+}
+
+/// Describes a level, as in `Level 1 of 3: email only.`
+pub fn level_text(level: u8) -> String {
+    match level {
+        0 => t!("session-level-0"),
+        1 => t!("session-level-1"),
+        2 => t!("session-level-2"),
+        _ => t!("session-level-3"),
+    }
+}
+
+/// The button that ends a visitor's session. If that deletes factors, the button is in a disclosure with a warning.
+#[component]
+pub fn LeaveSession(
+    action: &'static str,
+    #[prop(into)] label: String,
+    /// The label of the button if it deletes something.
+    #[prop(into)]
+    label_deleting: String,
+    /// Whether the session has factors, which would be deleted.
+    deletes: bool,
+) -> impl IntoView {
+    if !deletes {
+        return view! { <OneButton action=action label=label kind=Kind::Quiet /> }.into_any();
+    }
+    view! {
+        <Disclosure summary=label>
+            <p>{t!("walkthrough-deletes")}</p>
+            <OneButton action=action label=label_deleting kind=Kind::Danger />
+        </Disclosure>
+    }
+    .into_any()
+}
+
+/// A page with the rail of factors and the session beside the content, or below it on a phone.
+#[component]
+pub fn Beside(cards: Vec<CardView>, session: SessionView, here: &'static str, children: Children) -> impl IntoView {
+    view! {
+        <div class="beside">
+            <main id="page" tabindex="-1">{children()}</main>
+            <Rail cards=cards session=session here=here />
+        </div>
+    }
+}

@@ -1,0 +1,187 @@
+//! Text that needs markup: addresses, codes and keys, to be read, copied or scanned.
+
+use leptos::prelude::*;
+
+use crate::i18n::split_at_slot;
+use postern_core::factor::otpauth::{Drawing, draw};
+
+/// Renders `sentence` with `content` in place of [`SLOT`](crate::i18n::SLOT).
+pub fn embed(sentence: &str, content: impl IntoView + 'static) -> AnyView {
+    // Leptos renders an empty string as a space.
+    let [before, after] = split_at_slot(sentence).map(|text| (!text.is_empty()).then_some(text));
+    (before, content.into_any(), after).into_any()
+}
+
+const BREAK_AFTER: [char; 2] = ['@', '.'];
+
+/// The maximum length of a part that does not break, in characters. A longer part may not fit on the screen of a phone.
+const MAX_UNBROKEN_LEN: usize = 24;
+
+/// The punctuation that can follow an address in a sentence.
+const PUNCTUATION: [char; 6] = ['.', ',', ':', '?', '\u{201d}', '\u{201c}'];
+
+/// Renders a text in which email addresses can break as in [`Address`].
+pub fn with_addresses(text: &str) -> AnyView {
+    let render = |word: &str| {
+        let address = word.trim_end().trim_end_matches(PUNCTUATION);
+        if address.contains('@') {
+            let rest = word[address.len()..].to_owned();
+            view! { <Address address=address />{rest} }.into_any()
+        } else {
+            word.to_owned().into_any()
+        }
+    };
+    if text.contains('@') {
+        text.split_inclusive(' ').map(render).collect_view().into_any()
+    } else {
+        text.to_owned().into_any()
+    }
+}
+
+/// An email address that can break after the `@` and after dots.
+#[component]
+pub fn Address(#[prop(into)] address: String) -> impl IntoView {
+    let pieces = address
+        .split_inclusive(BREAK_AFTER)
+        .enumerate()
+        .map(|(number, piece)| {
+            // None after the last piece, as a full stop may follow it.
+            let may_break = (number > 0).then(|| view! { <wbr /> });
+            let class = (piece.chars().count() <= MAX_UNBROKEN_LEN).then_some("whole");
+            view! {
+                {may_break}
+                <span class=class>{piece.to_owned()}</span>
+            }
+        })
+        .collect_view();
+    view! { <bdi dir="ltr">{pieces}</bdi> }
+}
+
+/// A code to be read aloud or typed, in large digits and two groups.
+#[component]
+pub fn Digits(#[prop(into)] code: String) -> impl IntoView {
+    view! { <span class="digits" dir="ltr">{grouped(&code)}</span> }
+}
+
+/// Splits a code into two halves that stay on one line, as in `482 913` and `1234 5678`.
+fn grouped(code: &str) -> String {
+    match code.split_at_checked(code.len().div_ceil(2)) {
+        Some((head, tail)) if code.len() > 4 => format!("{head}\u{a0}{tail}"),
+        _ => code.to_owned(),
+    }
+}
+
+/// Hidden until `public/copy.js` shows it.
+#[component]
+pub fn CopyButton(
+    /// The id of the element to be copied.
+    #[prop(into)]
+    of: String,
+    #[prop(into)] copy: String,
+    #[prop(into)] copied: String,
+    #[prop(into)] not_copied: String,
+) -> impl IntoView {
+    view! {
+        <p class="copy" hidden=true data-copy=of data-copied=copied data-not-copied=not_copied>
+            <button type="button" class="button outlined small">{copy}</button>
+            <span class="copy-said" role="status"></span>
+        </p>
+    }
+}
+
+/// A box for a text without groups, of any length.
+#[component]
+pub fn CopyBox(
+    id: &'static str,
+    #[prop(into)] text: String,
+    #[prop(into)] label: String,
+    #[prop(into)] copy: String,
+    #[prop(into)] copied: String,
+    #[prop(into)] not_copied: String,
+) -> impl IntoView {
+    let label_id = format!("{id}-label");
+    view! {
+        <div class="key-box">
+            <p class="label" id=label_id.clone()>{label}</p>
+            <p class="key one-piece" dir="ltr">
+                <code id=id aria-labelledby=label_id role="group">{text}</code>
+            </p>
+            <CopyButton of=id copy=copy copied=copied not_copied=not_copied />
+        </div>
+    }
+}
+
+/// A base32 key in groups of four, to be typed or copied.
+#[component]
+pub fn KeyBox(
+    /// The key without spaces.
+    #[prop(into)]
+    key: String,
+    #[prop(into)] label: String,
+    #[prop(into)] copy: String,
+    #[prop(into)] copied: String,
+    #[prop(into)] not_copied: String,
+) -> impl IntoView {
+    let groups = groups_of_four(&key)
+        .into_iter()
+        .map(|group| view! { <span class="key-group">{group}</span>" " })
+        .collect_view();
+    view! {
+        <div class="key-box">
+            <p class="label" id="key-label">{label}</p>
+            <p class="key" dir="ltr">
+                <code id="key" aria-labelledby="key-label" role="group">{groups}</code>
+            </p>
+            <CopyButton of="key" copy=copy copied=copied not_copied=not_copied />
+        </div>
+    }
+}
+
+fn groups_of_four(key: &str) -> Vec<String> {
+    key.chars().collect::<Vec<_>>().chunks(4).map(|group| group.iter().collect()).collect()
+}
+
+/// The minimum width of a module in pixels, so that cameras can read it.
+const MODULE: usize = 3;
+/// The width of both borders together, in pixels.
+const BORDERS: usize = 2;
+/// The minimum width of a QR code, in pixels.
+const MIN_WIDTH: usize = 240;
+
+/// Draws `text`. Renders nothing if the text is too long for a QR code, which no `otpauth:` URI is.
+#[component]
+pub fn QrCode(#[prop(into)] text: String, #[prop(into)] label: String) -> impl IntoView {
+    let Drawing { path, side } = draw(&text)?;
+    let width = (side * MODULE + BORDERS).max(MIN_WIDTH).to_string();
+    Some(view! {
+        <svg
+            class="qr"
+            role="img"
+            aria-label=label
+            viewBox=format!("0 0 {side} {side}")
+            width=width.clone()
+            height=width
+            shape-rendering="crispEdges"
+        >
+            <rect width=side.to_string() height=side.to_string() fill="#ffffff" />
+            <path d=path fill="#000000" />
+        </svg>
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn codes_are_shown_in_two_halves() {
+        assert_eq!(grouped("482913"), "482\u{a0}913");
+        assert_eq!(grouped("12345678"), "1234\u{a0}5678");
+        assert_eq!(grouped(""), "");
+    }
+
+    #[test]
+    fn a_key_is_shown_in_groups_of_four() {
+        assert_eq!(groups_of_four("K7QV3MZPL2"), ["K7QV", "3MZP", "L2"]);
+    }
+}

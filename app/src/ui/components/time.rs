@@ -1,0 +1,134 @@
+//! Times and countdowns. Times are rendered in UTC; `public/local-time.js` converts them to the viewer's time zone.
+
+use leptos::prelude::*;
+
+use crate::i18n::{CountdownText, time};
+use postern_core::model::Timestamp;
+
+/// A time of day, for recent events.
+#[component]
+pub fn Moment(at: Timestamp) -> impl IntoView {
+    view! { <time datetime=at.rfc3339() data-local="">{format!("{}\u{a0}UTC", at.time_of_day())}</time> }
+}
+
+/// The time since an event, or the date and time if that is a day or more.
+#[component]
+pub fn When(at: Timestamp, now: Timestamp) -> impl IntoView {
+    match time::ago(at, now) {
+        Some(ago) => view! { <time datetime=at.rfc3339()>{ago}</time> }.into_any(),
+        None => view! { <time datetime=at.rfc3339() data-local="">{time::day_and_time(at)}</time> }.into_any(),
+    }
+}
+
+/// A date alone.
+#[component]
+pub fn Day(at: Timestamp) -> impl IntoView {
+    view! { <time datetime=at.rfc3339()>{time::day(at)}</time> }
+}
+
+/// `origin` is the `scheme://host[:port]` of the portal. Downloaded files contain this line, too.
+#[component]
+pub fn Created(origin: String, on: Timestamp) -> impl IntoView {
+    view! { <p class="quiet created" data-line="">{t!("layout-created", origin = &origin, day = time::day(on))}</p> }
+}
+
+/// What happens at the end of the countdown.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum AtEnd {
+    /// The closing sentence replaces the countdown.
+    #[default]
+    Say,
+    /// The countdown restarts with this number of seconds.
+    Again(u64),
+    /// The script reloads the page.
+    Reload,
+}
+
+/// A sentence with a countdown. It is correct when it is rendered; `public/countdown.js` updates it.
+#[component]
+pub fn Countdown(
+    text: CountdownText,
+    secs: u64,
+    #[prop(optional)] at_end: AtEnd,
+    /// Shows `41 min` in bold instead of `41 minutes`.
+    #[prop(optional)]
+    short: bool,
+) -> impl IntoView {
+    if secs == 0 && at_end == AtEnd::Say {
+        return view! { <span>{text.elapsed}</span> }.into_any();
+    }
+    let units = if short { time::Units::Short } else { time::Units::Long };
+    let again = match at_end {
+        AtEnd::Again(period) => Some(period.to_string()),
+        AtEnd::Say | AtEnd::Reload => None,
+    };
+    let left = units.format(secs);
+    view! {
+        <span
+            class="countdown"
+            data-left=secs.to_string()
+            data-forms=units.script_patterns()
+            data-over=text.elapsed
+            data-again=again
+            data-reload=at_end == AtEnd::Reload
+        >
+            {text.before}
+            <span class="left" class:strong=short data-n="">
+                {left}
+            </span>
+            {text.after}
+        </span>
+    }
+    .into_any()
+}
+
+/// Rotates each half of the ring out of its own viewport. An animated `stroke-dashoffset` would be simpler, but Firefox
+/// treats it as an inline style, which the content security policy blocks.
+#[component]
+pub fn TimeRing(left: u64, period: u64) -> impl IntoView {
+    let (period, left) = (period.max(1), left.min(period));
+    // The elapsed part in degrees, clockwise from the top.
+    let gone = 360 - 360 * left / period;
+    let first = Turn { from: gone.min(180), begin: 0, secs: left.saturating_sub(period / 2) };
+    let second = Turn { from: gone.saturating_sub(180), begin: first.secs, secs: left - first.secs };
+    view! {
+        <svg class="ring" viewBox="0 0 36 36" width="36" height="36" aria-hidden="true" focusable="false">
+            <circle class="ring-ground" cx="18" cy="18" r="15" />
+            <svg x="18" width="18" height="36" viewBox="18 0 18 36">
+                <Half path="M18 3a15 15 0 0 1 0 30" turn=first />
+            </svg>
+            <svg width="18" height="36" viewBox="0 0 18 36">
+                <Half path="M18 33a15 15 0 0 1 0-30" turn=second />
+            </svg>
+        </svg>
+    }
+}
+
+/// A rotation from an angle to 180 degrees.
+#[derive(Clone, Copy)]
+struct Turn {
+    from: u64,
+    /// The start, in seconds from now.
+    begin: u64,
+    secs: u64,
+}
+
+#[component]
+fn Half(path: &'static str, turn: Turn) -> impl IntoView {
+    let Turn { from, begin, secs } = turn;
+    let from = format!("{from} 18 18");
+    let animation = (secs > 0).then(|| {
+        view! {
+            <animateTransform
+                attributeName="transform"
+                type="rotate"
+                from=from.clone()
+                to="180 18 18"
+                begin=format!("{begin}s")
+                dur=format!("{secs}s")
+                fill="freeze"
+            />
+        }
+    });
+    view! { <path class="ring-left" d=path transform=format!("rotate({from})")>{animation}</path> }
+}

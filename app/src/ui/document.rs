@@ -1,0 +1,115 @@
+//! The HTML document around a page: head, banner, header and footer.
+
+use std::sync::atomic::Ordering;
+
+use askama::Template;
+use http::request::Parts;
+use leptos::prelude::{AnyView, IntoAny, Owner, RenderHtml as _, use_context, with_context};
+
+use super::components::{Link, ShowsRefusal};
+use super::context::{Assets, RequestContext, Script, Site, provide_request, site};
+use super::path::{self, Page};
+use crate::i18n;
+use postern_core::model::Language;
+
+#[derive(Template)]
+#[template(path = "document.html")]
+pub(super) struct Document<'a> {
+    pub portal: &'a str,
+    pub origin: &'a str,
+    pub assets: &'a Assets,
+    pub is_demo: bool,
+    pub walkthrough: Page,
+    /// `None` on pages without a session.
+    pub is_signed_in: Option<bool>,
+    /// The path of the page, whose link is marked as current.
+    pub here: &'a str,
+    pub title: &'a str,
+    pub scripts: Vec<&'a Script>,
+    /// The page, from [`to_html`].
+    pub content: String,
+}
+
+impl Document<'_> {
+    fn full_title(&self) -> String {
+        if use_context().is_some_and(|ShowsRefusal(flag)| flag.load(Ordering::Relaxed)) {
+            t!("layout-title-refused", page = self.title, portal = self.portal)
+        } else {
+            t!("layout-title", page = self.title, portal = self.portal)
+        }
+    }
+
+    fn description(&self) -> String {
+        t!("layout-description", portal = self.portal)
+    }
+
+    fn home_label(&self) -> String {
+        t!("layout-home", portal = self.portal)
+    }
+
+    fn nav(&self) -> [Link; 4] {
+        [
+            (t!("layout-walkthrough"), self.walkthrough),
+            (t!("layout-vault"), Page::Vault),
+            (t!("layout-quorum"), Page::Quorum),
+            (t!("layout-api"), Page::Clients),
+        ]
+        .map(|(label, page)| Link { label, path: page.path() })
+    }
+
+    fn account_link(&self) -> Link {
+        match self.is_signed_in {
+            Some(false) => Link { label: t!("layout-sign-in"), path: Page::SignIn.path() },
+            _ => Link { label: t!("layout-account"), path: Page::Account.path() },
+        }
+    }
+
+    /// Returns HTML. Only translations and constant paths go into it.
+    fn demo_banner() -> String {
+        let outbox = format!(r#"<a href="{}">{}</a>"#, Page::Outbox, t!("layout-demo-text", "outbox"));
+        let authenticator = format!(r#"<a href="{}">{}</a>"#, Page::Phone, t!("layout-demo-text", "authenticator"));
+        t!("layout-demo-text", outbox = outbox, authenticator = authenticator)
+    }
+}
+
+/// Renders a view without the markers that hydration needs between text nodes. Escaped text cannot contain them.
+pub(super) fn to_html(view: AnyView) -> String {
+    view.to_html().replace("<!>", "")
+}
+
+/// Renders a document without a session, outside of a page loader or server function.
+pub fn render_document<V: IntoAny>(
+    site: &Site,
+    here: &str,
+    title: impl AsRef<str>,
+    scripts: &[&str],
+    view: impl FnOnce() -> V,
+) -> String {
+    Owner::default().with(|| {
+        provide_request(site);
+        render_in(site, here, title.as_ref(), scripts, view().into_any())
+    })
+}
+
+/// Renders the document for the current request.
+pub(super) fn render_current(title: &str, scripts: &[&str], view: AnyView) -> String {
+    let uri = with_context(|parts: &Parts| parts.uri.clone()).unwrap_or_default();
+    render_in(&site(), uri.path(), title, scripts, view)
+}
+
+pub fn render_in(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> String {
+    let document = Document {
+        portal: site.name(),
+        origin: &site.origin,
+        assets: &site.assets,
+        is_demo: site.demo,
+        walkthrough: site.walkthrough(),
+        is_signed_in: with_context(|context: &RequestContext| context.visit.is_signed_in()),
+        here,
+        title,
+        scripts: scripts.iter().filter_map(|name| site.assets.script(name)).collect(),
+        content: to_html(view),
+    };
+    // Writing to a string cannot fail.
+    document.render().unwrap_or_default()
+}

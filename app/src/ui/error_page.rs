@@ -1,0 +1,146 @@
+//! Pages that explain why a request failed, with a link to continue.
+
+use http::{StatusCode, header};
+use leptos::prelude::*;
+
+use super::components::{ButtonLink, Door, FactorCardState, OneButton, Plain, embed};
+use super::context::Site;
+use super::document::render_document;
+use super::path::{BEGIN_SESSION, NEW_RECOVERY_CODES, Page};
+use super::reply::Reply;
+use crate::i18n::{Message, SLOT, time};
+use crate::web::reply::{FaultKind, FaultReport};
+use postern_core::engine::UseCaseError;
+use postern_core::model::Refusal;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ErrorPage {
+    NotFound,
+    /// A form from another site.
+    Refused,
+    /// A form that cannot be parsed.
+    Unreadable,
+    TooLarge,
+    /// A form that was submitted before, and whose stored response has expired.
+    AlreadySubmitted,
+    /// A form of a page that was opened too long ago.
+    PageTooOld,
+    /// The 60 minutes of a visitor's session are over.
+    TimeOver,
+    /// The session of an account has ended, for any reason.
+    SignedOut,
+    /// The user ended the session.
+    Ended,
+    TooMany {
+        wait_secs: u64,
+    },
+    /// An internal error. The log contains the same reference.
+    InternalError {
+        reference: String,
+    },
+    /// The store does not answer.
+    Away {
+        wait_secs: u64,
+    },
+    /// The queue of heavy work is full.
+    Busy {
+        wait_secs: u64,
+    },
+}
+
+impl ErrorPage {
+    fn explanation(&self) -> Message {
+        match self {
+            Self::NotFound => message!("error-not-found"),
+            Self::Refused => message!("error-cross-origin"),
+            Self::Unreadable => message!("error-unreadable"),
+            Self::TooLarge => message!("error-too-large"),
+            Self::AlreadySubmitted => message!("error-already-submitted"),
+            Self::PageTooOld => message!("error-page-too-old"),
+            Self::TimeOver => message!("error-session-expired"),
+            Self::SignedOut => message!("error-signed-out"),
+            Self::Ended => message!("error-ended"),
+            Self::TooMany { .. } => message!("error-rate-limited"),
+            Self::InternalError { .. } => message!("error-internal"),
+            Self::Away { .. } => message!("error-unavailable"),
+            Self::Busy { .. } => message!("error-busy"),
+        }
+    }
+
+    const fn wait_secs(&self) -> Option<u64> {
+        match self {
+            Self::TooMany { wait_secs } | Self::Away { wait_secs } | Self::Busy { wait_secs } => Some(*wait_secs),
+            _ => None,
+        }
+    }
+
+    /// Renders the page for a request to `path`.
+    pub fn reply(&self, status: StatusCode, site: &Site, path: &str) -> Reply {
+        let view = || self.view(path, site.support.as_deref());
+        let reply = Reply::html(render_document(site, "", self.explanation().title, &[], view)).status(status);
+        match self.wait_secs() {
+            Some(secs) => reply.header(header::RETRY_AFTER, secs),
+            None => reply,
+        }
+    }
+
+    pub(super) fn view(&self, path: &str, support: Option<&str>) -> AnyView {
+        let Message { title, text } = self.explanation();
+        let detail = if let Self::InternalError { reference } = self {
+            let reference = view! { <code class="reference">{reference.clone()}</code> };
+            Some(embed(&t!("error-reference", reference = SLOT), reference))
+        } else {
+            self.wait_secs().map(|secs| t!("error-wait", duration = time::duration(secs)).into_any())
+        };
+        let support = support.map(|contact| view! { <p class="quiet">{t!("error-support", contact = contact)}</p> });
+        let button = self.button(path);
+        view! {
+            <Plain class="message">
+                <Door state=FactorCardState::Closed />
+                <h1>{title}</h1>
+                <p class="lede">{text}</p>
+                {detail.map(|detail| view! { <p>{detail}</p> })}
+                {button}
+                {support}
+            </Plain>
+        }
+        .into_any()
+    }
+
+    fn button(&self, path: &str) -> AnyView {
+        let link = |label: String, href: &str| view! { <p><ButtonLink label href /></p> }.into_any();
+        let begin = |label: String, hidden| view! { <OneButton action=BEGIN_SESSION label hidden /> }.into_any();
+        match self {
+            Self::TimeOver | Self::Ended => begin(t!("error-begin"), Vec::new()),
+            Self::SignedOut => begin(t!("error-sign-in"), vec![("sign-in", String::new())]),
+            Self::TooMany { .. } | Self::Away { .. } | Self::Busy { .. } => link(t!("error-try-again"), path),
+            // The codes cannot be shown again, but the account page can create new ones.
+            Self::AlreadySubmitted if path == NEW_RECOVERY_CODES => {
+                link(t!("account-renew"), &format!("{}#codes", Page::Account))
+            }
+            _ => link(t!("error-home"), Page::Overview.path()),
+        }
+    }
+}
+
+/// Renders the page for the error of a use case. An internal error is logged with the reference that the page shows.
+pub fn error_reply(error: &UseCaseError, site: &Site, path: &str) -> Reply {
+    let (page, status) = match error {
+        UseCaseError::Refused(Refusal::TooManySessions { until }) => {
+            (ErrorPage::TooMany { wait_secs: site.now().secs_until(*until) }, StatusCode::TOO_MANY_REQUESTS)
+        }
+        UseCaseError::Refused(_) => (ErrorPage::Refused, StatusCode::FORBIDDEN),
+        UseCaseError::InternalError(error) => {
+            let FaultReport { kind, reference } = FaultReport::log(error);
+            let wait_secs = FaultKind::RETRY_AFTER;
+            let page = match kind {
+                FaultKind::Unavailable => ErrorPage::Away { wait_secs },
+                FaultKind::ShareExceeded => ErrorPage::TooMany { wait_secs },
+                FaultKind::Overloaded => ErrorPage::Busy { wait_secs },
+                FaultKind::Internal => ErrorPage::InternalError { reference },
+            };
+            (page, kind.status())
+        }
+    };
+    page.reply(status, site, path)
+}

@@ -1,0 +1,224 @@
+//! Flash messages: what a form tells the page that follows it. A message says what was done or why it was refused, and
+//! can contain what was typed. A form has to name the fields that may be shown again, so that secrets are not.
+
+use std::borrow::Cow;
+
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+use postern_core::model::Refusal;
+
+/// The outcome of a form. Stored until the next page is rendered.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Outcome {
+    CodeSentAnew,
+    AnotherAddress,
+    AddressProved,
+    /// The first correct answer confirmed an enrolment.
+    FactorConfirmed,
+    FactorVerified,
+    /// A code was right, but it was not that of the authenticator app that is being added.
+    OtherAppVerified,
+    /// Two codes resynchronized a counter token.
+    FactorInStep,
+    KeyAdded,
+    KeyPassed,
+    Renamed,
+    Removed,
+    Scanned,
+    /// The step-up was passed, so that the form can be sent again.
+    SteppedUp,
+    SignedOut,
+    /// A sign-in was begun in a browser that is signed in.
+    AlreadySignedIn,
+    AccountMade,
+    AccountDeleted,
+    /// A recovery code was used to sign in.
+    RecoveryUsed,
+    /// The message also contains the name of the factor.
+    FactorAdded,
+    SessionEnded,
+    OthersEnded,
+    /// Browsers are no longer trusted.
+    TrustEnded,
+    AppPasswordRemoved,
+    AddressChanged,
+    /// An API key was sent by email.
+    ApiKeySent,
+    /// The owner of an API key saved its secret.
+    ApiSecretSaved,
+    ClientDisabled,
+    /// The API key does not exist or belongs to another address.
+    ClientGone,
+    KeyApproved,
+    AddressReleased,
+    AddressRestored,
+    /// New recovery codes were saved and have replaced the previous ones.
+    CodesRenewed,
+    /// The next page shows no message.
+    NoMessage,
+}
+
+impl Outcome {
+    /// Returns whether the form has marked a factor as passed.
+    pub const fn is_pass(self) -> bool {
+        matches!(self, Self::AddressProved | Self::FactorConfirmed | Self::KeyPassed)
+    }
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct FlashMessage {
+    pub said: FlashContent,
+    typed: EchoedFields,
+    /// The path of the form that was refused.
+    pub(crate) form: Option<String>,
+}
+
+/// Names and values of fields that are shown again.
+pub type EchoedFields = Vec<(Cow<'static, str>, String)>;
+
+impl FlashMessage {
+    pub fn new(said: FlashContent, typed: EchoedFields) -> Self {
+        Self { said, typed: shown_again(typed), form: None }
+    }
+
+    /// Returns a message with a feature's own outcome, which [`get`](Self::get) reads.
+    pub fn custom(outcome: &impl Serialize) -> Self {
+        Self::new(FlashContent::Custom(to_json(outcome)), Vec::new())
+    }
+
+    /// Adds a value, which [`typed`](Self::typed) reads.
+    #[must_use]
+    pub fn with(mut self, name: &'static str, value: impl Into<String>) -> Self {
+        self.typed.push((name.into(), value.into()));
+        Self { typed: shown_again(self.typed), ..self }
+    }
+
+    /// Returns whether this is the refusal of the form with this path.
+    pub fn is_from(&self, path: &str) -> bool {
+        self.form.as_deref() == Some(path)
+    }
+
+    /// Returns a feature's own outcome, if it is a `T`.
+    pub fn get<T: DeserializeOwned>(&self) -> Option<T> {
+        if let FlashContent::Custom(json) = &self.said { serde_json::from_str(json).ok() } else { None }
+    }
+
+    /// Returns what was typed in a field, if it may be shown again.
+    pub fn typed(&self, field: &str) -> Option<&str> {
+        self.typed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
+    }
+
+    /// Returns what was chosen in a field that may occur more than once.
+    pub fn all_typed(&self, field: &str) -> impl Iterator<Item = &str> {
+        self.typed.iter().filter(move |(name, _)| name == field).map(|(_, text)| text.as_str())
+    }
+
+    pub fn done(&self) -> Option<Outcome> {
+        if let FlashContent::Done(done) = self.said { Some(done) } else { None }
+    }
+
+    /// Returns the refusal, if it is one that all products share.
+    pub const fn refusal(&self) -> Option<&Refusal> {
+        if let FlashContent::Refused(FormRefusal::Shared(refusal)) = &self.said { Some(refusal) } else { None }
+    }
+
+    /// Returns a shared refusal or a feature's own, as the feature's type.
+    pub fn refusal_as<R: From<Refusal> + DeserializeOwned>(&self) -> Option<R> {
+        match &self.said {
+            FlashContent::Refused(FormRefusal::Feature(json)) => serde_json::from_str(json).ok(),
+            _ => self.refusal().cloned().map(R::from),
+        }
+    }
+}
+
+/// A message that says nothing.
+impl Default for FlashMessage {
+    fn default() -> Self {
+        Outcome::NoMessage.into()
+    }
+}
+
+impl From<Outcome> for FlashMessage {
+    fn from(outcome: Outcome) -> Self {
+        Self::new(FlashContent::Done(outcome), Vec::new())
+    }
+}
+
+impl<R: FlashRefusal> From<R> for FlashMessage {
+    fn from(refusal: R) -> Self {
+        Self::new(FlashContent::Refused(refusal.into()), Vec::new())
+    }
+}
+
+/// The maximum length of a field that is shown again, in characters. The fields of our pages accept no more.
+const LONGEST_SHOWN: usize = 254;
+
+/// The maximum number of values that are shown again. Our forms accept no more.
+const MOST_SHOWN: usize = 16;
+
+/// Shortens fields to what is shown again, because a form can be sent with more and longer values than its fields
+/// accept.
+pub(super) fn shown_again(mut typed: EchoedFields) -> EchoedFields {
+    typed.truncate(MOST_SHOWN);
+    for (_, text) in &mut typed {
+        if let Some((end, _)) = text.char_indices().nth(LONGEST_SHOWN) {
+            text.truncate(end);
+        }
+        text.shrink_to_fit();
+    }
+    typed
+}
+
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub enum FlashContent {
+    Done(Outcome),
+    /// A feature's own outcome, as JSON.
+    Custom(String),
+    Refused(FormRefusal),
+}
+
+/// The refusal of a form.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub enum FormRefusal {
+    Shared(Refusal),
+    /// A feature's own refusal, as JSON.
+    Feature(String),
+}
+
+/// A refusal that a flash message can carry.
+pub trait FlashRefusal: Serialize {
+    /// Returns the shared refusal that this one wraps, if any.
+    fn shared(&self) -> Option<&Refusal>;
+}
+
+impl FlashRefusal for Refusal {
+    fn shared(&self) -> Option<&Refusal> {
+        Some(self)
+    }
+}
+
+impl<R: FlashRefusal> From<R> for FormRefusal {
+    fn from(refusal: R) -> Self {
+        refusal.shared().cloned().map_or_else(|| Self::Feature(to_json(&refusal)), Self::Shared)
+    }
+}
+
+fn to_json(value: &impl Serialize) -> String {
+    // Enums of strings and numbers always encode.
+    serde_json::to_string(value).unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn flash_message_keeps_no_more_than_a_field_shows() {
+        let mut typed = vec![("address".into(), "\u{e9}".repeat(60_000)), ("name".into(), "Phone".to_owned())];
+        typed.extend(std::iter::repeat_n(("host".into(), "a.example".to_owned()), 500));
+        let note = FlashMessage::new(FlashContent::Refused(Refusal::Missing.into()), typed);
+        assert_eq!(note.typed("address"), Some("\u{e9}".repeat(254).as_str()));
+        assert_eq!((note.typed("name"), note.all_typed("host").count()), (Some("Phone"), 14));
+    }
+}

@@ -1,0 +1,83 @@
+//! What follows a refused form: a flash message for its page, or a step-up after which it can be sent again.
+
+use serde::{Deserialize, Serialize};
+
+use super::context::RequestContext;
+use super::flash::{EchoedFields, FlashContent, FlashMessage, FormRefusal, shown_again};
+use super::form::TOKEN_FIELD;
+use super::path::Page;
+use postern_core::engine::InternalError;
+use postern_core::model::{FactorKind, Refusal};
+
+/// A form that was refused, with the fields that may be shown again.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct RefusedForm {
+    pub path: String,
+    /// Whether it had a submission token.
+    pub runs_once: bool,
+    /// Whether `typed` contains all of its fields, so that it can be sent again unchanged.
+    pub is_whole: bool,
+    pub page: Page,
+    pub typed: EchoedFields,
+}
+
+impl RefusedForm {
+    /// Takes the `echoed` fields from the body of a form. A missing field is echoed as empty.
+    pub(super) fn new(path: &str, page: Page, body: &[u8], echoed: &[&'static str]) -> Self {
+        let fields = || url::form_urlencoded::parse(body);
+        let mut typed = EchoedFields::new();
+        for &name in echoed {
+            let mut values = fields().filter(|(field, _)| field == name).map(|(_, value)| value.into_owned());
+            typed.push((name.into(), values.next().unwrap_or_default()));
+            typed.extend(values.map(|value| (name.into(), value)));
+        }
+        let runs_once = fields().any(|(name, _)| name == TOKEN_FIELD);
+        let is_whole = fields().all(|(name, _)| name == TOKEN_FIELD || echoed.contains(&&*name));
+        Self { path: path.to_owned(), runs_once, is_whole, page, typed }
+    }
+
+    /// Returns what was typed in a field, if it may be shown again.
+    pub fn typed(&self, field: &str) -> Option<&str> {
+        self.typed.iter().find(|(name, _)| name == field).map(|(_, text)| text.as_str())
+    }
+}
+
+/// Handles a refusal and returns the page to go to. If a factor has to be passed first, stores the form until that is
+/// done; otherwise tells the form's page why it was refused.
+pub async fn refused(context: &RequestContext, form: RefusedForm, refusal: FormRefusal) -> Result<Page, InternalError> {
+    let page = form.page;
+    match refusal {
+        FormRefusal::Shared(Refusal::StepUp { with }) => {
+            let form = RefusedForm { typed: shown_again(form.typed), ..form };
+            context.portal().notes.put(&context.visit, INTENT, &Intent { form, with, is_confirmed: false }).await?;
+            Ok(Page::StepUp)
+        }
+        // The session of an account has ended: the next request reports it.
+        FormRefusal::Shared(Refusal::NoSession) if context.visit.is_signed_in() => Ok(page),
+        // The person signed out in another tab, which began a visitor's session.
+        FormRefusal::Shared(Refusal::NoSession) => {
+            let note = FlashMessage::new(FlashContent::Refused(Refusal::NoSession.into()), EchoedFields::new());
+            context.leave_message(Page::SignIn, &note).await?;
+            Ok(Page::SignIn)
+        }
+        refusal => {
+            let mut note = FlashMessage::new(FlashContent::Refused(refusal), form.typed);
+            note.form = Some(form.path);
+            context.leave_message(page, &note).await?;
+            Ok(page)
+        }
+    }
+}
+
+/// The key of the note with the form that waits until a factor is passed.
+pub const INTENT: &str = "/step-up";
+
+/// A form that waits until a factor is passed.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub struct Intent {
+    pub form: RefusedForm,
+    /// The kinds of factor that are strong enough.
+    pub with: Vec<FactorKind>,
+    /// Whether the factor was passed.
+    pub is_confirmed: bool,
+}

@@ -1,0 +1,161 @@
+//! What page loaders and server functions return.
+//!
+//! `#[server]` requires serde's traits of both types, although nothing encodes them: all their contents are skipped.
+
+use axum::body::Body;
+use axum::extract::FromRequestParts;
+use axum::response::{IntoResponse, Response};
+use http::{HeaderName, HeaderValue, StatusCode, header};
+use leptos::prelude::{FromServerFnError, IntoAny, ServerFnErrorErr};
+use leptos::server_fn::codec::JsonEncoding;
+use serde::{Deserialize, Serialize};
+
+use super::document::render_current;
+use super::flash::{FlashMessage, FlashRefusal, FormRefusal, Outcome};
+use super::path::Page;
+use postern_core::engine::{InternalError, UseCaseError};
+
+/// The result of a page loader or a server function.
+pub type UiResult<T = Reply> = Result<T, UiError>;
+
+/// A page, a file, or a redirect with an optional flash message. It has no `Debug`, because pages contain secrets.
+#[derive(Default, Serialize, Deserialize)]
+#[must_use]
+pub struct Reply {
+    #[serde(skip)]
+    pub(super) response: Response<String>,
+    /// The target of a redirect.
+    #[serde(skip)]
+    pub(super) target: Option<Page>,
+    /// The message for `target`.
+    #[serde(skip)]
+    pub(super) flash: Option<FlashMessage>,
+}
+
+impl Reply {
+    /// Renders a view in the document, with `scripts` from `public/`. A form responds with a page only to show a
+    /// secret, which must not be stored in a flash message.
+    pub fn page(title: impl AsRef<str>, scripts: &[&str], view: impl IntoAny) -> Self {
+        Self::html(render_current(title.as_ref(), scripts, view.into_any()))
+    }
+
+    /// Responds with a complete document.
+    pub fn html(html: String) -> Self {
+        Self::body("text/html; charset=utf-8", html)
+    }
+
+    /// Responds with a JSON file to download.
+    pub fn file(name: &str, content: &impl Serialize) -> Self {
+        // Plain structs of strings and numbers always encode.
+        Self::body("application/json", serde_json::to_string(content).unwrap_or_default())
+            .header(header::CONTENT_DISPOSITION, format!("attachment; filename=\"{name}\""))
+    }
+
+    fn body(media_type: &'static str, body: String) -> Self {
+        Self { response: Response::new(body), ..Self::default() }
+            .header(header::CONTENT_TYPE, HeaderValue::from_static(media_type))
+    }
+
+    /// Redirects with 303 See Other. A form that redirects to its own page clears the previous flash message.
+    pub fn redirect(page: Page) -> Self {
+        Self { target: Some(page), ..Self::redirect_to(page.path()) }
+    }
+
+    /// Redirects to a location that the caller has built or validated.
+    pub fn redirect_to(location: &str) -> Self {
+        Self::default().status(StatusCode::SEE_OTHER).header(header::LOCATION, location)
+    }
+
+    /// Redirects to a page that reports an outcome.
+    pub fn done(outcome: Outcome, page: Page) -> Self {
+        if outcome == Outcome::NoMessage { Self::redirect(page) } else { Self::flash(outcome, page) }
+    }
+
+    /// Redirects to a page that shows a message.
+    pub fn flash(message: impl Into<FlashMessage>, page: Page) -> Self {
+        Self { flash: Some(message.into()), ..Self::redirect(page) }
+    }
+
+    /// Passes a value to the next page in the flash message.
+    pub fn with(self, name: &'static str, value: impl Into<String>) -> Self {
+        let flash = self.flash.unwrap_or_default();
+        Self { flash: Some(flash.with(name, value)), ..self }
+    }
+
+    pub fn status(mut self, status: StatusCode) -> Self {
+        *self.response.status_mut() = status;
+        self
+    }
+
+    /// Adds a `Set-Cookie` header.
+    pub fn cookie(self, cookie: impl Into<Option<HeaderValue>>) -> Self {
+        match cookie.into() {
+            Some(cookie) => self.header(header::SET_COOKIE, cookie),
+            None => self,
+        }
+    }
+
+    /// Adds a header, if its value is valid.
+    pub fn header(mut self, name: HeaderName, value: impl TryInto<HeaderValue>) -> Self {
+        if let Ok(value) = value.try_into() {
+            self.response.headers_mut().append(name, value);
+        }
+        self
+    }
+}
+
+impl IntoResponse for Reply {
+    fn into_response(self) -> Response {
+        self.response.map(Body::from)
+    }
+}
+
+/// Why a page or a form failed.
+#[derive(Debug, Serialize, Deserialize)]
+pub enum UiError {
+    /// The request cannot be parsed.
+    BadRequest,
+    /// A use case refused. After a form, the form's page explains why.
+    #[serde(skip)]
+    Refused(FormRefusal),
+    #[serde(skip)]
+    Internal(InternalError),
+}
+
+impl<R: FlashRefusal> From<R> for UiError {
+    fn from(refusal: R) -> Self {
+        Self::Refused(refusal.into())
+    }
+}
+
+impl<R: FlashRefusal> From<UseCaseError<R>> for UiError {
+    fn from(error: UseCaseError<R>) -> Self {
+        match error {
+            UseCaseError::Refused(refusal) => refusal.into(),
+            UseCaseError::InternalError(error) => error.into(),
+        }
+    }
+}
+
+impl From<InternalError> for UiError {
+    fn from(error: InternalError) -> Self {
+        Self::Internal(error)
+    }
+}
+
+impl FromServerFnError for UiError {
+    type Encoder = JsonEncoding;
+
+    fn from_server_fn_error(_: ServerFnErrorErr) -> Self {
+        Self::BadRequest
+    }
+}
+
+/// Runs an axum extractor on the current request.
+///
+/// # Errors
+///
+/// [`UiError::BadRequest`] if the extractor rejects the request.
+pub async fn extract<T: FromRequestParts<(), Rejection: std::fmt::Debug>>() -> UiResult<T> {
+    leptos_axum::extract().await.map_err(UiError::from_server_fn_error)
+}

@@ -1,0 +1,341 @@
+//! The routes of a feature, and the handlers that run its page loaders and server functions.
+//!
+//! Leptos' own handlers are not used: they add inline scripts, redirect to the `Referer` and mount every server function
+//! in the binary (see `docs/decisions/forms.md`).
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt::Display;
+use std::sync::Arc;
+
+use axum::body::Bytes;
+use axum::extract::{Request, State};
+use axum::response::{IntoResponse, Redirect, Response};
+use axum::routing::{MethodRouter, get, post};
+use futures::future::BoxFuture;
+use futures::{FutureExt as _, StreamExt as _, stream};
+use http::request::Parts;
+use http::{StatusCode, Uri, header};
+use leptos::prelude::{IntoView, Owner, RenderHtml as _, ScopedFuture, Suspend, expect_context, provide_context};
+use leptos::server_fn::ServerFn;
+use leptos::tachys::html::InertElement;
+use leptos_axum::{ResponseOptions, ResponseParts, handle_response_inner};
+use leptos_integration_utils::{BoxedFnOnce, PinnedFuture, PinnedStream};
+use serde::de::DeserializeOwned;
+use tower_http::CompressionLevel;
+use tower_http::compression::CompressionLayer;
+use utoipa_axum::router::OpenApiRouter;
+
+use super::context::{RequestContext, Site, provide_request, request};
+use super::error_page::{ErrorPage, error_reply};
+use super::flash::FormRefusal;
+use super::form::{action, decode};
+use super::path::Page;
+use super::refused_form::{RefusedForm, refused};
+use super::reply::{Reply, UiError, UiResult};
+use crate::api::media_type;
+use postern_core::engine::InternalError;
+use postern_core::figures;
+use postern_core::model::Refusal;
+
+/// Which session middleware the server puts in front of a route.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum SessionPolicy {
+    /// `GET` and `HEAD` start a session if the browser has none. Other methods need one.
+    Start,
+    /// `POST` starts a session if the browser has none. Other methods need one.
+    StartOnPost,
+    /// Requests without a live session get 401.
+    Required,
+    /// The handler loads or starts the session itself.
+    Optional,
+    /// No session. Repeated submissions of a form are recognised by their network.
+    Anonymous,
+    /// No middleware.
+    None,
+}
+
+/// The arguments of a `#[server]` function that returns a [`UiResult`].
+pub trait ServerForm: ServerFn<Output = Reply, Error = UiError> + DeserializeOwned + 'static {}
+
+impl<F: ServerFn<Output = Reply, Error = UiError> + DeserializeOwned + 'static> ServerForm for F {}
+
+/// Pages, forms and API routes.
+#[derive(Default)]
+#[must_use]
+pub struct Routes {
+    pages: Vec<Endpoint<PageHandler>>,
+    forms: Vec<Endpoint<FormHandler>>,
+    routers: Vec<(SessionPolicy, OpenApiRouter<Site>)>,
+}
+
+struct Endpoint<H> {
+    path: String,
+    policy: SessionPolicy,
+    /// Each function provides one value as Leptos context.
+    providers: Vec<Arc<dyn Fn() + Send + Sync>>,
+    handler: H,
+}
+
+struct PageHandler {
+    load: Box<dyn Fn() -> BoxFuture<'static, UiResult> + Send + Sync>,
+    is_compressed: bool,
+}
+
+struct FormHandler {
+    /// Decodes a body and calls the server function.
+    run: fn(Bytes) -> BoxFuture<'static, UiResult>,
+    /// The page that shows refusals; `None` without a session.
+    page: Option<Page>,
+    echoed: Vec<&'static str>,
+}
+
+impl Routes {
+    pub fn new() -> Self {
+        Self::default()
+    }
+
+    /// Adds a page that starts a session if the browser has none.
+    pub fn page<F: Future<Output = UiResult> + Send + 'static>(self, page: Page, load: fn() -> F) -> Self {
+        self.page_with(SessionPolicy::Start, page, load)
+    }
+
+    /// Adds a page without a session.
+    pub fn public_page<F: Future<Output = UiResult> + Send + 'static>(
+        self,
+        path: impl Display,
+        load: fn() -> F,
+    ) -> Self {
+        self.page_with(SessionPolicy::Anonymous, path, load)
+    }
+
+    /// Adds a page with any session policy.
+    pub fn page_with<F>(mut self, policy: SessionPolicy, path: impl Display, load: fn() -> F) -> Self
+    where
+        F: Future<Output = UiResult> + Send + 'static,
+    {
+        let handler = PageHandler { load: Box::new(move || load().boxed()), is_compressed: false };
+        self.pages.push(Endpoint { path: path.to_string(), policy, providers: Vec::new(), handler });
+        self
+    }
+
+    /// Adds a form that needs a session. After a refusal or a step-up, `page` gets the `echoed` fields in a flash
+    /// message. No other field is ever stored.
+    pub fn form<F: ServerForm>(self, page: Page, echoed: &[&'static str]) -> Self {
+        self.add_form::<F>(SessionPolicy::Required, F::PATH.to_owned(), Some(page), echoed)
+    }
+
+    /// Like [`form`](Self::form), for a form that several pages share: `scope` replaces the parameter in its path.
+    pub fn form_at<F: ServerForm>(self, scope: impl Display, page: Page, echoed: &[&'static str]) -> Self {
+        self.add_form::<F>(SessionPolicy::Required, action::<F>(scope), Some(page), echoed)
+    }
+
+    /// Adds a form without a session. It has no flash messages and renders refusals itself.
+    pub fn public_form<F: ServerForm>(self) -> Self {
+        self.form_with::<F>(SessionPolicy::Anonymous)
+    }
+
+    /// Adds a form without flash messages, with any session policy.
+    pub fn form_with<F: ServerForm>(self, policy: SessionPolicy) -> Self {
+        self.add_form::<F>(policy, F::PATH.to_owned(), None, &[])
+    }
+
+    fn add_form<F: ServerForm>(
+        mut self,
+        policy: SessionPolicy,
+        path: String,
+        page: Option<Page>,
+        echoed: &[&'static str],
+    ) -> Self {
+        let run = |body: Bytes| async move { decode::<F>(&body).ok_or(UiError::BadRequest)?.run_body().await }.boxed();
+        let handler = FormHandler { run, page, echoed: echoed.to_vec() };
+        self.forms.push(Endpoint { path, policy, providers: Vec::new(), handler });
+        self
+    }
+
+    /// Adds routes with their OpenAPI description.
+    pub fn api(mut self, policy: SessionPolicy, router: OpenApiRouter<Site>) -> Self {
+        self.routers.push((policy, router));
+        self
+    }
+
+    /// Adds a plain axum route.
+    pub fn route(self, policy: SessionPolicy, path: &str, handler: MethodRouter<Site>) -> Self {
+        self.api(policy, OpenApiRouter::default().route(path, handler))
+    }
+
+    pub fn merge(mut self, other: Self) -> Self {
+        self.pages.extend(other.pages);
+        self.forms.extend(other.forms);
+        self.routers.extend(other.routers);
+        self
+    }
+
+    /// Provides a value as Leptos context to the pages and forms that were added so far.
+    pub fn provide<T: Clone + Send + Sync + 'static>(mut self, value: T) -> Self {
+        let provider: Arc<dyn Fn() + Send + Sync> = Arc::new(move || provide_context(value.clone()));
+        let of_pages = self.pages.iter_mut().map(|page| &mut page.providers);
+        for providers in of_pages.chain(self.forms.iter_mut().map(|form| &mut form.providers)) {
+            providers.push(Arc::clone(&provider));
+        }
+        self
+    }
+
+    /// Compresses the pages that were added so far. They must contain no secret, not even a submission token: pages
+    /// reflect part of their URL, so the compressed length would reveal it (BREACH).
+    pub fn compressed(mut self) -> Self {
+        for page in &mut self.pages {
+            page.handler.is_compressed = true;
+        }
+        self
+    }
+
+    /// Returns the routers for each session policy.
+    pub fn into_routers(mut self) -> BTreeMap<SessionPolicy, Vec<OpenApiRouter<Site>>> {
+        let page_paths: BTreeSet<String> = self.pages.iter().map(|page| page.path.clone()).collect();
+        for page in std::mem::take(&mut self.pages) {
+            self = self.route(page.policy, &page.path.clone(), page.into_route());
+        }
+        for form in std::mem::take(&mut self.forms) {
+            let has_page = page_paths.contains(&form.path);
+            self = self.route(form.policy, &form.path.clone(), form.into_route(has_page));
+        }
+        let mut routers = BTreeMap::<_, Vec<_>>::new();
+        for (policy, router) in self.routers {
+            routers.entry(policy).or_default().push(router);
+        }
+        routers
+    }
+}
+
+impl FromIterator<Self> for Routes {
+    fn from_iter<I: IntoIterator<Item = Self>>(all: I) -> Self {
+        all.into_iter().fold(Self::new(), Self::merge)
+    }
+}
+
+impl<H> Endpoint<H> {
+    fn provide_context(&self, site: &Site) {
+        provide_request(site);
+        for provide in &self.providers {
+            provide();
+        }
+    }
+}
+
+impl Endpoint<PageHandler> {
+    fn into_route(self) -> MethodRouter<Site> {
+        let (is_compressed, page) = (self.handler.is_compressed, Arc::new(self));
+        let route = get(move |State(site): State<Site>, request: Request| page.render(site, request));
+        if is_compressed { route.layer(CompressionLayer::new().quality(CompressionLevel::Fastest)) } else { route }
+    }
+
+    async fn render(self: Arc<Self>, site: Site, request: Request) -> Response {
+        let uri = request.uri().clone();
+        let view = move || {
+            Suspend::new(async move {
+                self.provide_context(&site);
+                let (head, html) = finish(self.load().await, &site, &uri).await.response.into_parts();
+                let parts = ResponseParts { status: Some(head.status), headers: head.headers };
+                expect_context::<ResponseOptions>().overwrite(parts);
+                InertElement::new(html)
+            })
+        };
+        let mut response = isolated(handle_response_inner(|| (), view, request, render_without_hydration)).await;
+        if response.status().is_redirection() {
+            response.headers_mut().remove(header::CONTENT_TYPE);
+            *response.body_mut() = axum::body::Body::empty();
+        }
+        response
+    }
+
+    async fn load(&self) -> UiResult {
+        match (self.handler.load)().await {
+            Err(UiError::Refused(FormRefusal::Shared(Refusal::NoSession))) => Ok(Reply::redirect(Page::SignIn)),
+            // A page is not refused to its own session for any other reason.
+            Err(UiError::Refused(_)) if self.policy == SessionPolicy::Start => {
+                Err(InternalError::MissingSession.into())
+            }
+            result => result,
+        }
+    }
+}
+
+/// Renders a page in one piece. The hydration data is drained, because it leaks if it is dropped unread.
+fn render_without_hydration<V: IntoView + 'static>(
+    view: V,
+    hydration: BoxedFnOnce<PinnedStream<String>>,
+    _out_of_order: bool,
+) -> PinnedFuture<PinnedStream<String>> {
+    Box::pin(ScopedFuture::new(async move {
+        let html = view.resolve().await.to_html();
+        hydration().count().await;
+        stream::iter([html]).boxed()
+    }))
+}
+
+impl Endpoint<FormHandler> {
+    /// Browsers show the URL of a form that responds with a page. Opening that URL leads to the form's page, or else to
+    /// the parent path.
+    fn into_route(self, has_page: bool) -> MethodRouter<Site> {
+        let (page, policy, form) = (self.handler.page, self.policy, Arc::new(self));
+        let route =
+            post(move |State(site): State<Site>, parts: Parts, body: Bytes| isolated(form.submit(site, parts, body)));
+        match page {
+            Some(page) => route.get(async move || Redirect::to(page.path())),
+            None if has_page || policy != SessionPolicy::Anonymous => route,
+            None => route.get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(up, _)| up))),
+        }
+    }
+
+    async fn submit(self: Arc<Self>, site: Site, parts: Parts, body: Bytes) -> Response {
+        if !media_type::is(&parts.headers, media_type::FORM) {
+            return StatusCode::UNSUPPORTED_MEDIA_TYPE.into_response();
+        }
+        let uri = parts.uri.clone();
+        provide_context(parts);
+        self.provide_context(&site);
+        finish(self.run(body).await, &site, &uri).await.into_response()
+    }
+
+    async fn run(&self, body: Bytes) -> UiResult {
+        let FormHandler { run, page, echoed } = &self.handler;
+        let Some(page) = *page else { return run(body).await };
+        let context: RequestContext = request()?;
+        match run(body.clone()).await {
+            // There is no session to store a flash message in.
+            error @ Err(UiError::Refused(FormRefusal::Shared(Refusal::TooManySessions { .. }))) => error,
+            Err(UiError::Refused(refusal)) => {
+                let form = RefusedForm::new(&self.path, page, &body, echoed);
+                Ok(Reply::redirect(refused(&context, form, refusal).await?))
+            }
+            Ok(reply) if reply.target == Some(page) && reply.flash.is_none() => {
+                figures::follow_up("message", context.clear_message().await);
+                Ok(reply)
+            }
+            result => result,
+        }
+    }
+}
+
+/// Stores the flash message of a reply, or renders the page for an error.
+async fn finish(result: UiResult, site: &Site, uri: &Uri) -> Reply {
+    let reply = result.unwrap_or_else(|error| match error {
+        UiError::BadRequest => ErrorPage::Unreadable.reply(StatusCode::BAD_REQUEST, site, uri.path()),
+        UiError::Refused(FormRefusal::Feature(_)) => ErrorPage::Refused.reply(StatusCode::FORBIDDEN, site, uri.path()),
+        UiError::Refused(FormRefusal::Shared(refusal)) => error_reply(&refusal.into(), site, uri.path()),
+        UiError::Internal(error) => error_reply(&error.into(), site, uri.path()),
+    });
+    if let (Some(page), Some(flash)) = (reply.target, &reply.flash)
+        && let Ok(context) = request()
+    {
+        // The action is complete, so a failure is only logged.
+        figures::follow_up("message", context.leave_message(page, flash).await);
+    }
+    reply
+}
+
+/// Runs a future under a new reactive owner without a parent. Leptos keeps the current owner in a thread-local, where
+/// other requests would otherwise find this request's context.
+fn isolated<F: Future>(future: F) -> ScopedFuture<F> {
+    Owner::default().with(|| ScopedFuture::new(future))
+}

@@ -1,0 +1,69 @@
+//! Renders pages with made-up contents, for snapshots and for tests of rules that hold on every page.
+
+use std::fmt::Display;
+
+use leptos::prelude::{IntoAny, Owner, provide_context};
+
+use super::components::ShowsRefusal;
+use super::context::{Assets, Script};
+use super::document::{Document, to_html};
+use super::error_page::ErrorPage;
+use super::form::PageToken;
+use super::path::Page;
+use postern_core::model::Timestamp;
+
+/// Returns the current time of all samples.
+pub fn at() -> Timestamp {
+    Timestamp::from_secs(1_790_000_000)
+}
+
+pub fn provide_sample_token() {
+    provide_context(PageToken("1790000000-AAAAAAAAAAAAAAAAAAAAAA".to_owned()));
+}
+
+/// The name and the HTML document of each sample.
+#[derive(Default)]
+pub struct Samples(pub Vec<(String, String)>);
+
+impl Samples {
+    /// Renders a view as the page at `path`. `name` is that of its snapshot.
+    pub fn add<V: IntoAny>(&mut self, name: impl Display, path: impl Display, view: impl FnOnce() -> V) {
+        let (name, here) = (name.to_string(), path.to_string());
+        let script = Script { name: "copy.js", path: "/assets/copy.js".to_owned(), needs: Vec::new() };
+        let html = Owner::default().with(|| {
+            provide_sample_token();
+            provide_context(ShowsRefusal::default());
+            let document = Document {
+                portal: "Postern",
+                origin: "http://localhost:3000",
+                assets: &Assets::default(),
+                is_demo: true,
+                walkthrough: Page::Overview,
+                is_signed_in: Some(here.starts_with(Page::Account.path())),
+                here: &here,
+                title: "Sample",
+                scripts: vec![&script],
+                content: to_html(view().into_any()),
+            };
+            document.to_string()
+        });
+        self.0.push((name, html));
+    }
+}
+
+pub fn error_pages(samples: &mut Samples) {
+    for (name, page) in [
+        ("not-found", ErrorPage::NotFound),
+        ("refused", ErrorPage::Refused),
+        ("unreadable", ErrorPage::Unreadable),
+        ("too-large", ErrorPage::TooLarge),
+        ("time-over", ErrorPage::TimeOver),
+        ("ended", ErrorPage::Ended),
+        ("too-many", ErrorPage::TooMany { wait_secs: 40 }),
+        ("fault", ErrorPage::InternalError { reference: "f3k9-22xq".to_owned() }),
+        ("away", ErrorPage::Away { wait_secs: 5 }),
+        ("busy", ErrorPage::Busy { wait_secs: 5 }),
+    ] {
+        samples.add(format!("message-{name}"), "", || page.view("/", Some("the front desk, extension 12")));
+    }
+}
