@@ -7,7 +7,7 @@
 //! | module | contents |
 //! |---|---|
 //! | [`i18n`] | the current language, and the texts in `app/i18n` |
-//! | [`letter`] | emails, as plain text and as HTML |
+//! | [`email`] | emails, as plain text and as HTML |
 //! | [`backend`] | what all use cases share: store, clock, randomness, limits by network |
 //! | [`holders`] | loading, updating and verifying visitors and accounts |
 //! | [`gate`] | use cases of the gate, which decides for other applications |
@@ -36,7 +36,6 @@ pub mod email;
 pub mod factors;
 pub mod gate;
 pub mod holders;
-pub mod letter;
 pub mod maintenance;
 pub mod pages;
 pub mod quorum;

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::service::Accounts;
+use crate::email::AccountChange;
 use postern_core::assurance::AccountAction;
 use postern_core::engine::Answer;
 use postern_core::factor::email_code::KIND as EMAIL;
@@ -86,7 +87,7 @@ impl Accounts {
                 Ok((
                     (),
                     SideEffects::event(event),
-                    self.holders.notifier.prepare(holder, visit, EventKind::Exported, "", now)?,
+                    self.holders.notifier.prepare(holder, visit, &AccountChange::Exported, now)?,
                 ))
             })
             .await?;
@@ -97,7 +98,7 @@ impl Accounts {
             last_used_at: factor.last_used_at.map(Timestamp::rfc3339),
         });
         let sessions = state.sessions().into_iter().map(|(_, opened)| ExportedSession {
-            browser: opened.browser.clone(),
+            browser: opened.browser.to_string(),
             network: opened.network.clone(),
             begun_at: opened.at.rfc3339(),
             last_seen_at: opened.seen_at.rfc3339(),
@@ -106,7 +107,7 @@ impl Accounts {
             at: event.at.rfc3339(),
             what: event.what,
             factor: event.factor.to_string(),
-            network: event.network,
+            network: event.source.to_string(),
         });
         Ok(Export {
             exported_at: state.now.rfc3339(),

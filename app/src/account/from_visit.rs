@@ -1,7 +1,10 @@
 //! Turns a visitor into an account. The visitor's record becomes the account's in one write; nothing is copied.
 
 use super::service::Accounts;
-use crate::holders::{SignedIn, UniqueKey, VisitState, account_visit, address_of, credentials, logged, session_origin};
+use crate::email::AccountChange;
+use crate::holders::{
+    AuthEvent, SignedIn, UniqueKey, VisitState, account_visit, address_of, credentials, logged, session_origin,
+};
 use postern_core::assurance;
 use postern_core::engine::Answer;
 use postern_core::factor::email_code;
@@ -33,7 +36,7 @@ impl Accounts {
     /// others.
     pub async fn create_from_visit(&self, visit: &Visit, ticked: &[FactorId]) -> Answer<SignedIn> {
         let outcome = self.adopt(visit, ticked).await;
-        logged(visit, &email_code::KIND, "kept in an account", outcome)
+        logged(visit, &email_code::KIND, AuthEvent::SavedToAccount, outcome)
     }
 
     async fn adopt(&self, visit: &Visit, ticked: &[FactorId]) -> Answer<SignedIn> {
@@ -65,7 +68,7 @@ impl Accounts {
                 become_account(holder, &inside, device, ticked, now);
                 let event =
                     Some(self.holders.activity.event(&inside, EventKind::AccountMade, &email_code::KIND, now)?);
-                let notifications = self.holders.notifier.prepare(holder, &inside, EventKind::AccountMade, "", now)?;
+                let notifications = self.holders.notifier.prepare(holder, &inside, &AccountChange::Created, now)?;
                 Ok(((), SideEffects::event(event), notifications))
             })
             .await?;

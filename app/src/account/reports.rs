@@ -4,7 +4,8 @@
 use std::sync::Arc;
 
 use crate::backend::Backend;
-use crate::holders::{Holders, ReportEffects, ReportTicket, UniqueKey, account_visit, language_of, report_ticket_key};
+use crate::email::AccountChange;
+use crate::holders::{Holders, ReportEffects, ReportTicket, UniqueKey, account_visit, report_ticket_key};
 use crate::i18n;
 use postern_core::assurance;
 use postern_core::engine::{Answer, UseCaseError};
@@ -64,7 +65,7 @@ impl Reports {
     pub async fn preview(&self, visit: &Visit, text: &str) -> Answer<TicketDetails> {
         let (ticket, holder) = self.load_report_ticket(visit, text).await?;
         let effects = ticket.effects(&holder, self.backend.now())?;
-        Ok(TicketDetails { what: ticket.what, at: ticket.at, network: ticket.network, effects })
+        Ok(TicketDetails { what: ticket.what, at: ticket.at, network: i18n::event_source(&ticket.source), effects })
     }
 
     /// Reports a change as unauthorised, in one write; see [`assurance::report`].
@@ -81,20 +82,9 @@ impl Reports {
         let reported = self.holders.update_account(id, |holder, now| {
             let effects = ticket.effects(holder, now)?;
             assurance::report(holder, ticket.scope.address, ticket.since(holder), now);
-            let event =
-                self.holders.activity.external_event(id, EventKind::Disowned, visit.network.to_string(), now)?;
-            let summary = i18n::write_in(language_of(holder), || {
-                let done =
-                    crate::letter::report_effects(effects.sessions_ended, &effects.suspended, effects.app_passwords);
-                [
-                    done,
-                    crate::letter::report_next_steps(effects.needs_recovery, self.backend.settings.support.as_deref()),
-                ]
-                .concat()
-                .join(" ")
-            });
+            let event = self.holders.activity.external_event(id, EventKind::Disowned, visit.network.into(), now)?;
             let mut notifications =
-                self.holders.notifier.prepare(holder, &reporter, EventKind::Disowned, &summary, now)?;
+                self.holders.notifier.prepare(holder, &reporter, &AccountChange::Reported(effects.clone()), now)?;
             if let Some((former, mut copy)) = ticket.former_address(holder, now).zip(notifications.first().cloned()) {
                 copy.letter.to = email_code::State::read(&former.record.state)?.address;
                 notifications.push(copy);

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use crate::backend::Backend;
+use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, Sent};
 use crate::holders::{
-    Holders, Notifications, UniqueKey, VisitState, address_of, check_admitted, deletion_notifications, has_address,
-    keys, log, logged, set_address,
+    AuthEvent, Holders, Notifications, UniqueKey, VisitState, address_of, check_admitted, deletion_notifications,
+    has_address, keys, log, logged, set_address,
 };
-use crate::letter::CodeForm;
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::Answer;
 use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
@@ -67,7 +67,7 @@ impl Accounts {
                     return Ok(((), SideEffects::default(), Notifications::new()));
                 }
                 let event = Some(self.holders.activity.event(visit, EventKind::SessionsEnded, &EMAIL, now)?);
-                let notifications = self.holders.notifier.prepare(holder, visit, EventKind::SessionsEnded, "", now)?;
+                let notifications = self.holders.notifier.prepare(holder, visit, &AccountChange::SessionsEnded, now)?;
                 Ok(((), SideEffects::event(event), notifications))
             })
             .await
@@ -100,7 +100,7 @@ impl Accounts {
             Ok(address) => self.change_address(visit, address, state.now).await,
             Err(error) => Err(error),
         };
-        logged(visit, &EMAIL, "address changed", outcome)
+        logged(visit, &EMAIL, AuthEvent::AddressChanged, outcome)
     }
 
     async fn change_address(&self, visit: &Visit, address: MailAddress, now: Timestamp) -> Answer<MailAddress> {
@@ -110,8 +110,12 @@ impl Accounts {
             .holders
             .update_and_notify(visit, |holder, now| {
                 let grade = self.holders.authorize(AccountAction::ChangeAddress, visit, holder, now)?;
-                let mut notifications =
-                    self.holders.notifier.prepare(holder, visit, EventKind::AddressReplaced, &address.masked(), now)?;
+                let mut notifications = self.holders.notifier.prepare(
+                    holder,
+                    visit,
+                    &AccountChange::AddressReplaced(address.masked()),
+                    now,
+                )?;
                 let earlier = holder.only(&EMAIL).filter(|record| record.id != fresh).cloned();
                 let factor = set_address(holder, &address, Some(handle), fresh, now)?;
                 // Sessions that a passkey opened have no proof of the old address.
@@ -120,8 +124,7 @@ impl Accounts {
                 notifications.extend(self.holders.notifier.prepare(
                     holder,
                     visit,
-                    EventKind::AddressChanged,
-                    &address.masked(),
+                    &AccountChange::AddressChanged(address.masked()),
                     now,
                 )?);
                 let replaced = earlier.filter(|earlier| earlier.id != factor).zip(holder.account.as_mut());
@@ -156,7 +159,15 @@ impl Accounts {
         );
         self.holders
             .notifier
-            .send(self.holders.notifier.prepare(state.holder(), visit, what, &address.masked(), now)?, now)
+            .send(
+                self.holders.notifier.prepare(
+                    state.holder(),
+                    visit,
+                    &AccountChange::AddressReleased(address.masked()),
+                    now,
+                )?,
+                now,
+            )
             .await;
         Ok(())
     }
@@ -184,7 +195,7 @@ impl Accounts {
             self.holders.index.renew_entries(id, &holder, now).await?;
             let deletion_notifications = deletion_notifications(
                 &holder,
-                self.holders.notifier.prepare(&holder, visit, EventKind::Deleted, "", now)?,
+                self.holders.notifier.prepare(&holder, visit, &AccountChange::Deleted, now)?,
                 now,
             )?;
             // Deletes only the revision that was checked: in the meantime this session may have ended, or the address
@@ -195,7 +206,7 @@ impl Accounts {
                 }
                 figures::follow_up("rest of an account", self.holders.purge_account(id, &holder, &address, now).await);
                 self.holders.notifier.send(deletion_notifications, now).await;
-                log(visit, &EMAIL, "account deleted");
+                log(visit, &EMAIL, AuthEvent::AccountDeleted);
                 return Ok(());
             }
         }
@@ -244,8 +255,12 @@ impl Accounts {
                 self.holders.authorize(AccountAction::KeepFactor(id), visit, holder, now)?;
                 assurance::keep_factor(holder, id, now);
                 let event = self.holders.activity.event(visit, EventKind::Enrolled, &factor.kind, now)?;
-                let notifications =
-                    self.holders.notifier.prepare(holder, visit, EventKind::Enrolled, &factor.name, now)?;
+                let notifications = self.holders.notifier.prepare(
+                    holder,
+                    visit,
+                    &AccountChange::FactorAdded(factor.name.clone()),
+                    now,
+                )?;
                 Ok((factor.name, SideEffects::event(Some(event)), notifications))
             })
             .await
@@ -266,7 +281,7 @@ impl Accounts {
                 assurance::approve_key(holder, key.id, now);
                 let event = self.holders.activity.event(visit, EventKind::KeyApproved, &key.kind, now)?;
                 let notifications =
-                    self.holders.notifier.prepare(holder, visit, EventKind::KeyApproved, &key.name, now)?;
+                    self.holders.notifier.prepare(holder, visit, &AccountChange::KeyApproved(key.name.clone()), now)?;
                 Ok((key.name, SideEffects::event(Some(event)), notifications))
             })
             .await
@@ -284,7 +299,11 @@ impl Accounts {
                 let name = passwords.remove(at).name;
                 let what = EventKind::AppPasswordRemoved;
                 let event = Some(self.holders.activity.event(visit, what, &EMAIL, now)?);
-                Ok(((), SideEffects::event(event), self.holders.notifier.prepare(holder, visit, what, &name, now)?))
+                Ok((
+                    (),
+                    SideEffects::event(event),
+                    self.holders.notifier.prepare(holder, visit, &AccountChange::AppPasswordRemoved(name), now)?,
+                ))
             })
             .await
     }

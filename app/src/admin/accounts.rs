@@ -183,7 +183,7 @@ fn factor(record: &FactorRecord, suspended: bool) -> Result<FactorView, Internal
 
 fn session(opened: &SessionOrigin) -> SessionView {
     SessionView {
-        browser: opened.browser.clone(),
+        browser: opened.browser.to_string(),
         network: opened.network.clone(),
         begun_at: written(opened.at),
         last_seen_at: written(opened.seen_at),
@@ -195,6 +195,6 @@ fn event(event: &Event) -> EventView {
         at: written(event.at),
         what: event.what.to_string(),
         factor: event.factor.to_string(),
-        network: event.network.clone(),
+        network: event.source.to_string(),
     }
 }

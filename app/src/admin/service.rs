@@ -6,18 +6,16 @@ use std::sync::Arc;
 
 use super::views::{self, Invited, IssuedRecoveryLink};
 use crate::backend::Backend;
-use crate::email::EmailQueue;
+use crate::email::{AccountChange, EmailQueue};
 use crate::factors::email::EmailCodes;
 use crate::holders::{
-    ChangeOrigin, FoundAccount, Holders, Notifications, UniqueKey, address_of, credentials, deletion_notifications,
-    keys, set_address,
+    FoundAccount, Holders, Notifications, UniqueKey, address_of, credentials, deletion_notifications, keys, set_address,
 };
-use crate::letter::OPERATOR;
-use crate::{i18n, letter};
+use crate::{email, i18n};
 use postern_core::engine::{Answer, InternalError};
 use postern_core::factor::{email_code, security_key};
 use postern_core::model::{
-    Account, EventKind, FactorId, GroupName, Holder, HolderId, Language, MailAddress, RecoveryLink, Refusal, Secret,
+    Account, EventSource, FactorId, GroupName, Holder, HolderId, Language, MailAddress, RecoveryLink, Refusal, Secret,
     Timestamp,
 };
 use postern_core::port::{Expect, Lane, SideEffects, Write};
@@ -45,7 +43,7 @@ impl AdminService {
     pub async fn unblock(&self, address: &MailAddress) -> Answer<()> {
         let found = self.find_account(address).await?;
         self.reset_all_attempts(found.id, address).await?;
-        self.update_account(&found, EventKind::Unblocked, "unblocked", |_| Ok(String::new())).await
+        self.update_account(&found, "unblocked", |_| Ok(AccountChange::Unblocked)).await
     }
 
     /// Removes all second factors, recovery codes and app passwords, and ends all sessions. An account that had a second
@@ -54,11 +52,11 @@ impl AdminService {
         let found = self.find_account(address).await?;
         // Wrong answers were counted for the secrets that are removed.
         self.reset_all_attempts(found.id, address).await?;
-        self.update_account(&found, EventKind::Reset, "factors reset", |holder| {
+        self.update_account(&found, "factors reset", |holder| {
             assurance::revoke_factors(holder, None, |factor| factor.kind != email_code::KIND);
             assurance::revoke_access(holder, None);
             account_mut(holder)?.forget_devices();
-            Ok(String::new())
+            Ok(AccountChange::FactorsReset)
         })
         .await
     }
@@ -69,11 +67,11 @@ impl AdminService {
     ///
     /// [`Refusal::BadSetting`] naming `factor` if the account has no such factor.
     pub async fn remove_factor(&self, address: &MailAddress, id: FactorId) -> Answer<()> {
-        self.update_account(&self.find_account(address).await?, EventKind::Removed, "factor removed", |holder| {
+        self.update_account(&self.find_account(address).await?, "factor removed", |holder| {
             let factor = holder.any_factor(id).filter(|factor| factor.kind != email_code::KIND);
             let name = factor.ok_or_else(|| Refusal::BadSetting("factor".to_owned()))?.name.clone();
             assurance::revoke_factors(holder, None, |factor| factor.id == id);
-            Ok(name)
+            Ok(AccountChange::FactorRemoved(name))
         })
         .await
     }
@@ -84,12 +82,12 @@ impl AdminService {
     ///
     /// [`Refusal::BadSetting`] naming `fingerprint` if the account has no such key.
     pub async fn approve_key(&self, address: &MailAddress, fingerprint: &str) -> Answer<()> {
-        self.update_account(&self.find_account(address).await?, EventKind::KeyApproved, "key approved", |holder| {
+        self.update_account(&self.find_account(address).await?, "key approved", |holder| {
             let key = security_key::find_by_fingerprint(holder.all_factors(), fingerprint);
             let key = key.ok_or_else(|| Refusal::BadSetting("fingerprint".to_owned()))?.clone();
             assurance::keep_factor(holder, key.id, self.backend.now());
             assurance::approve_key(holder, key.id, self.backend.now());
-            Ok(key.name)
+            Ok(AccountChange::KeyApproved(key.name))
         })
         .await
     }
@@ -101,9 +99,9 @@ impl AdminService {
         let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: self.backend.now() };
         // A lockout would also refuse the code that confirms a new factor of the same kind.
         self.reset_all_attempts(found.id, address).await?;
-        self.update_account(&found, EventKind::RecoveryLinkIssued, "recovery link issued", |holder| {
+        self.update_account(&found, "recovery link issued", |holder| {
             account_mut(holder)?.recovery_link = Some(link);
-            Ok(String::new())
+            Ok(AccountChange::RecoveryLinkIssued)
         })
         .await?;
         let expires_at = views::written(link.issued_at + limits::RECOVERY_LINK_LIFETIME);
@@ -118,15 +116,18 @@ impl AdminService {
     pub async fn set_address(&self, address: &MailAddress, new: &MailAddress) -> Answer<()> {
         let (found, now) = (self.find_account(address).await?, self.backend.now());
         self.holders.index.reserve(UniqueKey::Address(new), found.id, now).await?;
-        let displaced =
-            self.operator_notification(found.id, &found.holder, EventKind::AddressReplaced, &new.masked())?;
-        self.update_account(&found, EventKind::AddressChanged, "address set", |holder| {
+        let displaced = self.holders.notifier.prepare_for_operator(
+            found.id,
+            &found.holder,
+            &AccountChange::AddressReplaced(new.masked()),
+        )?;
+        self.update_account(&found, "address set", |holder| {
             set_address(holder, new, None, self.backend.entropy.id(), now)?;
             assurance::revoke_access(holder, None);
             let account = account_mut(holder)?;
             account.recovery_link = None;
             account.changes.void_links(now);
-            Ok(new.masked())
+            Ok(AccountChange::AddressChanged(new.masked()))
         })
         .await?;
         figures::follow_up("address reservation", self.holders.index.reload_and_renew_entries(found.id).await);
@@ -147,12 +148,12 @@ impl AdminService {
 
     /// Ends all sessions, pending sign-ins and browser trust of the account.
     pub async fn end_all_sessions(&self, address: &MailAddress) -> Answer<()> {
-        self.update_account(&self.find_account(address).await?, EventKind::SessionsEnded, "sessions ended", |holder| {
+        self.update_account(&self.find_account(address).await?, "sessions ended", |holder| {
             holder.sessions.clear();
             let account = account_mut(holder)?;
             account.end_sign_ins();
             account.trusted_browsers.clear();
-            Ok(String::new())
+            Ok(AccountChange::SessionsEnded)
         })
         .await
     }
@@ -182,7 +183,7 @@ impl AdminService {
     pub async fn delete_account(&self, address: &MailAddress) -> Answer<()> {
         let now = self.backend.now();
         let found = self.find_account(address).await?;
-        let news = self.operator_notification(found.id, &found.holder, EventKind::Deleted, "")?;
+        let news = self.holders.notifier.prepare_for_operator(found.id, &found.holder, &AccountChange::Deleted)?;
         self.holders.index.renew_entries(found.id, &found.holder, now).await?;
         let deletion_notifications = deletion_notifications(&found.holder, news, now)?;
         let own = address_of(&found.holder)?.unwrap_or_else(|| address.clone());
@@ -207,9 +208,9 @@ impl AdminService {
         let place = self.holders.index.invitation_key(address);
         let sealed = self.backend.records.seal(&place, &until)?;
         self.backend.store.write(Write::new(place, Expect::Anything, sealed, Some(until)), now).await?;
-        let email = i18n::write_in(language, || letter::invitation(self.emails.sender(), address.clone(), now));
+        let email = i18n::write_in(language, || email::invitation(self.emails.sender(), address.clone(), now));
         self.emails.enqueue(Lane::Bulk, &email).await?;
-        tracing::info!(target: "postern::auth", result = "invited", at = %now, network = OPERATOR);
+        tracing::info!(target: "postern::auth", result = "invited", at = %now, network = %EventSource::Operator);
         Ok(Invited { address: address.into(), until: views::written(until) })
     }
 
@@ -222,36 +223,29 @@ impl AdminService {
     async fn update_account(
         &self,
         found: &FoundAccount,
-        what: EventKind,
         result: &str,
-        mut change: impl FnMut(&mut Holder) -> Answer<String>,
+        mut change: impl FnMut(&mut Holder) -> Answer<AccountChange>,
     ) -> Answer<()> {
         let now = self.backend.now();
         self.holders.index.renew_entries(found.id, &found.holder, now).await?;
         let changed = self.holders.update_account(found.id, |holder, now| {
             let mut ended: Vec<_> = holder.sessions.iter().map(|session| session.handle).collect();
             let keys = credentials(holder)?;
-            let name = change(holder)?;
+            let change = change(holder)?;
             ended.retain(|handle| holder.session(*handle).is_none());
-            let event = Some(self.holders.activity.external_event(found.id, what, OPERATOR.to_owned(), now)?);
-            Ok(((ended, keys), SideEffects::event(event), self.operator_notification(found.id, holder, what, &name)?))
+            let event =
+                Some(self.holders.activity.external_event(found.id, change.kind(), EventSource::Operator, now)?);
+            Ok((
+                (ended, keys),
+                SideEffects::event(event),
+                self.holders.notifier.prepare_for_operator(found.id, holder, &change)?,
+            ))
         });
         let (ended, keys) = changed.await?;
         self.holders.index.release_keys(&keys, found.id, now).await;
         self.holders.purge_sessions(&ended, now).await;
         log(found.id, result, now);
         Ok(())
-    }
-
-    fn operator_notification(
-        &self,
-        id: HolderId,
-        holder: &Holder,
-        what: EventKind,
-        name: &str,
-    ) -> Result<Notifications, InternalError> {
-        let origin = ChangeOrigin { holder: id, browser: "", network: OPERATOR, asked_by: None };
-        self.holders.notifier.prepare_from(holder, &origin, what, name, self.backend.now())
     }
 
     async fn reset_all_attempts(&self, id: HolderId, address: &MailAddress) -> Result<(), InternalError> {
@@ -264,7 +258,7 @@ impl AdminService {
 
 /// Logs what an operator did to an account. The log names the account by its id, never by its address.
 fn log(id: HolderId, result: &str, now: Timestamp) {
-    tracing::info!(target: "postern::auth", holder = %id, result, at = %now, network = OPERATOR);
+    tracing::info!(target: "postern::auth", holder = %id, result, at = %now, network = %EventSource::Operator);
 }
 
 fn account_mut(holder: &mut Holder) -> Result<&mut Account, Refusal> {

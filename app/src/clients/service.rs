@@ -25,9 +25,8 @@ use super::records::{CLIENT, Caller, ClientSlot, DerivedKeys, UserKind, credenti
 use super::rotation::{self, Rotation};
 use crate::admin::ShownAddress;
 use crate::backend::Backend;
-use crate::email::EmailQueue;
+use crate::email::{self, EmailQueue, Envelope};
 use crate::holders::{Holders, VisitState};
-use crate::letter::{self, Envelope};
 
 /// Limits API keys that one network requests for one address.
 const REQUEST_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
@@ -117,7 +116,7 @@ impl Clients {
         let client = self.create_key(network, &to).await?;
         let envelope =
             Envelope { to, written_at: client.asked_at, lasts: API_KEY_ACTIVATION_PERIOD, asked_by: session };
-        self.emails.enqueue(Lane::Urgent, &letter::api_key(self.emails.sender(), envelope, &client.key)).await?;
+        self.emails.enqueue(Lane::Urgent, &email::api_key(self.emails.sender(), envelope, &client.key)).await?;
         Ok(())
     }
 

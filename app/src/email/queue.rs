@@ -1,4 +1,4 @@
-//! The queue of outgoing emails, which the server's mail worker delivers.
+//! The queue of outgoing emails, which the server's mail worker delivers, and their rate limits.
 //!
 //! Only three notifications of one kind are sent to an address within ten minutes. Further ones are combined into
 //! a digest, so that repeated events cannot flood a mailbox.
@@ -8,16 +8,16 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
+use super::notification::{Digest, Notification};
+use super::template::Sender;
 use crate::backend::Backend;
-use crate::i18n;
-use crate::letter::{self, Notification, Repeated};
-use postern_core::engine::InternalError;
-use postern_core::model::{EventKind, Language, Letter, MailAddress, SessionHandle, Timestamp};
+use postern_core::engine::{Answer, InternalError};
+use postern_core::model::{DeviceId, EventKind, Letter, MailAddress, Network, Refusal, SendLimit, Timestamp};
 use postern_core::port::{Count, Key, Lane, LeasedJob, NewJob, SideEffects, Window};
 use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 
 /// How long an email stays in the queue after it has expired, so that the worker still finds, counts and drops it.
-const KEPT_BEYOND: Duration = Duration::from_hours(24);
+const EXPIRY_GRACE: Duration = Duration::from_hours(24);
 
 /// How many notifications of one kind are sent to one address at once.
 const PER_KIND: Window = Window { limit: 3, span: PERIOD };
@@ -27,73 +27,26 @@ const PERIODS: Window = Window { limit: 1, span: PERIOD };
 
 const PERIOD: Duration = Duration::from_mins(10);
 
-/// The maximum number of networks that a digest names. If there were more, it says so.
-const NETWORKS: usize = 5;
+const HOUR: Duration = Duration::from_hours(1);
+const PER_ADDRESS_AND_NETWORK: Window = Window { limit: 5, span: HOUR };
+const PER_ADDRESS_AND_DEVICE: Window = Window { limit: 5, span: HOUR };
+const PER_ADDRESS: Window = Window { limit: 20, span: HOUR };
 
-/// The notifications that were held back for one address in one period. Its size is bounded by the number of kinds of
-/// event.
-#[derive(Serialize, Deserialize)]
-struct Digest {
-    to: MailAddress,
-    since: Timestamp,
-    until: Timestamp,
-    counts: Vec<(EventKind, u32)>,
-    networks: Vec<String>,
-    has_more_networks: bool,
-    /// The link "This wasn't me" that covers all of the notifications.
-    link: Option<String>,
-    /// The session that caused the newest notification.
-    asked_by: Option<SessionHandle>,
-    /// The language of the account.
-    #[serde(default)]
-    language: Language,
-}
-
-impl Digest {
-    const fn new(to: MailAddress, now: Timestamp) -> Self {
-        Self {
-            to,
-            since: now,
-            until: now,
-            counts: Vec::new(),
-            networks: Vec::new(),
-            has_more_networks: false,
-            link: None,
-            asked_by: None,
-            language: Language::English,
-        }
-    }
-
-    fn add(&mut self, notification: &Notification, now: Timestamp) {
-        (self.since, self.until) = (self.since.min(now), self.until.max(now));
-        match self.counts.iter_mut().find(|(what, _)| *what == notification.what) {
-            Some((_, count)) => *count = count.saturating_add(1),
-            None => self.counts.push((notification.what, 1)),
-        }
-        if !self.networks.contains(&notification.network) {
-            if self.networks.len() < NETWORKS {
-                self.networks.push(notification.network.clone());
-            } else {
-                self.has_more_networks = true;
-            }
-        }
-        self.asked_by = notification.letter.asked_by;
-        self.language = notification.language;
-    }
-}
+/// A limit: its name, the key under which emails are counted, and the window.
+pub(crate) type Limit = (SendLimit, Key, Window);
 
 /// A job of the queue that sends a digest.
 #[derive(Serialize, Deserialize)]
 struct DigestJob {
     slot: String,
-    period_ends: Timestamp,
+    period_end: Timestamp,
 }
 
 /// Queues outgoing emails and enforces their rate limits.
 #[derive(Clone)]
 pub struct EmailQueue {
-    pub(super) backend: Arc<Backend>,
-    pub(super) on_email_queued: Arc<dyn Fn() + Send + Sync>,
+    backend: Arc<Backend>,
+    on_email_queued: Arc<dyn Fn() + Send + Sync>,
 }
 
 impl EmailQueue {
@@ -104,7 +57,7 @@ impl EmailQueue {
     /// Queues an email. Does not depend on the mail server.
     pub(crate) async fn enqueue(&self, lane: Lane, letter: &Letter) -> Result<(), InternalError> {
         let value = self.backend.records.seal(&email_job_key(), letter)?;
-        let job = NewJob { lane, value, due: letter.written_at, ends: letter.ends + KEPT_BEYOND };
+        let job = NewJob { lane, value, due: letter.written_at, ends: letter.ends + EXPIRY_GRACE };
         self.backend.store.enqueue(job, letter.written_at).await?;
         (self.on_email_queued)();
         Ok(())
@@ -112,6 +65,10 @@ impl EmailQueue {
 
     /// Returns the email of a queued job; `None` if it is a digest that has expired. Jobs of the bulk lane are emails
     /// or digests.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or the job cannot be decrypted.
     pub async fn open_job(&self, job: &LeasedJob) -> Result<Option<Letter>, InternalError> {
         match (self.backend.records.open(&email_job_key(), &job.value), job.id.lane) {
             (Err(InternalError::Unreadable { .. }), Lane::Bulk) => self.render_digest(&job.value).await,
@@ -128,9 +85,9 @@ impl EmailQueue {
         now: Timestamp,
     ) -> Result<(), InternalError> {
         let slot = self.backend.lookup.name("address", &notification.letter.to.lookup_form());
-        if !is_never_held_back(notification.what) {
-            let kind = Key::new(&slot, format_args!("news/{}", notification.what));
-            if let Count::Over(_) = self.backend.store.count(&kind, &PER_KIND, now).await? {
+        if !bypasses_digest(notification.kind) {
+            let key = Key::new(&slot, format_args!("news/{}", notification.kind));
+            if let Count::Over(_) = self.backend.store.count(&key, &PER_KIND, now).await? {
                 return self.add_to_digest(slot, notification, merge_links, now).await;
             }
         }
@@ -146,12 +103,12 @@ impl EmailQueue {
     ) -> Result<(), InternalError> {
         let periods = Key::new(&slot, "digests");
         // The end of the window identifies the period, so that all instances write to the same digest.
-        let period_ends = match self.backend.store.count(&periods, &PERIODS, now).await? {
+        let period_end = match self.backend.store.count(&periods, &PERIODS, now).await? {
             Count::Within(_) => now + PERIOD,
             Count::Over(until) => until,
         };
-        let key = digest_key(&slot, period_ends);
-        let ends = period_ends + NOTIFICATION_LIFETIME;
+        let key = digest_key(&slot, period_end);
+        let ends = period_end + NOTIFICATION_LIFETIME;
         let mut update = self.backend.records.update(&key, now);
         loop {
             let mut digest = if let Some(digest) = update.load::<Digest>().await? {
@@ -160,11 +117,11 @@ impl EmailQueue {
                 // The job is queued before the record is written: if the store fails in between, the next notification
                 // queues it again. Two concurrent notifications may both queue it, and the digest may then be sent
                 // twice.
-                self.queue_digest(slot.clone(), period_ends, ends, now).await?;
+                self.queue_digest(slot.clone(), period_end, ends, now).await?;
                 Digest::new(notification.letter.to.clone(), now)
             };
             digest.add(notification, now);
-            digest.link = match (digest.link.take(), &notification.link) {
+            digest.report_link = match (digest.report_link.take(), &notification.report_link) {
                 (Some(earlier), Some(later)) => Some(merge_links(&earlier, later)?),
                 (earlier, later) => earlier.or_else(|| later.clone()),
             };
@@ -177,36 +134,98 @@ impl EmailQueue {
     async fn queue_digest(
         &self,
         slot: String,
-        period_ends: Timestamp,
+        period_end: Timestamp,
         ends: Timestamp,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let value = self.backend.records.seal(&digest_job_key(), &DigestJob { slot, period_ends })?;
-        Ok(self.backend.store.enqueue(NewJob { lane: Lane::Bulk, value, due: period_ends, ends }, now).await?)
+        let value = self.backend.records.seal(&digest_job_key(), &DigestJob { slot, period_end })?;
+        Ok(self.backend.store.enqueue(NewJob { lane: Lane::Bulk, value, due: period_end, ends }, now).await?)
     }
 
     /// Returns the digest that a job sends; `None` if it has expired. Every attempt returns the same email.
     async fn render_digest(&self, sealed: &[u8]) -> Result<Option<Letter>, InternalError> {
-        let DigestJob { slot, period_ends } = self.backend.records.open(&digest_job_key(), sealed)?;
+        let DigestJob { slot, period_end } = self.backend.records.open(&digest_job_key(), sealed)?;
         let now = self.backend.now();
-        let Some((digest, _)) = self.backend.records.load::<Digest>(&digest_key(&slot, period_ends), now).await? else {
-            return Ok(None);
-        };
-        let repeated = Repeated {
-            counts: &digest.counts,
-            since: digest.since,
-            until: digest.until,
-            written_at: period_ends,
-            networks: &digest.networks,
-            has_more_networks: digest.has_more_networks,
-            link: digest.link.as_deref(),
-        };
-        let write = || letter::digest(self.sender(), digest.to.clone(), &repeated, digest.asked_by);
-        Ok(Some(i18n::write_in(digest.language, write)))
+        let digest = self.backend.records.load::<Digest>(&digest_key(&slot, period_end), now).await?;
+        Ok(digest.map(|(digest, _)| digest.render(self.sender(), period_end)))
     }
 
-    pub(crate) fn sender(&self) -> letter::LetterSender<'_> {
-        letter::LetterSender { portal: &self.backend.settings.name, origin: &self.backend.settings.origin }
+    pub(crate) fn sender(&self) -> Sender<'_> {
+        Sender { portal: &self.backend.settings.name, origin: &self.backend.settings.origin }
+    }
+
+    /// Counts a requested email against every limit that applies. Refuses with [`Refusal::TooManySends`] at the first
+    /// that is reached.
+    pub(crate) async fn count_send(&self, to: &MailAddress, network: Network, now: Timestamp) -> Answer<()> {
+        self.count_within(self.send_limits(to, Some(network)), now).await
+    }
+
+    /// Counts an email that was requested by a browser which signed in to this address before. Only this limit applies,
+    /// so that requests by others cannot keep the owner out, not even if the portal's total is reached.
+    pub(crate) async fn count_send_of_device(&self, to: &MailAddress, device: DeviceId, now: Timestamp) -> Answer<()> {
+        let slot = self.backend.lookup.name("address and device", &format!("{} {device}", to.mailbox_form()));
+        let limit = (SendLimit::AddressAndDevice, Key::new(slot, "sends"), PER_ADDRESS_AND_DEVICE);
+        self.count_within(vec![limit], now).await
+    }
+
+    async fn count_within(&self, limits: Vec<Limit>, now: Timestamp) -> Answer<()> {
+        for (limit, key, window) in limits {
+            if let Count::Over(until) = self.backend.store.count(&key, &window, now).await? {
+                return Err(Refusal::TooManySends { until, limit }.into());
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns the limits on emails to this address that are requested from this network.
+    pub(crate) fn send_limits(&self, to: &MailAddress, network: Option<Network>) -> Vec<Limit> {
+        let mut limits = Vec::new();
+        if let Some(network) = network {
+            let per_network = Window { limit: self.backend.settings.emails_per_network, span: HOUR };
+            let limited = [SendLimit::Network, SendLimit::Site].into_iter();
+            let windows = limited.zip(self.backend.windows_of(network, "sends", per_network));
+            limits.extend(windows.map(|(limit, (key, window))| (limit, key, window)));
+            let between = self.address_and_network_slot(to, network);
+            limits.push((SendLimit::AddressAndNetwork, Key::new(between, "sends"), PER_ADDRESS_AND_NETWORK));
+        }
+        let address = self.backend.lookup.name("address", &to.mailbox_form());
+        limits.push((SendLimit::Address, Key::new(address, "sends"), PER_ADDRESS));
+        limits.extend(self.global_limit().map(|(key, window)| (SendLimit::Portal, key, window)));
+        limits
+    }
+
+    /// Returns the slot in which emails to an address are counted for one network.
+    pub(crate) fn address_and_network_slot(&self, to: &MailAddress, network: Network) -> String {
+        self.backend.lookup.name("address and network", &format!("{} {network}", to.mailbox_form()))
+    }
+
+    /// Returns where all emails of the portal are counted, if their number is limited.
+    fn global_limit(&self) -> Option<(Key, Window)> {
+        let limit = self.backend.settings.emails_per_hour?;
+        Some((Key::new("letters", "sends"), Window { limit, span: HOUR }))
+    }
+
+    /// Returns when the next bulk email may be sent; `None` if one may be sent now. Only bulk emails wait here, because
+    /// requested ones were counted at the request.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn next_bulk_email_at(&self) -> Result<Option<Timestamp>, InternalError> {
+        let Some((key, window)) = self.global_limit() else { return Ok(None) };
+        Ok(self.backend.store.full_until(&key, &window, self.backend.now()).await?)
+    }
+
+    /// Counts a bulk email that was sent.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn count_bulk(&self) -> Result<(), InternalError> {
+        if let Some((key, window)) = self.global_limit() {
+            self.backend.store.count(&key, &window, self.backend.now()).await?;
+        }
+        Ok(())
     }
 }
 
@@ -218,15 +237,15 @@ fn digest_job_key() -> Key {
     Key::new("letters", "digest")
 }
 
-fn digest_key(slot: &str, period_ends: Timestamp) -> Key {
-    Key::new(slot, format_args!("digest/{}", period_ends.as_millis()))
+fn digest_key(slot: &str, period_end: Timestamp) -> Key {
+    Key::new(slot, format_args!("digest/{}", period_end.as_millis()))
 }
 
 /// Returns whether a notification is always sent at once: for events that need an email code, for a restored address,
 /// and for a deleted account.
-const fn is_never_held_back(what: EventKind) -> bool {
+const fn bypasses_digest(kind: EventKind) -> bool {
     matches!(
-        what,
+        kind,
         EventKind::AccountMade
             | EventKind::AddressChanged
             | EventKind::AddressReplaced

@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use super::Gate;
-use crate::holders::{VisitState, checked_name, keys, log};
+use crate::email::AccountChange;
+use crate::holders::{AuthEvent, VisitState, checked_name, keys, log};
 use postern_core::assurance::AccountAction;
 use postern_core::engine::{Answer, InternalError};
 use postern_core::factor::email_code::KIND as EMAIL;
@@ -51,10 +52,19 @@ impl Gate {
                 passwords.push(password);
                 let what = EventKind::AppPasswordCreated;
                 let event = Some(self.holders.activity.event(visit, what, &EMAIL, now)?);
-                Ok(((), SideEffects::event(event), self.holders.notifier.prepare(holder, visit, what, &name, now)?))
+                Ok((
+                    (),
+                    SideEffects::event(event),
+                    self.holders.notifier.prepare(
+                        holder,
+                        visit,
+                        &AccountChange::AppPasswordCreated(name.clone()),
+                        now,
+                    )?,
+                ))
             })
             .await?;
-        log(visit, &EMAIL, "app password created");
+        log(visit, &EMAIL, AuthEvent::AppPasswordCreated);
         Ok(value.to_text())
     }
 

@@ -5,13 +5,10 @@ use std::sync::Arc;
 use super::keys;
 use crate::backend::Backend;
 use postern_core::engine::{Answer, InternalError, UseCaseError};
-use postern_core::factor::email_code;
+use postern_core::factor::{Notice, email_code};
 use postern_core::figures;
-use postern_core::model::{ActivityPart, Event, EventKind, FactorKind, HolderId, Timestamp, Visit};
+use postern_core::model::{ActivityPart, Event, EventKind, EventSource, FactorKind, HolderId, Timestamp, Visit};
 use postern_core::port::LogEntry;
-
-/// Results that are logged but are not attempts at a factor.
-const NOT_ATTEMPTS: [&str; 2] = ["asked", "kept in an account"];
 
 /// Writes and reads the activity logs of holders.
 #[derive(Clone)]
@@ -32,7 +29,7 @@ impl ActivityLog {
         factor: &FactorKind,
         now: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let event = Event { at: now, what, factor: factor.clone(), network: visit.network.to_string() };
+        let event = Event { at: now, what, factor: factor.clone(), source: visit.network.into() };
         // All events of a visitor are in one part of the log. If the visit becomes an account, the next entry in this
         // part extends the lifetime of all of them.
         let (part, ends) = if visit.is_signed_in() {
@@ -48,10 +45,10 @@ impl ActivityLog {
         &self,
         account: HolderId,
         what: EventKind,
-        network: String,
+        source: EventSource,
         now: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let event = Event { at: now, what, factor: email_code::KIND, network };
+        let event = Event { at: now, what, factor: email_code::KIND, source };
         self.entry(account, &event, what.part(), now + self.backend.settings.activity_lasts)
     }
 
@@ -85,9 +82,55 @@ impl ActivityLog {
     }
 }
 
+/// An entry of the authentication log other than a refusal.
+#[derive(Clone, Copy)]
+pub(crate) enum AuthEvent {
+    Verified,
+    CodeRequested,
+    Enrolled,
+    Removed,
+    Throttled,
+    Locked,
+    CodesGenerated,
+    CodesRenewed,
+    SignedOut,
+    SavedToAccount,
+    AddressChanged,
+    AccountDeleted,
+    AppPasswordCreated,
+    KeyNotice(Notice),
+}
+
+impl AuthEvent {
+    /// Returns the value of the `result` field.
+    const fn as_str(self) -> &'static str {
+        match self {
+            Self::Verified => "passed",
+            Self::CodeRequested => "asked",
+            Self::Enrolled => "enrolled",
+            Self::Removed => "removed",
+            Self::Throttled => "five wrong answers",
+            Self::Locked => "locked",
+            Self::CodesGenerated => "drawn",
+            Self::CodesRenewed => "renewed",
+            Self::SignedOut => "signed out",
+            Self::SavedToAccount => "kept in an account",
+            Self::AddressChanged => "address changed",
+            Self::AccountDeleted => "account deleted",
+            Self::AppPasswordCreated => "app password created",
+            Self::KeyNotice(notice) => notice.as_str(),
+        }
+    }
+
+    /// Returns whether the use case counts as an attempt at a factor.
+    const fn is_attempt(self) -> bool {
+        !matches!(self, Self::CodeRequested | Self::SavedToAccount)
+    }
+}
+
 /// Logs an authentication event of a visit: the holder, the kind of factor, the result and the network.
-pub(crate) fn log(visit: &Visit, factor: &FactorKind, result: &str) {
-    log_outcome(visit, factor, result, None);
+pub(crate) fn log(visit: &Visit, factor: &FactorKind, event: AuthEvent) {
+    log_outcome(visit, factor, event.as_str(), None);
 }
 
 /// As `log`. `problem` is the type of the refusal, if the event is one.
@@ -97,8 +140,8 @@ fn log_outcome(visit: &Visit, factor: &FactorKind, result: &str, problem: Option
 }
 
 /// Logs the outcome of a use case: `done` if it succeeded, else the refusal. Internal errors are logged where the
-/// request is answered, with a reference. Counts the outcome as an attempt unless `done` is one of `NOT_ATTEMPTS`.
-pub(crate) fn logged<T>(visit: &Visit, factor: &FactorKind, done: &str, outcome: Answer<T>) -> Answer<T> {
+/// request is answered, with a reference. Also counts attempts in the metrics.
+pub(crate) fn logged<T>(visit: &Visit, factor: &FactorKind, done: AuthEvent, outcome: Answer<T>) -> Answer<T> {
     match &outcome {
         Ok(_) => log(visit, factor, done),
         Err(UseCaseError::Refused(refusal)) => {
@@ -106,7 +149,7 @@ pub(crate) fn logged<T>(visit: &Visit, factor: &FactorKind, done: &str, outcome:
         }
         Err(UseCaseError::InternalError(_)) => {}
     }
-    if !NOT_ATTEMPTS.contains(&done) {
+    if done.is_attempt() {
         figure(factor, &outcome);
     }
     outcome

@@ -7,15 +7,15 @@ use data_encoding::BASE64URL_NOPAD;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-use super::notifier::ChangeOrigin;
 use super::state::is_live;
 use crate::backend::Backend;
+use crate::email::{ChangeOrigin, ReportEffects};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    ChangeNumber, EventKind, FactorRecord, FormerAddress, Grade, Holder, HolderId, RecoveryLink, Refusal, ReportScope,
-    Timestamp,
+    ChangeNumber, EventKind, EventSource, FactorRecord, FormerAddress, Grade, Holder, HolderId, RecoveryLink, Refusal,
+    ReportScope, Timestamp,
 };
 use postern_core::port::Key;
 use postern_core::rules::limits;
@@ -32,22 +32,9 @@ pub(crate) struct ReportTicket {
     pub holder: HolderId,
     pub what: EventKind,
     pub at: Timestamp,
-    pub network: String,
+    pub source: EventSource,
     pub scope: ReportScope,
     pub expires_at: Timestamp,
-}
-
-/// What a report does to an account.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ReportEffects {
-    /// The number of live sessions that end.
-    pub sessions_ended: usize,
-    /// The names of the factors that are suspended, including recovery codes.
-    pub suspended: Vec<String>,
-    /// The number of app passwords that are revoked.
-    pub app_passwords: usize,
-    /// Whether no usable second factor is left, so that signing in needs a recovery link.
-    pub needs_recovery: bool,
 }
 
 impl ReportTicket {
@@ -119,7 +106,8 @@ impl Links {
     pub(super) fn report_link(
         &self,
         holder: &Holder,
-        origin: &ChangeOrigin<'_>,
+        id: HolderId,
+        origin: &ChangeOrigin,
         what: EventKind,
         now: Timestamp,
     ) -> Result<Option<String>, InternalError> {
@@ -127,10 +115,10 @@ impl Links {
         let issued = account.changes.latest();
         let since = if what.adds_factor() { issued } else { account.changes.upcoming() };
         let ticket = ReportTicket {
-            holder: origin.holder,
+            holder: id,
             what,
             at: now,
-            network: origin.network.to_owned(),
+            source: origin.source.clone(),
             scope: ReportScope { address: email.id, since, issued },
             expires_at: now + limits::REPORT_LINK_LIFETIME,
         };

@@ -5,23 +5,12 @@ use std::sync::Arc;
 use super::links::Links;
 use super::state::address_of;
 use crate::backend::Backend;
-use crate::email::EmailQueue;
+use crate::email::{AccountChange, ChangeOrigin, EmailQueue, Notification};
 use crate::i18n;
-use crate::letter::{self, News, Notification, OPERATOR};
 use postern_core::assurance;
 use postern_core::engine::InternalError;
 use postern_core::factor::{email_code, recovery_codes};
-use postern_core::model::{EventKind, FactorId, Holder, HolderId, Language, Letter, SessionHandle, Timestamp, Visit};
-
-/// The origin of a change, as the notification describes it.
-#[derive(Clone, Copy, Debug)]
-pub struct ChangeOrigin<'a> {
-    pub holder: HolderId,
-    pub browser: &'a str,
-    pub network: &'a str,
-    /// The session that caused the change. The demo shows the email to this session.
-    pub asked_by: Option<SessionHandle>,
-}
+use postern_core::model::{EventKind, EventSource, FactorId, Holder, HolderId, Language, Letter, Timestamp, Visit};
 
 /// Emails to queue after the change that they report was written.
 pub type Notifications = Vec<Notification>;
@@ -39,51 +28,53 @@ impl Notifier {
         Self { backend, emails, links }
     }
 
-    /// Returns the notification for the owner of an account; none for a visitor. `name` describes what changed, for
-    /// instance the name of a factor or a masked address.
+    /// Returns the notification for the owner of an account; none for a visitor.
     pub(crate) fn prepare(
         &self,
         holder: &Holder,
         visit: &Visit,
-        what: EventKind,
-        name: &str,
+        change: &AccountChange,
         now: Timestamp,
     ) -> Result<Notifications, InternalError> {
-        let (network, asked_by) = (visit.network.to_string(), Some(visit.session.handle));
-        let (holder_id, browser) = (visit.session.holder, visit.browser.name.as_str());
-        self.prepare_from(
-            holder,
-            &ChangeOrigin { holder: holder_id, browser, network: &network, asked_by },
-            what,
-            name,
-            now,
-        )
+        let origin = ChangeOrigin {
+            source: visit.network.into(),
+            browser: visit.browser.name.clone(),
+            session: Some(visit.session.handle),
+            at: now,
+        };
+        self.render(visit.session.holder, holder, origin, change)
     }
 
-    /// As [`Self::prepare`], for a change that was made without a visit.
-    pub(crate) fn prepare_from(
+    /// As [`Self::prepare`], for a change that an operator made.
+    pub(crate) fn prepare_for_operator(
         &self,
+        id: HolderId,
         holder: &Holder,
-        origin: &ChangeOrigin<'_>,
-        what: EventKind,
-        name: &str,
-        now: Timestamp,
+        change: &AccountChange,
+    ) -> Result<Notifications, InternalError> {
+        self.render(id, holder, ChangeOrigin::operator(self.backend.now()), change)
+    }
+
+    fn render(
+        &self,
+        id: HolderId,
+        holder: &Holder,
+        origin: ChangeOrigin,
+        change: &AccountChange,
     ) -> Result<Notifications, InternalError> {
         let Some(to) = holder.account.as_ref().and(address_of(holder)?) else { return Ok(Notifications::new()) };
         // A mailbox reader must not be able to undo a recovery, and an owner cannot undo what an operator took away.
-        let is_recovery = origin.asked_by.is_some_and(|session| assurance::is_recovering(holder, session, now));
-        let is_reportable = match what {
-            EventKind::Deleted | EventKind::Disowned | EventKind::AddressRestored => false,
-            EventKind::KeyApproved => true,
-            _ => !is_recovery && origin.network != OPERATOR,
+        let is_recovery = origin.session.is_some_and(|session| assurance::is_recovering(holder, session, origin.at));
+        let is_reportable = match change {
+            AccountChange::Deleted | AccountChange::Reported(_) | AccountChange::AddressRestored(_) => false,
+            AccountChange::KeyApproved(_) => true,
+            _ => !is_recovery && origin.source != EventSource::Operator,
         };
-        let link = if is_reportable { self.links.report_link(holder, origin, what, now)? } else { None };
+        let link =
+            if is_reportable { self.links.report_link(holder, id, &origin, change.kind(), origin.at)? } else { None };
         let support = self.backend.settings.support.as_deref();
-        let ChangeOrigin { browser, network, asked_by, .. } = *origin;
-        let news = News { what, name, at: now, browser, network, link: link.as_deref(), support };
-        let language = language_of(holder);
-        let letter = i18n::write_in(language, || letter::news(self.emails.sender(), to, &news, asked_by));
-        Ok(vec![Notification { what, network: network.to_owned(), link, language, letter }])
+        let render = || Notification::new(self.emails.sender(), to, change, origin, link, support);
+        Ok(vec![i18n::write_in(language_of(holder), render)])
     }
 
     /// Returns the notification for a factor that was passed: for a used recovery code, and for a new factor.
@@ -99,10 +90,10 @@ impl Notifier {
         let record = holder.factor(factor).filter(|record| record.kind == recovery_codes::KIND);
         if let Some(record) = record {
             let left = recovery_codes::State::read(&record.state)?.remaining();
-            return self.prepare(holder, visit, EventKind::RecoveryUsed, &left.to_string(), now);
+            return self.prepare(holder, visit, &AccountChange::RecoveryCodeUsed(left), now);
         }
         if what == EventKind::Enrolled {
-            self.prepare(holder, visit, what, name, now)
+            self.prepare(holder, visit, &AccountChange::FactorAdded(name.to_owned()), now)
         } else {
             Ok(Notifications::new())
         }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use super::activity::{ActivityLog, log};
+use super::activity::{ActivityLog, AuthEvent, log};
 use super::index::{AccountIndex, UniqueKey, credentials};
 use super::keys::{self, deletions};
 use super::links::Links;
@@ -11,7 +11,7 @@ use super::notifier::{Notifications, Notifier};
 use super::repository::HolderRepository;
 use super::state::{Privileges, VisitState, address_of, check_admitted};
 use crate::backend::Backend;
-use crate::email::EmailQueue;
+use crate::email::{AccountChange, EmailQueue};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{Answer, InternalError};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
@@ -203,7 +203,8 @@ impl Holders {
             }
             factor.name.clone_from(&name);
             let event = self.activity.event(visit, EventKind::Renamed, &factor.kind, now)?;
-            let notifications = self.notifier.prepare(holder, visit, EventKind::Renamed, &name, now)?;
+            let notifications =
+                self.notifier.prepare(holder, visit, &AccountChange::FactorRenamed(name.clone()), now)?;
             Ok((name.clone(), SideEffects::event(Some(event)), notifications))
         })
         .await
@@ -239,7 +240,7 @@ impl Holders {
                 let last = holder.only(&kind).is_none();
                 let reset = last.then(|| keys::attempts(visit.session.holder, &kind));
                 let notifications = if confirmed_at.is_some() {
-                    self.notifier.prepare(holder, visit, EventKind::Removed, &name, now)?
+                    self.notifier.prepare(holder, visit, &AccountChange::FactorRemoved(name.clone()), now)?
                 } else {
                     Notifications::new()
                 };
@@ -255,7 +256,7 @@ impl Holders {
                 self.index.unprotect_address(&address, visit.session.holder).await,
             );
         }
-        log(visit, &kind, "removed");
+        log(visit, &kind, AuthEvent::Removed);
         Ok(())
     }
 
@@ -353,7 +354,8 @@ impl Holders {
         let former = holder.account.as_mut().and_then(|account| account.take_former_address(id, now));
         let former = former.ok_or(Refusal::TicketOver)?;
         let masked = email_code::State::read(&former.record.state)?.address.masked();
-        let notifications = self.notifier.prepare(holder, visit, EventKind::AddressRestored, &masked, now)?;
+        let notifications =
+            self.notifier.prepare(holder, visit, &AccountChange::AddressRestored(masked.clone()), now)?;
         assurance::report(holder, id, former.replaced_by, now);
         holder.factors.retain(|factor| factor.kind != EMAIL);
         holder.factors.insert(0, former.record);

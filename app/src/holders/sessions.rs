@@ -2,12 +2,13 @@
 
 use std::time::Duration;
 
-use super::activity::log;
+use super::activity::{AuthEvent, log};
 use super::index::FoundAccount;
 use super::keys;
 use super::notifier::Notifications;
 use super::service::Holders;
 use super::state::{VisitState, has_address, is_live};
+use crate::email::AccountChange;
 use postern_core::assurance::level;
 use postern_core::engine::{Answer, InternalError};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
@@ -230,7 +231,7 @@ impl Holders {
         }
         let is_new = account.renew_device(&inside.browser.devices, opening.device);
         if is_new {
-            self.notifier.prepare(holder, inside, EventKind::SignedIn, "", now)
+            self.notifier.prepare(holder, inside, &AccountChange::SignedIn, now)
         } else {
             Ok(Notifications::new())
         }
@@ -270,7 +271,7 @@ impl Holders {
         })
         .await?;
         self.purge_sessions(&[visit.session.handle], now).await;
-        log(visit, &EMAIL, "signed out");
+        log(visit, &EMAIL, AuthEvent::SignedOut);
         Ok(())
     }
 

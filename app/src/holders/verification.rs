@@ -4,12 +4,13 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 
-use super::activity::{log, logged};
+use super::activity::{AuthEvent, log, logged};
 use super::keys;
 use super::notifier::Notifications;
 use super::service::Holders;
 use super::sessions::NewAccountSession;
 use super::state::{Privileges, check_admitted};
+use crate::email::AccountChange;
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{
     self, Answer, Committed, CountedAttempt, InternalError, Records, UseCaseError, VerificationContext, Verified,
@@ -124,7 +125,7 @@ impl Holders {
             Ok(counted) => self.verify_counted(request, kind, submission, counted, now).await,
             Err(error) => Err(error),
         };
-        logged(request.visit, kind, "passed", outcome)
+        logged(request.visit, kind, AuthEvent::Verified, outcome)
     }
 
     /// Judges an answer whose attempt was counted. Then notifies the owner if necessary.
@@ -191,8 +192,13 @@ impl Holders {
         let of_kind = holder.factors.iter().filter(|factor| factor.kind == *kind);
         let name = of_kind.map(|factor| factor.name.as_str()).collect::<Vec<_>>().join(", ");
         self.backend.store.append(self.activity.event(visit, what, kind, now)?, now).await?;
-        self.notifier.send(self.notifier.prepare(&holder, visit, what, &name, now)?, now).await;
-        log(visit, kind, if what == EventKind::FactorLocked { "locked" } else { "five wrong answers" });
+        let (change, event) = if what == EventKind::FactorLocked {
+            (AccountChange::FactorLocked(name), AuthEvent::Locked)
+        } else {
+            (AccountChange::FactorThrottled(name), AuthEvent::Throttled)
+        };
+        self.notifier.send(self.notifier.prepare(&holder, visit, &change, now)?, now).await;
+        log(visit, kind, event);
         Ok(())
     }
 
@@ -296,7 +302,10 @@ impl VerificationContext for HolderVerification<'_> {
     async fn cloned(&self, holder: &Holder, kind: &FactorKind, name: &str, now: Timestamp) -> Answer<()> {
         let Self { holders, request: VerificationRequest { visit, .. }, .. } = self;
         holders.backend.store.append(holders.activity.event(visit, EventKind::Cloned, kind, now)?, now).await?;
-        holders.notifier.send(holders.notifier.prepare(holder, visit, EventKind::Cloned, name, now)?, now).await;
+        holders
+            .notifier
+            .send(holders.notifier.prepare(holder, visit, &AccountChange::KeyCloned(name.to_owned()), now)?, now)
+            .await;
         Ok(())
     }
 
@@ -315,10 +324,13 @@ impl VerificationContext for HolderVerification<'_> {
             Notice::BecameSynced => EventKind::BecameSynced,
             Notice::CountNotRisen => EventKind::CountNotRisen,
         };
-        log(visit, kind, notice.as_str());
+        log(visit, kind, AuthEvent::KeyNotice(notice));
         holders.backend.store.append(holders.activity.event(visit, what, kind, now)?, now).await?;
         if what == EventKind::BecameSynced {
-            holders.notifier.send(holders.notifier.prepare(holder, visit, what, name, now)?, now).await;
+            holders
+                .notifier
+                .send(holders.notifier.prepare(holder, visit, &AccountChange::KeySynced(name.to_owned()), now)?, now)
+                .await;
         }
         Ok(())
     }

@@ -37,7 +37,7 @@ use std::sync::LazyLock;
 
 use i18n_embed::LanguageLoader;
 use i18n_embed::fluent::FluentLanguageLoader;
-use postern_core::model::Language;
+use postern_core::model::{BrowserName, EventSource, Language};
 
 pub use locale::{Locale, current, page, scope, write_in};
 
@@ -74,6 +74,22 @@ pub(crate) fn split_at_slot(sentence: &str) -> [String; 2] {
 /// Returns the configured support contact, or "the operator of this portal".
 pub(crate) fn support_contact(configured: Option<&str>) -> String {
     configured.map_or_else(|| t!("default-contact"), str::to_owned)
+}
+
+/// Names a browser, as in `Firefox on Linux`; empty if it was not recognised.
+pub(crate) fn browser_name(name: &BrowserName) -> String {
+    match name.browser.as_deref().zip(name.system.as_deref()) {
+        Some((browser, system)) => t!("session-browser", browser = browser, system = system),
+        None => name.to_string(),
+    }
+}
+
+/// Names the network of an event, or says that an operator caused it.
+pub(crate) fn event_source(source: &EventSource) -> String {
+    match source {
+        EventSource::Network(network) => network.clone(),
+        EventSource::Operator => t!("notification-operator"),
+    }
 }
 
 /// The text of a note: what happened, then what to do.

@@ -18,7 +18,7 @@ use super::version::{MOVED, RESTORING, STORE_VERSION};
 use crate::backend::{CODES_LAST, WRITES_AT_ONCE, identity_key};
 use crate::holders::keys::{HOLDER, deletions};
 use crate::holders::{DELETIONS, FactorMethod, address_of, language_of};
-use crate::{i18n, letter};
+use crate::{email, i18n};
 use postern_core::engine::{Answer, InternalError, records};
 use postern_core::factor::{Factor, Factors};
 use postern_core::model::{Holder, MailAddress, Timestamp};
@@ -455,7 +455,7 @@ impl Maintenance {
     async fn notify_of_restore(&self, value: StoredValue, as_of: Timestamp, now: Timestamp) -> Answer<()> {
         let Some(holder) = self.backend.records.open_scanned::<Holder>(&value)? else { return Ok(()) };
         let Some(to) = holder.account.as_ref().and(address_of(&holder)?) else { return Ok(()) };
-        let email = i18n::write_in(language_of(&holder), || letter::restored(self.emails.sender(), to, as_of, now));
+        let email = i18n::write_in(language_of(&holder), || email::restored(self.emails.sender(), to, as_of, now));
         Ok(self.emails.enqueue(Lane::Bulk, &email).await?)
     }
 }

@@ -167,7 +167,7 @@ fn add_links(state: &VisitState, factors: &FactorCatalog) -> Vec<AddLink> {
 fn sessions(state: &VisitState) -> Vec<SessionRow> {
     let row = |(entry, opened): (&SessionEntry, &SessionOrigin)| SessionRow {
         id: entry.handle.to_string(),
-        browser: opened.browser.clone(),
+        browser: crate::i18n::browser_name(&opened.browser),
         network: opened.network.clone(),
         begun: opened.at,
         seen: opened.seen_at,
@@ -181,14 +181,18 @@ fn sessions(state: &VisitState) -> Vec<SessionRow> {
 fn trusted(browser: &TrustedBrowser) -> TrustedRow {
     TrustedRow {
         id: browser.session.to_string(),
-        browser: browser.browser.clone(),
+        browser: crate::i18n::browser_name(&browser.browser),
         last_used: browser.last_used,
         ends: browser.ends,
     }
 }
 
 fn event(event: &postern_core::model::Event, factors: &FactorCatalog) -> EventView {
-    EventView { what: AccountEvent::from_event(event, factors), at: event.at, from: event.network.clone() }
+    EventView {
+        what: AccountEvent::from_event(event, factors),
+        at: event.at,
+        from: crate::i18n::event_source(&event.source),
+    }
 }
 
 async fn rename(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {

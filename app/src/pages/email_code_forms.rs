@@ -1,6 +1,6 @@
 //! The forms with which a visit verifies an email address.
 
-use crate::letter::CodeForm;
+use crate::email::CodeForm;
 use crate::web::context::RequestContext;
 use crate::web::flash::Outcome;
 use crate::web::form::FormFields;

@@ -8,7 +8,7 @@ use super::gate::waiting_application;
 use super::parts::{NoteView, TRUST_FIELD};
 use super::views::email_code_cards::{Actions, AddressForm, Sent};
 use super::views::sign_in::{SCRIPTS, SignInView, Stage, sign_in};
-use crate::letter::CodeForm;
+use crate::email::CodeForm;
 use crate::pages::views::sign_in::SignInWording;
 use crate::sign_in::SignInOutcome;
 use crate::web::context::{RequestContext, query};

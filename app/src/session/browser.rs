@@ -8,7 +8,7 @@ use cookie::Cookie;
 use http::{HeaderMap, header};
 
 use super::cookies;
-use postern_core::model::{Browser, DeviceId, Language};
+use postern_core::model::{Browser, BrowserName, DeviceId, Language};
 
 /// The name of the cookie that holds the tag of the chosen language.
 const fn language_cookie_name(https: bool) -> &'static str {
@@ -59,13 +59,14 @@ fn devices(headers: &HeaderMap, https: bool) -> Vec<DeviceId> {
     values.filter_map(|value| value.parse().ok()).take(MAX_DEVICES).collect()
 }
 
-/// Returns a name such as `Firefox on Linux`. The order of the lists matters, because browsers also name other browsers
+/// Recognises the browser and its system. The order of the lists matters, because browsers also name other browsers
 /// in their `User-Agent`.
-fn name(agent: &str) -> String {
+fn name(agent: &str) -> BrowserName {
     let agent = agent.get(..MAX_USER_AGENT_BYTES).unwrap_or(agent);
-    let first =
-        |known: &[(&str, &'static str)]| known.iter().find(|(mark, _)| agent.contains(mark)).map(|(_, name)| *name);
-    let program = first(&[
+    let first = |known: &[(&str, &'static str)]| {
+        known.iter().find(|(mark, _)| agent.contains(mark)).map(|(_, name)| (*name).into())
+    };
+    let browser = first(&[
         ("Edg", "Edge"),
         ("OPR/", "Opera"),
         ("Vivaldi", "Vivaldi"),
@@ -86,11 +87,7 @@ fn name(agent: &str) -> String {
         ("Mac OS X", "macOS"),
         ("Linux", "Linux"),
     ]);
-    match (program, system) {
-        (Some(program), Some(system)) => format!("{program} on {system}"),
-        (Some(one), None) | (None, Some(one)) => one.to_owned(),
-        (None, None) => String::new(),
-    }
+    BrowserName { browser, system }
 }
 
 #[cfg(test)]
@@ -122,7 +119,7 @@ mod tests {
             ("", ""),
             ("something else", ""),
         ] {
-            assert_eq!(name(agent), expected, "{agent}");
+            assert_eq!(name(agent).to_string(), expected, "{agent}");
         }
     }
 

@@ -4,13 +4,13 @@
 use std::sync::Arc;
 
 use crate::backend::Backend;
+use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, Sent};
 use crate::holders::{
-    Choice, FactorAnswer, FactorMethod, FoundAccount, Holders, NewAccountSession, Passed, RECOVER, RecoveryTicket,
-    SignedIn, UniqueKey, VerificationRequest, VisitState, account_visit, address_factor, address_of, has_address,
-    logged, recovery_ticket_key, restored_address, session_origin,
+    AuthEvent, Choice, FactorAnswer, FactorMethod, FoundAccount, Holders, NewAccountSession, Passed, RECOVER,
+    RecoveryTicket, SignedIn, UniqueKey, VerificationRequest, VisitState, account_visit, address_factor, address_of,
+    has_address, logged, recovery_ticket_key, restored_address, session_origin,
 };
-use crate::letter::CodeForm;
 use crate::session::Notes;
 use postern_core::assurance;
 use postern_core::engine::{Answer, InternalError};
@@ -76,7 +76,7 @@ impl SignIn {
             Ok(address) => self.sign_in(visit, address).await,
             Err(error) => Err(error),
         };
-        logged(visit, &EMAIL, "passed", outcome)
+        logged(visit, &EMAIL, AuthEvent::Verified, outcome)
     }
 
     async fn sign_in(&self, visit: &Visit, address: MailAddress) -> Answer<SignInOutcome> {
@@ -115,7 +115,8 @@ impl SignIn {
             let mut notifications = self.holders.open_session(holder, &inside, &opening, now)?;
             let what = if is_recovery { EventKind::RecoveryLinkRedeemed } else { EventKind::SignedIn };
             if is_recovery {
-                notifications = self.holders.notifier.prepare(holder, &inside, what, "", now)?;
+                notifications =
+                    self.holders.notifier.prepare(holder, &inside, &AccountChange::RecoveryLinkRedeemed, now)?;
             }
             Ok(((), SideEffects::event(Some(self.holders.activity.event(&inside, what, &EMAIL, now)?)), notifications))
         });
@@ -138,7 +139,7 @@ impl SignIn {
         let opening = NewAccountSession::new(session_entry(&inside, holder.only(&EMAIL), now)?, 0, device);
         self.holders.open_session(&mut holder, &inside, &opening, now)?;
         let event = Some(self.holders.activity.event(&inside, EventKind::AccountMade, &EMAIL, now)?);
-        let notifications = self.holders.notifier.prepare(&holder, &inside, EventKind::AccountMade, "", now)?;
+        let notifications = self.holders.notifier.prepare(&holder, &inside, &AccountChange::Created, now)?;
         let effects = SideEffects::event(event);
         self.holders.write(&inside, &holder, Expect::Absent, effects, now).await?.ok_or(InternalError::Contended)?;
         self.holders.notifier.send(notifications, now).await;

@@ -1,7 +1,7 @@
 //! Lets operators test the delivery of emails.
 
 use data_encoding::HEXLOWER;
-use postern_app::letter::{self, LetterSender};
+use postern_app::email::{self, Sender};
 use postern_core::model::{Language, MailAddress, Timestamp};
 use postern_core::port::{DeliveryError, Entropy, Mailer};
 
@@ -33,8 +33,8 @@ pub async fn send_test_email(
     now: Timestamp,
     entropy: &dyn Entropy,
 ) -> Result<(), MailError> {
-    let sender = LetterSender { portal: &config.portal_name, origin: config.public_origin.as_str() };
-    let email = i18n::write_in(language, || letter::test(sender, to, now));
+    let sender = Sender { portal: &config.portal_name, origin: config.public_origin.as_str() };
+    let email = i18n::write_in(language, || email::test(sender, to, now));
     let mut id = [0; 16];
     entropy.fill(&mut id);
     Ok(smtp(config)?.deliver(&email, &HEXLOWER.encode(&id)).await?)

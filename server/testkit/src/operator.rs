@@ -10,11 +10,11 @@ use data_encoding::{BASE32_NOPAD, BASE64};
 use postern::platform::{SystemClock, SystemEntropy};
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
+use postern_app::email::CodeForm;
 use postern_app::factors::FactorModules;
-use postern_app::letter::CodeForm;
 use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::totp::{Setting, State};
-use postern_core::model::{Browser, Code, Network, Secret, Timestamp, Visit};
+use postern_core::model::{Browser, BrowserName, Code, Network, Secret, Timestamp, Visit};
 use postern_core::port::{Clock, Lane, Store};
 use postern_core::testing::InlinePool;
 
@@ -78,7 +78,10 @@ impl Postern {
         let (portal, store) = self.portal().await;
         let now = SystemClock.now();
         let session = portal.holders.begin_visit(Network::LOCAL).await.expect("a session");
-        let browser = Browser { name: "Firefox on Linux".to_owned(), ..Browser::default() };
+        let browser = Browser {
+            name: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
+            ..Browser::default()
+        };
         let mut visit = Visit::new(session, Network::LOCAL, browser);
         portal.email_codes.send(&visit, CodeForm::SignIn, ADA).await.expect("a letter");
         let until = now + Duration::from_mins(1);

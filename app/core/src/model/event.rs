@@ -4,7 +4,7 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-use super::{FactorKind, Timestamp};
+use super::{FactorKind, Network, Timestamp};
 
 /// One entry of the activity log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,8 +15,33 @@ pub struct Event {
     pub what: EventKind,
     /// The kind of factor that was affected or used.
     pub factor: FactorKind,
-    /// The network from which it was done, in the form that is shown to the owner.
-    pub network: String,
+    /// Where it came from.
+    pub source: EventSource,
+}
+
+/// Where an event came from.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum EventSource {
+    /// A request from this network, formatted for display.
+    Network(String),
+    /// An operator's command.
+    Operator,
+}
+
+impl From<Network> for EventSource {
+    fn from(network: Network) -> Self {
+        Self::Network(network.to_string())
+    }
+}
+
+/// Writes the untranslated form for logs, exports and the command line.
+impl fmt::Display for EventSource {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Network(network) => network,
+            Self::Operator => "an operator of the portal",
+        })
+    }
 }
 
 /// What happened. The variant names are stored: a renamed variant keeps its old name by `#[serde(rename = "…")]`.
@@ -188,8 +213,8 @@ mod tests {
     #[test]
     fn repeated_event_hides_no_other_in_the_summary() {
         let event = |at, what| {
-            let (factor, network) = (FactorKind::new("email"), String::new());
-            Event { at: Timestamp::from_secs(at), what, factor, network }
+            let (factor, source) = (FactorKind::new("email"), EventSource::Operator);
+            Event { at: Timestamp::from_secs(at), what, factor, source }
         };
         let mut events: Vec<Event> = (0..50).rev().map(|at| event(100 + at, EventKind::Exported)).collect();
         events.push(event(1, EventKind::AddressChanged));

@@ -7,7 +7,8 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Account, ChangeNumber, FactorId, Secret, Session, SessionHandle, SessionKind, SubjectId, Timestamp, secret,
+    Account, BrowserName, ChangeNumber, FactorId, Secret, Session, SessionHandle, SessionKind, SubjectId, Timestamp,
+    secret,
 };
 
 /// The stable name of a kind of factor, for instance `totp`. Each module of [`factor`](crate::factor) defines its own.
@@ -162,8 +163,8 @@ pub struct SessionOrigin {
     pub at: Timestamp,
     /// When the session was last used, to the minute.
     pub seen_at: Timestamp,
-    /// The browser and its system, as in `Firefox on Linux`.
-    pub browser: String,
+    /// The browser and its system.
+    pub browser: BrowserName,
     /// The network from which the session was last used.
     pub network: String,
     /// Whether the sign-in took place in a trusted browser, which takes the place of a second factor.

@@ -34,7 +34,7 @@ pub use client::{
 };
 pub use client_options::ClientOptions;
 pub use code::{Code, CodeError};
-pub use event::{ActivityPart, Event, EventKind, summarize};
+pub use event::{ActivityPart, Event, EventKind, EventSource, summarize};
 pub use group::{GroupName, InvalidGroup};
 pub use holder::{
     FactorKind, FactorRecord, FactorState, Grade, Holder, Proof, Provenance, SessionEntry, SessionOrigin, Subject,
@@ -50,4 +50,4 @@ pub use send_limit::SendLimit;
 pub use stretching::StretchCost;
 pub use time::Timestamp;
 pub use trusted_browser::{TrustedBrowser, TrustedBrowsers};
-pub use visit::{Browser, Elevation, Network, PendingSignIn, Session, SessionKind, Visit};
+pub use visit::{Browser, BrowserName, Elevation, Network, PendingSignIn, Session, SessionKind, Visit};

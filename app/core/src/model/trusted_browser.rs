@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::{DeviceId, Session, SessionHandle, Timestamp};
+use super::{BrowserName, DeviceId, Session, SessionHandle, Timestamp};
 
 /// The maximum number of trusted browsers of an account. Beyond it, a new one replaces the oldest.
 const MOST: usize = 20;
@@ -16,8 +16,8 @@ pub struct TrustedBrowser {
     pub session: SessionHandle,
     /// The id in the browser's device cookie. Every sign-in replaces it.
     pub device: DeviceId,
-    /// The browser and its system, as in `Firefox on Linux`.
-    pub browser: String,
+    /// The browser and its system.
+    pub browser: BrowserName,
     /// When the browser was trusted.
     pub since: Timestamp,
     /// When the browser last signed in.
@@ -83,7 +83,7 @@ mod tests {
         TrustedBrowser {
             session: SessionHandle::from([number; 16]),
             device: DeviceId::from([number; 16]),
-            browser: String::new(),
+            browser: BrowserName::default(),
             since,
             last_used: since,
             ends: since + LASTS,

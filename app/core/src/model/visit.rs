@@ -1,5 +1,6 @@
 //! Who sends a request, and from where.
 
+use std::borrow::Cow;
 use std::fmt;
 use std::net::{IpAddr, Ipv4Addr, Ipv6Addr};
 use std::sync::Arc;
@@ -113,12 +114,32 @@ impl Elevation {
 /// The browser that sends a request, as described by its headers and cookies.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Browser {
-    /// The browser and its system, as in `Firefox on Linux`. Empty if unknown.
-    pub name: String,
+    /// The browser and its system.
+    pub name: BrowserName,
     /// The ids by which accounts recognise the browser, from its device cookie. At most one for each account.
     pub devices: Vec<DeviceId>,
     /// The language of pages, and of emails that do not go to an account.
     pub language: Language,
+}
+
+/// The product names in a `User-Agent` header, as far as they were recognised.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BrowserName {
+    /// For example `Firefox`.
+    pub browser: Option<Cow<'static, str>>,
+    /// For example `Linux`.
+    pub system: Option<Cow<'static, str>>,
+}
+
+/// Writes the untranslated form for exports and the command line, as in `Firefox on Linux`.
+impl fmt::Display for BrowserName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match (&self.browser, &self.system) {
+            (Some(browser), Some(system)) => write!(f, "{browser} on {system}"),
+            (Some(name), None) | (None, Some(name)) => f.write_str(name),
+            (None, None) => Ok(()),
+        }
+    }
 }
 
 /// An IPv4 address or an IPv6 /64: the usual size of one household or one machine. Limits count by it.

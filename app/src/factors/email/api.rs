@@ -3,9 +3,9 @@
 use postern_core::model::{Refusal, Visit};
 
 use crate::api::prelude::*;
+use crate::email::CodeForm;
 use crate::factors::email::Sent;
 use crate::factors::oath::api::{Otp, Status, status_of};
-use crate::letter::CodeForm;
 use crate::web::context::AppState;
 use postern_core::engine::UseCaseError;
 

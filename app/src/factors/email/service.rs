@@ -4,9 +4,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::backend::Backend;
-use crate::email::EmailQueue;
-use crate::holders::{Holders, Passed, Privileges, has_address, keys, logged, set_address};
-use crate::letter::{self, CodeForm, Envelope};
+use crate::email::{self, CodeForm, EmailQueue, Envelope};
+use crate::holders::{AuthEvent, Holders, Passed, Privileges, has_address, keys, logged, set_address};
 use postern_core::engine::{self, Answer, InternalError, UseCaseError};
 use postern_core::factor::email_code::{GRADE, KIND, PendingEmailCode, Purpose, draw};
 use postern_core::model::{
@@ -59,7 +58,7 @@ impl EmailCodes {
     /// an account.
     pub async fn send(&self, visit: &Visit, form: CodeForm, address: &str) -> Answer<Sent> {
         let outcome = self.try_send(visit, form, address).await;
-        logged(visit, &KIND, "asked", outcome)
+        logged(visit, &KIND, AuthEvent::CodeRequested, outcome)
     }
 
     async fn try_send(&self, visit: &Visit, form: CodeForm, address: &str) -> Answer<Sent> {
@@ -90,7 +89,7 @@ impl EmailCodes {
             )
             .await?;
         let cover = Envelope { to: to.clone(), written_at: now, lasts: now.until(ends), asked_by: Some(handle) };
-        let letter = letter::email_code(self.emails.sender(), cover, form, code.expose());
+        let letter = email::email_code(self.emails.sender(), cover, form, code.expose());
         self.emails.enqueue(Lane::Urgent, &letter).await?;
         Ok(Sent { to, ends, resend_at: now + PAUSE.span })
     }
@@ -137,7 +136,7 @@ impl EmailCodes {
             Ok(address) => self.prove_address(visit, address).await,
             Err(error) => Err(error),
         };
-        logged(visit, &KIND, "passed", outcome)
+        logged(visit, &KIND, AuthEvent::Verified, outcome)
     }
 
     /// Counts the attempt, judges the code and burns it. Returns the address that the code was sent to. An attempt is

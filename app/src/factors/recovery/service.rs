@@ -4,7 +4,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::backend::Backend;
-use crate::holders::{Holders, Notifications, Passed, VerificationRequest, keys, log, logged};
+use crate::email::AccountChange;
+use crate::holders::{AuthEvent, Holders, Notifications, Passed, VerificationRequest, keys, log, logged};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{self, Answer};
 use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, draw};
@@ -79,11 +80,11 @@ impl RecoveryCodeService {
             Ok((
                 None,
                 SideEffects::event(event),
-                self.holders.notifier.prepare(holder, visit, EventKind::CodesRenewed, "", now)?,
+                self.holders.notifier.prepare(holder, visit, &AccountChange::CodesRenewed, now)?,
             ))
         });
         let waits = waits.await?;
-        log(visit, &KIND, if waits.is_some() { "drawn" } else { "renewed" });
+        log(visit, &KIND, if waits.is_some() { AuthEvent::CodesGenerated } else { AuthEvent::CodesRenewed });
         Ok(NewRecoveryCodes { codes, made_at: now, waits })
     }
 
@@ -106,11 +107,11 @@ impl RecoveryCodeService {
                 Ok((
                     (),
                     SideEffects::event(event),
-                    self.holders.notifier.prepare(holder, visit, EventKind::CodesRenewed, "", now)?,
+                    self.holders.notifier.prepare(holder, visit, &AccountChange::CodesRenewed, now)?,
                 ))
             })
             .await?;
-        log(visit, &KIND, "renewed");
+        log(visit, &KIND, AuthEvent::CodesRenewed);
         Ok(())
     }
 
@@ -126,7 +127,7 @@ impl RecoveryCodeService {
     /// judges it and burns it.
     pub(super) async fn verify(&self, request: VerificationRequest<'_>, typed: &RecoveryCode) -> Answer<Passed> {
         let outcome = self.try_verify(request, typed).await;
-        logged(request.visit, &KIND, "passed", outcome)
+        logged(request.visit, &KIND, AuthEvent::Verified, outcome)
     }
 
     async fn try_verify(&self, request: VerificationRequest<'_>, typed: &RecoveryCode) -> Answer<Passed> {
@@ -156,5 +157,5 @@ fn work_of(visit: &Visit, priority: WorkPriority) -> WorkOrder {
 }
 
 fn record(id: FactorId, state: &State, now: Timestamp) -> FactorRecord {
-    FactorRecord::confirmed(id, KIND, "Recovery codes".to_owned(), state.write(), now)
+    FactorRecord::confirmed(id, KIND, t!("recovery-codes-title"), state.write(), now)
 }

@@ -1,7 +1,7 @@
 //! Signing in with a passkey alone. The key verifies its user, which counts as a second factor, so no email code is sent.
 
 use super::use_cases::{Key, SecurityKeys, keys_of};
-use crate::holders::{FoundAccount, SignedIn, UniqueKey, VerificationRequest, logged};
+use crate::holders::{AuthEvent, FoundAccount, SignedIn, UniqueKey, VerificationRequest, logged};
 use postern_core::assurance;
 use postern_core::engine::ceremony::CeremonyKind;
 use postern_core::engine::{self, Answer, UseCaseError};
@@ -22,8 +22,8 @@ impl SecurityKeys {
     /// Verifies the answer of a passkey and signs in to its account. Also returns the id of the key.
     pub async fn sign_in_with_passkey(&self, visit: &Visit, answer: &AssertionAnswer) -> Answer<(FactorId, SignedIn)> {
         match self.verify_passkey(visit, answer).await {
-            Ok((inside, factor, signed_in)) => logged(&inside, &KIND, "passed", Ok((factor, signed_in))),
-            Err(error) => logged(visit, &KIND, "passed", Err(error)),
+            Ok((inside, factor, signed_in)) => logged(&inside, &KIND, AuthEvent::Verified, Ok((factor, signed_in))),
+            Err(error) => logged(visit, &KIND, AuthEvent::Verified, Err(error)),
         }
     }
 

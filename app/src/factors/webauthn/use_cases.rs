@@ -7,7 +7,10 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::backend::Backend;
-use crate::holders::{Holders, Passed, Privileges, UniqueKey, VerificationRequest, VisitState, checked_name, logged};
+use crate::email::AccountChange;
+use crate::holders::{
+    AuthEvent, Holders, Passed, Privileges, UniqueKey, VerificationRequest, VisitState, checked_name, logged,
+};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
 use postern_core::engine::{Answer, InternalError, UseCaseError};
@@ -102,7 +105,7 @@ impl SecurityKeys {
         name: Option<&str>,
     ) -> Answer<KeyAdded> {
         let outcome = self.register(visit, answer, name).await;
-        logged(visit, &KIND, "enrolled", outcome)
+        logged(visit, &KIND, AuthEvent::Enrolled, outcome)
     }
 
     async fn register(&self, visit: &Visit, answer: &RegistrationAnswer, name: Option<&str>) -> Answer<KeyAdded> {
@@ -131,7 +134,7 @@ impl SecurityKeys {
             }
             let rose = Privileges::of(holder, handle, now).exceed(before);
             let event = Some(self.holders.activity.event(visit, EventKind::Enrolled, &KIND, now)?);
-            let told = self.holders.notifier.prepare(holder, visit, EventKind::Enrolled, &name, now)?;
+            let told = self.holders.notifier.prepare(holder, visit, &AccountChange::FactorAdded(name.clone()), now)?;
             Ok((KeyAdded { id, name, rose }, SideEffects::event(event), told))
         });
         let added = added.await?;
@@ -187,7 +190,7 @@ impl SecurityKeys {
         answer: &AssertionAnswer,
     ) -> Answer<Passed> {
         let outcome = self.authenticate(request, answer).await;
-        logged(request.visit, &KIND, "passed", outcome)
+        logged(request.visit, &KIND, AuthEvent::Verified, outcome)
     }
 
     async fn authenticate(&self, request: VerificationRequest<'_>, answer: &AssertionAnswer) -> Answer<Passed> {

@@ -9,8 +9,8 @@ use super::super::views::clients::{self as views, BySecretView, DisableStage, Di
 use super::super::views::email_code_cards::{Sent, SentActions};
 use super::owner;
 use crate::clients::{self, ClientRefusal, UseCaseError};
+use crate::email::CodeForm;
 use crate::holders::VisitState;
-use crate::letter::CodeForm;
 use crate::web::context::{RequestContext, query};
 use crate::web::flash::{EchoedFields, FlashContent, FlashMessage, Outcome};
 use crate::web::form::{FormFields, FormRoute};

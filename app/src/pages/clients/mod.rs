@@ -15,9 +15,9 @@ use super::views::clients::{
 };
 use super::views::email_code_cards::{self, AddressForm, Sent};
 use crate::clients::{self, OwnedClient};
+use crate::email::CodeForm;
 use crate::holders::VisitState;
 use crate::i18n::Message;
-use crate::letter::CodeForm;
 use crate::pages::views::email_code_cards::AddressWording;
 use crate::web::context::RequestContext;
 use crate::web::flash::{FlashMessage, Outcome};

@@ -102,8 +102,8 @@ fn ask(
 }
 
 fn done(effects: &ReportEffects, restore: Option<AnyView>, support: Option<&str>) -> AnyView {
-    let done = crate::letter::report_effects(effects.sessions_ended, &effects.suspended, effects.app_passwords);
-    let steps = crate::letter::report_next_steps(effects.needs_recovery, support);
+    let done = effects.summary();
+    let steps = effects.next_steps(support);
     let can_sign_in = !effects.needs_recovery && restore.is_none();
     let done = done.into_iter().map(|done| view! { <li>{done}</li> }).collect_view();
     let steps = steps.into_iter().map(|step| view! { <li>{step}</li> }).collect_view();

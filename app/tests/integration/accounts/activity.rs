@@ -60,8 +60,8 @@ async fn each_tells_when_and_from_where() {
     let away = ada.moved_to("2001:db8::7");
     app.portal.accounts.export(&away.visit).await.done();
     let events = app.portal.accounts.activity(&ada.visit).await.done();
-    assert_eq!((events[0].at, events[0].network.as_str()), (app.now(), "2001:db8::/64"));
-    assert_eq!((events[1].at, &events[1].network), (app.now() - MINUTE, &ada.visit.network.to_string()));
+    assert_eq!((events[0].at, events[0].source.to_string().as_str()), (app.now(), "2001:db8::/64"));
+    assert_eq!((events[1].at, &events[1].source.to_string()), (app.now() - MINUTE, &ada.visit.network.to_string()));
 }
 
 #[tokio::test]

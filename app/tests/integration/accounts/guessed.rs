@@ -34,7 +34,7 @@ async fn five_wrong_second_factors_after_a_right_email_code_are_told_once() {
     assert!(told[0].text.expose().contains("ticket="));
     let events = app.portal.accounts.activity(&ada.visit).await.done();
     let warning = events.iter().find(|event| event.what == EventKind::WrongAnswers).expect("it stands in the activity");
-    assert_eq!(warning.network, thief.visit.network.to_string());
+    assert_eq!(warning.source.to_string(), thief.visit.network.to_string());
 }
 
 #[tokio::test]

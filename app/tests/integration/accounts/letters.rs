@@ -2,11 +2,11 @@
 
 use std::fmt::Debug;
 
-use postern_app::letter::CodeForm;
+use postern_app::email::CodeForm;
 use postern_app::web::path::Page;
 use postern_core::engine::Answer;
 use postern_core::factor::{recovery_codes, security_key, totp as app};
-use postern_core::model::{Language, Letter, Refusal};
+use postern_core::model::{BrowserName, Language, Letter, Refusal};
 use postern_core::testing::Authenticator;
 
 use crate::accounts::setup::{
@@ -38,7 +38,7 @@ fn says(ada: &Visitor, letter: &Letter, parts: &[&str]) {
 
 /// The account's owner at her own browser.
 fn at_home(mut ada: Visitor) -> Visitor {
-    "Firefox on Linux".clone_into(&mut ada.visit.browser.name);
+    ada.visit.browser.name = BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) };
     ada
 }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use postern_app::letter::CodeForm;
+use postern_app::email::CodeForm;
 use postern_core::factor::totp::Setting;
 use postern_core::factor::{hotp, recovery_codes};
 use postern_core::model::{FactorId, Refusal, SessionHandle};

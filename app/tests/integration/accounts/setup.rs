@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use postern_app::email::CodeForm;
 use postern_app::factors::email::Sent;
 use postern_app::factors::recovery::NewRecoveryCodes;
 use postern_app::holders::{FactorAnswer, SignedIn};
-use postern_app::letter::CodeForm;
 use postern_app::sign_in::SignInOutcome;
 use postern_core::engine::Answer;
 use postern_core::factor::security_key::RegistrationAnswer;

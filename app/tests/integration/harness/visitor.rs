@@ -2,10 +2,10 @@
 
 use std::net::IpAddr;
 
+use postern_app::email::CodeForm;
 use postern_app::factors::email::Sent;
 use postern_app::factors::totp::TotpEnrolment;
 use postern_app::holders::Passed;
-use postern_app::letter::CodeForm;
 use postern_core::engine::Answer;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::hotp;

@@ -7,14 +7,16 @@ use std::time::Duration;
 use postern_app::Services;
 use postern_app::admin::Reason;
 use postern_app::backend::{Adapters, Settings};
+use postern_app::email::CodeForm;
 use postern_app::factors::FactorModules;
 use postern_app::holders::SignedIn;
-use postern_app::letter::CodeForm;
 use postern_app::maintenance::OpenError;
 use postern_app::sign_in::SignInOutcome;
 use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::totp::Setting;
-use postern_core::model::{Browser, Code, Letter, MailAddress, Network, Refusal, Secret, Timestamp, Visit};
+use postern_core::model::{
+    Browser, BrowserName, Code, Letter, MailAddress, Network, Refusal, Secret, Timestamp, Visit,
+};
 use postern_core::port::{Clock, Lane, Store};
 use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy, StoppedClock};
 
@@ -118,7 +120,10 @@ impl TestApp {
     pub async fn person(&self) -> Person<'_> {
         let network = Network::from(HOME.parse::<IpAddr>().expect("an address"));
         let session = self.portal.holders.begin_visit(network).await.expect("a session");
-        let browser = Browser { name: "Firefox on Linux".to_owned(), ..Browser::default() };
+        let browser = Browser {
+            name: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
+            ..Browser::default()
+        };
         Person { app: self, visit: Visit::new(session, network, browser) }
     }
 

@@ -1,6 +1,6 @@
 //! Emailed links and public pages work whatever cookie the browser has.
 
-use postern_app::letter::CodeForm;
+use postern_app::email::CodeForm;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 

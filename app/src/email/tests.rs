@@ -1,8 +1,11 @@
 //! Tests of every kind of email in every language.
 
+use std::time::Duration;
+
+use super::notification::Digest;
 use super::*;
-use crate::i18n::write_in;
-use postern_core::model::EventKind;
+use crate::i18n::{self, write_in};
+use postern_core::model::{ApiKey, BrowserName, EventKind, EventSource, Language, Letter, MailAddress, Timestamp};
 
 const ORIGIN: &str = "https://door.example.org";
 const REPORT_LINK: &str = "https://door.example.org/not-me?ticket=abc";
@@ -15,8 +18,8 @@ struct Sample {
     code: Option<String>,
 }
 
-fn sender() -> LetterSender<'static> {
-    LetterSender { portal: "<b>Wall</b>", origin: ORIGIN }
+fn sender() -> Sender<'static> {
+    Sender { portal: "<b>Wall</b>", origin: ORIGIN }
 }
 
 fn ada() -> MailAddress {
@@ -31,69 +34,71 @@ fn cover(lasts: Duration) -> Envelope {
     Envelope { to: ada(), written_at: at(), lasts, asked_by: None }
 }
 
-const EVENTS: [EventKind; 26] = [
-    EventKind::Enrolled,
-    EventKind::Renamed,
-    EventKind::Removed,
-    EventKind::Cloned,
-    EventKind::BecameSynced,
-    EventKind::AccountMade,
-    EventKind::SignedIn,
-    EventKind::CodesRenewed,
-    EventKind::RecoveryUsed,
-    EventKind::AddressChanged,
-    EventKind::AddressReplaced,
-    EventKind::AddressRestored,
-    EventKind::WrongAnswers,
-    EventKind::FactorLocked,
-    EventKind::SessionsEnded,
-    EventKind::Exported,
-    EventKind::Deleted,
-    EventKind::Disowned,
-    EventKind::KeyApproved,
-    EventKind::RecoveryLinkIssued,
-    EventKind::RecoveryLinkRedeemed,
-    EventKind::AddressReleased,
-    EventKind::Reset,
-    EventKind::Unblocked,
-    EventKind::AppPasswordCreated,
-    EventKind::AppPasswordRemoved,
-];
+fn changes() -> [AccountChange; 26] {
+    let (name, address) = (|| "<i>Old phone</i>".to_owned(), || "b\u{2026}@example.org".to_owned());
+    let effects = ReportEffects { sessions_ended: 2, suspended: vec![name()], app_passwords: 1, needs_recovery: false };
+    [
+        AccountChange::FactorAdded(name()),
+        AccountChange::FactorRenamed(name()),
+        AccountChange::FactorRemoved(name()),
+        AccountChange::KeyCloned(name()),
+        AccountChange::KeySynced(name()),
+        AccountChange::Created,
+        AccountChange::SignedIn,
+        AccountChange::CodesRenewed,
+        AccountChange::RecoveryCodeUsed(1),
+        AccountChange::AddressChanged(address()),
+        AccountChange::AddressReplaced(address()),
+        AccountChange::AddressRestored(address()),
+        AccountChange::FactorThrottled(name()),
+        AccountChange::FactorLocked(name()),
+        AccountChange::SessionsEnded,
+        AccountChange::Exported,
+        AccountChange::Deleted,
+        AccountChange::Reported(effects),
+        AccountChange::KeyApproved(name()),
+        AccountChange::RecoveryLinkIssued,
+        AccountChange::RecoveryLinkRedeemed,
+        AccountChange::AddressReleased(name()),
+        AccountChange::FactorsReset,
+        AccountChange::Unblocked,
+        AccountChange::AppPasswordCreated(name()),
+        AccountChange::AppPasswordRemoved(name()),
+    ]
+}
 
 /// Writes the notification of an event like the portal does.
 fn notification(what: EventKind) -> Sample {
-    let removed = ["<i>Old phone</i>".to_owned()];
-    let reported = report_effects(2, &removed, 1).join(" ");
-    let name = match what {
-        EventKind::AddressChanged | EventKind::AddressReplaced | EventKind::AddressRestored => "b\u{2026}@example.org",
-        EventKind::RecoveryUsed => "1",
-        EventKind::Disowned => &reported,
-        _ => "<i>Old phone</i>",
-    };
+    let change = changes().into_iter().find(|change| change.kind() == what).expect("a change of this kind");
     let (link, leads_to) = match what {
         EventKind::Deleted | EventKind::AddressRestored => (None, None),
         EventKind::Disowned => (None, Some(format!("{ORIGIN}/sign-in"))),
         _ => (Some(REPORT_LINK), Some(REPORT_LINK.to_owned())),
     };
-    let (browser, network) = match what {
-        EventKind::Reset | EventKind::Unblocked => ("", OPERATOR),
-        _ => ("Firefox on Linux", "192.0.2.7"),
+    let origin = match what {
+        EventKind::Reset | EventKind::Unblocked => ChangeOrigin::operator(at()),
+        _ => ChangeOrigin {
+            source: EventSource::Network("192.0.2.7".to_owned()),
+            browser: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
+            session: None,
+            at: at(),
+        },
     };
-    let told = News { what, name, at: at(), browser, network, link, support: None };
-    Sample { name: format!("{what:?}"), letter: news(sender(), ada(), &told, None), link: leads_to, code: None }
+    let letter = Notification::new(sender(), ada(), &change, origin, link.map(str::to_owned), None).letter;
+    Sample { name: format!("{what:?}"), letter, link: leads_to, code: None }
 }
 
 fn several() -> Sample {
-    let repeated = Repeated {
-        counts: &[(EventKind::Renamed, 4_797), (EventKind::Exported, 1)],
-        since: at(),
+    let digest = Digest {
+        counts: vec![(EventKind::Renamed, 4_797), (EventKind::Exported, 1)],
         until: at() + Duration::from_mins(2),
-        written_at: at(),
-        networks: &["192.0.2.7".to_owned(), OPERATOR.to_owned()],
-        has_more_networks: true,
-        link: Some(REPORT_LINK),
+        sources: vec![EventSource::Network("192.0.2.7".to_owned()), EventSource::Operator],
+        has_more_sources: true,
+        report_link: Some(REPORT_LINK.to_owned()),
+        language: i18n::current(),
+        ..Digest::new(ada(), at())
     };
-    let letter = digest(sender(), ada(), &repeated, None);
+    let letter = digest.render(sender(), at());
     Sample { name: "Digest".to_owned(), letter, link: Some(REPORT_LINK.to_owned()), code: None }
 }
 
@@ -116,7 +121,7 @@ fn samples() -> Vec<Sample> {
         let link = Some(format!("{ORIGIN}{path}"));
         Sample { name: name.to_owned(), letter, link, code }
     });
-    codes.chain(others).chain(EVENTS.into_iter().map(notification)).chain([several()]).collect()
+    codes.chain(others).chain(changes().map(|change| notification(change.kind()))).chain([several()]).collect()
 }
 
 fn in_each_language(check: impl Fn(Language, &Sample)) {

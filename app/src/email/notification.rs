@@ -1,0 +1,317 @@
+//! Notifications: what happened to an account, when, from where, and how to report it. They contain nothing that can be
+//! used to sign in.
+
+use serde::{Deserialize, Serialize};
+
+use super::template::{Content, Envelope, Sender};
+use crate::i18n::{self, Message, support_contact, time};
+use postern_core::model::{
+    BrowserName, EventKind, EventSource, Language, Letter, MailAddress, SessionHandle, Timestamp,
+};
+use postern_core::rules::limits::{NOTIFICATION_LIFETIME, REPORT_LINK_LIFETIME};
+
+/// The maximum number of sources that a digest names.
+const MAX_SOURCES: usize = 5;
+
+/// An event that the owner is notified of, with the name of the factor or app password, or the masked address.
+pub enum AccountChange {
+    FactorAdded(String),
+    FactorRenamed(String),
+    FactorRemoved(String),
+    KeyCloned(String),
+    KeySynced(String),
+    Created,
+    SignedIn,
+    CodesRenewed,
+    /// With the number of codes left.
+    RecoveryCodeUsed(usize),
+    AddressChanged(String),
+    /// The same change, for the email to the replaced address.
+    AddressReplaced(String),
+    AddressRestored(String),
+    FactorThrottled(String),
+    FactorLocked(String),
+    SessionsEnded,
+    Exported,
+    Deleted,
+    Reported(ReportEffects),
+    KeyApproved(String),
+    RecoveryLinkIssued,
+    RecoveryLinkRedeemed,
+    AddressReleased(String),
+    FactorsReset,
+    Unblocked,
+    AppPasswordCreated(String),
+    AppPasswordRemoved(String),
+}
+
+impl AccountChange {
+    pub const fn kind(&self) -> EventKind {
+        match self {
+            Self::FactorAdded(_) => EventKind::Enrolled,
+            Self::FactorRenamed(_) => EventKind::Renamed,
+            Self::FactorRemoved(_) => EventKind::Removed,
+            Self::KeyCloned(_) => EventKind::Cloned,
+            Self::KeySynced(_) => EventKind::BecameSynced,
+            Self::Created => EventKind::AccountMade,
+            Self::SignedIn => EventKind::SignedIn,
+            Self::CodesRenewed => EventKind::CodesRenewed,
+            Self::RecoveryCodeUsed(_) => EventKind::RecoveryUsed,
+            Self::AddressChanged(_) => EventKind::AddressChanged,
+            Self::AddressReplaced(_) => EventKind::AddressReplaced,
+            Self::AddressRestored(_) => EventKind::AddressRestored,
+            Self::FactorThrottled(_) => EventKind::WrongAnswers,
+            Self::FactorLocked(_) => EventKind::FactorLocked,
+            Self::SessionsEnded => EventKind::SessionsEnded,
+            Self::Exported => EventKind::Exported,
+            Self::Deleted => EventKind::Deleted,
+            Self::Reported(_) => EventKind::Disowned,
+            Self::KeyApproved(_) => EventKind::KeyApproved,
+            Self::RecoveryLinkIssued => EventKind::RecoveryLinkIssued,
+            Self::RecoveryLinkRedeemed => EventKind::RecoveryLinkRedeemed,
+            Self::AddressReleased(_) => EventKind::AddressReleased,
+            Self::FactorsReset => EventKind::Reset,
+            Self::Unblocked => EventKind::Unblocked,
+            Self::AppPasswordCreated(_) => EventKind::AppPasswordCreated,
+            Self::AppPasswordRemoved(_) => EventKind::AppPasswordRemoved,
+        }
+    }
+
+    fn text(&self, support: Option<&str>) -> String {
+        match self {
+            Self::FactorAdded(name) => t!("notification-enrolled", "text", name = name),
+            Self::FactorRenamed(name) => t!("notification-renamed", "text", name = name),
+            Self::FactorRemoved(name) => t!("notification-removed", "text", name = name),
+            Self::KeyCloned(name) => t!("notification-cloned", "text", name = name),
+            Self::KeySynced(name) => t!("notification-became-synced", "text", name = name),
+            Self::Created => t!("notification-account-created", "text"),
+            Self::SignedIn => t!("notification-signed-in", "text"),
+            Self::CodesRenewed => t!("notification-codes-renewed", "text"),
+            Self::RecoveryCodeUsed(count) => t!("notification-recovery-used", "text", count = count),
+            Self::AddressChanged(address) => t!("notification-address-changed", "text", address = address),
+            Self::AddressReplaced(address) => t!("notification-address-replaced", "text", address = address),
+            Self::AddressRestored(address) => t!("notification-address-restored", "text", address = address),
+            Self::FactorThrottled(name) => t!("notification-wrong-answers", "text", name = name),
+            Self::FactorLocked(name) => t!("notification-factor-locked", "text", name = name),
+            Self::SessionsEnded => t!("notification-sessions-ended", "text"),
+            Self::Exported => t!("notification-exported", "text"),
+            Self::Deleted => t!("notification-deleted", "text"),
+            Self::Reported(effects) => {
+                [vec![t!("notification-reported", "text")], effects.summary(), effects.next_steps(support)]
+                    .concat()
+                    .join(" ")
+            }
+            Self::KeyApproved(name) => t!("notification-key-approved", "text", name = name),
+            Self::RecoveryLinkIssued => t!("notification-recovery-link-issued", "text"),
+            Self::RecoveryLinkRedeemed => t!("notification-recovery-link-redeemed", "text"),
+            Self::AddressReleased(name) => t!("notification-address-released", "text", name = name),
+            Self::FactorsReset => t!("notification-reset", "text"),
+            Self::Unblocked => t!("notification-unblocked", "text"),
+            Self::AppPasswordCreated(name) => t!("notification-app-password-created", "text", name = name),
+            Self::AppPasswordRemoved(name) => t!("notification-app-password-removed", "text", name = name),
+        }
+    }
+}
+
+fn title(kind: EventKind) -> String {
+    match kind {
+        EventKind::Enrolled => t!("notification-enrolled"),
+        EventKind::Renamed => t!("notification-renamed"),
+        EventKind::Removed => t!("notification-removed"),
+        EventKind::Cloned => t!("notification-cloned"),
+        EventKind::BecameSynced => t!("notification-became-synced"),
+        EventKind::AccountMade => t!("notification-account-created"),
+        EventKind::SignedIn => t!("notification-signed-in"),
+        EventKind::CodesRenewed => t!("notification-codes-renewed"),
+        EventKind::RecoveryUsed => t!("notification-recovery-used"),
+        EventKind::AddressChanged => t!("notification-address-changed"),
+        EventKind::AddressReplaced => t!("notification-address-replaced"),
+        EventKind::AddressRestored => t!("notification-address-restored"),
+        EventKind::WrongAnswers => t!("notification-wrong-answers"),
+        EventKind::FactorLocked => t!("notification-factor-locked"),
+        EventKind::SessionsEnded => t!("notification-sessions-ended"),
+        EventKind::Exported => t!("notification-exported"),
+        EventKind::Deleted => t!("notification-deleted"),
+        EventKind::Disowned => t!("notification-reported"),
+        EventKind::KeyApproved => t!("notification-key-approved"),
+        EventKind::RecoveryLinkIssued => t!("notification-recovery-link-issued"),
+        EventKind::RecoveryLinkRedeemed => t!("notification-recovery-link-redeemed"),
+        EventKind::AddressReleased => t!("notification-address-released"),
+        EventKind::Reset => t!("notification-reset"),
+        EventKind::Unblocked => t!("notification-unblocked"),
+        EventKind::AppPasswordCreated => t!("notification-app-password-created"),
+        EventKind::AppPasswordRemoved => t!("notification-app-password-removed"),
+        EventKind::Passed | EventKind::SignedOut | EventKind::CountNotRisen => t!("notification-used"),
+    }
+}
+
+/// What a "This wasn't me" report does to an account.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ReportEffects {
+    /// The number of live sessions that end.
+    pub sessions_ended: usize,
+    /// The names of the factors that are suspended, including recovery codes.
+    pub suspended: Vec<String>,
+    /// The number of app passwords that are revoked.
+    pub app_passwords: usize,
+    /// Whether no usable second factor is left, so that signing in needs a recovery link.
+    pub needs_recovery: bool,
+}
+
+impl ReportEffects {
+    /// Lists what the report did.
+    pub(crate) fn summary(&self) -> Vec<String> {
+        let mut lines = vec![t!("report-sessions-ended", count = self.sessions_ended)];
+        lines.extend(self.suspended.iter().map(|name| t!("report-factor-suspended", name = name)));
+        lines.extend((self.app_passwords > 0).then(|| t!("report-app-passwords-removed", count = self.app_passwords)));
+        lines
+    }
+
+    /// Lists what the owner should do next, in order.
+    pub(crate) fn next_steps(&self, support: Option<&str>) -> Vec<String> {
+        let contact = support_contact(support);
+        if self.needs_recovery {
+            vec![t!("report-secure-mailbox"), t!("recovery-ask-for-link", contact = contact)]
+        } else {
+            vec![t!("report-secure-mailbox"), t!("report-check-account"), t!("report-ask-support", contact = contact)]
+        }
+    }
+}
+
+/// Who made a change, and when.
+pub struct ChangeOrigin {
+    pub source: EventSource,
+    pub browser: BrowserName,
+    /// The demo shows the email to this session.
+    pub session: Option<SessionHandle>,
+    pub at: Timestamp,
+}
+
+impl ChangeOrigin {
+    pub fn operator(at: Timestamp) -> Self {
+        Self { source: EventSource::Operator, browser: BrowserName::default(), session: None, at }
+    }
+}
+
+/// A notification email, with the data that is needed to merge it into a digest.
+#[derive(Clone, Debug)]
+pub struct Notification {
+    pub kind: EventKind,
+    pub source: EventSource,
+    pub report_link: Option<String>,
+    pub language: Language,
+    pub letter: Letter,
+}
+
+impl Notification {
+    /// Renders a notification in the current language. Without a report link, it names the `support` contact.
+    pub fn new(
+        from: Sender<'_>,
+        to: MailAddress,
+        change: &AccountChange,
+        origin: ChangeOrigin,
+        report_link: Option<String>,
+        support: Option<&str>,
+    ) -> Self {
+        let kind = change.kind();
+        let mut source = vec![i18n::browser_name(&origin.browser), i18n::event_source(&origin.source)];
+        source.retain(|part| !part.is_empty());
+        let message = Message::new(title(kind), change.text(support));
+        let mut content = content(message, time::full(origin.at), source.join(", "), report_link.clone());
+        if kind == EventKind::Disowned {
+            let link = Some(format!("{}/sign-in", from.origin));
+            content = Content { question: None, button: t!("notification-sign-in"), link, ..content };
+        } else if report_link.is_none() {
+            content.notes.push(t!("notification-contact-support", contact = support_contact(support)));
+        } else if kind == EventKind::AddressReplaced {
+            content.notes.push(t!("notification-can-restore"));
+        }
+        let envelope = Envelope { to, written_at: origin.at, lasts: NOTIFICATION_LIFETIME, asked_by: origin.session };
+        let letter = content.render(from, envelope);
+        Self { kind, source: origin.source, report_link, language: i18n::current(), letter }
+    }
+}
+
+fn content(message: Message, when: String, source: String, report_link: Option<String>) -> Content {
+    let days = REPORT_LINK_LIFETIME.as_secs() / 86_400;
+    Content {
+        subject: message.title.clone(),
+        heading: message.title,
+        text: message.text,
+        details: vec![(t!("notification-when"), when), (t!("notification-from"), source)],
+        question: Some(t!("notification-was-it-you")),
+        button: t!("notification-not-me"),
+        notes: report_link.iter().map(|_| t!("notification-not-me-effect", days = days)).collect(),
+        link: report_link,
+        ..Content::default()
+    }
+}
+
+/// The notifications that were held back for one address in one period. Its size is bounded by the number of kinds of
+/// event.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Digest {
+    pub to: MailAddress,
+    pub since: Timestamp,
+    pub until: Timestamp,
+    pub counts: Vec<(EventKind, u32)>,
+    pub sources: Vec<EventSource>,
+    pub has_more_sources: bool,
+    /// The link "This wasn't me" that covers all of the notifications.
+    pub report_link: Option<String>,
+    /// The session that caused the newest notification.
+    pub asked_by: Option<SessionHandle>,
+    /// The language of the account.
+    pub language: Language,
+}
+
+impl Digest {
+    pub const fn new(to: MailAddress, now: Timestamp) -> Self {
+        Self {
+            to,
+            since: now,
+            until: now,
+            counts: Vec::new(),
+            sources: Vec::new(),
+            has_more_sources: false,
+            report_link: None,
+            asked_by: None,
+            language: Language::English,
+        }
+    }
+
+    pub fn add(&mut self, notification: &Notification, now: Timestamp) {
+        (self.since, self.until) = (self.since.min(now), self.until.max(now));
+        match self.counts.iter_mut().find(|(kind, _)| *kind == notification.kind) {
+            Some((_, count)) => *count = count.saturating_add(1),
+            None => self.counts.push((notification.kind, 1)),
+        }
+        if !self.sources.contains(&notification.source) {
+            if self.sources.len() < MAX_SOURCES {
+                self.sources.push(notification.source.clone());
+            } else {
+                self.has_more_sources = true;
+            }
+        }
+        self.asked_by = notification.letter.asked_by;
+        self.language = notification.language;
+    }
+
+    /// Renders the digest in the language of the account.
+    pub fn render(self, from: Sender<'_>, written_at: Timestamp) -> Letter {
+        i18n::write_in(self.language, || {
+            let (since, until) = (time::full(self.since), time::full(self.until));
+            let when = if since == until { since } else { t!("notification-period", since = since, until = until) };
+            let mut sources = self.sources.iter().map(i18n::event_source).collect::<Vec<_>>().join(", ");
+            if self.has_more_sources {
+                sources = t!("notification-and-others", networks = sources);
+            }
+            let mut content = content(message!("notification-digest"), when, sources, self.report_link);
+            for (kind, count) in self.counts {
+                content.list.push(t!("notification-occurrences", title = title(kind), count = count));
+            }
+            let (to, asked_by) = (self.to, self.asked_by);
+            content.render(from, Envelope { to, written_at, lasts: NOTIFICATION_LIFETIME, asked_by })
+        })
+    }
+}

@@ -1,0 +1,205 @@
+//! Renders emails in the current language. All kinds fill `templates/email.txt` and `templates/email.html`.
+
+use std::time::Duration;
+
+use askama::Template;
+
+use crate::i18n::{self, Message, time};
+use postern_core::factor::email_code::Purpose;
+use postern_core::model::{ApiKey, Language, Letter, MailAddress, Secret, SessionHandle, Timestamp};
+use postern_core::rules::limits::{INVITATION_LIFETIME, NOTIFICATION_LIFETIME};
+
+/// The portal, as every email names it.
+#[derive(Clone, Copy, Debug)]
+pub struct Sender<'a> {
+    pub portal: &'a str,
+    pub origin: &'a str,
+}
+
+/// The recipient of an email, and how long it may be delivered.
+#[derive(Clone, Debug)]
+pub struct Envelope {
+    pub to: MailAddress,
+    pub written_at: Timestamp,
+    pub lasts: Duration,
+    pub asked_by: Option<SessionHandle>,
+}
+
+/// The content of an email, from top to bottom.
+#[derive(Default)]
+pub(super) struct Content {
+    pub subject: String,
+    pub heading: String,
+    pub text: String,
+    /// A code or an API key, on a line of its own.
+    pub code: Option<Secret<String>>,
+    pub list: Vec<String>,
+    /// Labels and values.
+    pub details: Vec<(String, String)>,
+    pub question: Option<String>,
+    pub button: String,
+    /// The target of the button. Without one, neither question nor button is shown.
+    pub link: Option<String>,
+    pub notes: Vec<String>,
+}
+
+#[derive(Template)]
+#[template(path = "email.txt", escape = "none")]
+struct PlainText<'a> {
+    email: &'a Content,
+    sender: &'a str,
+}
+
+#[derive(Template)]
+#[template(path = "email.html")]
+struct Html<'a> {
+    email: &'a Content,
+    sender: &'a str,
+    portal: &'a str,
+    subject: &'a str,
+    language: Language,
+}
+
+impl Content {
+    /// Returns the font size: large for codes, small for API keys, so that they fit on one line where possible.
+    fn code_size(&self) -> &'static str {
+        if self.code.as_ref().is_some_and(|code| code.expose().len() > 8) { "17px" } else { "32px" }
+    }
+
+    pub fn render(&self, Sender { portal, origin }: Sender<'_>, envelope: Envelope) -> Letter {
+        let Envelope { to, written_at, lasts, asked_by } = envelope;
+        let subject = format!("{portal}: {}", self.subject);
+        let sender = &t!("mail-sender", portal = portal, origin = origin);
+        let text = Secret::new(PlainText { email: self, sender }.to_string());
+        let html = Html { email: self, sender, portal, subject: &subject, language: i18n::current() };
+        let html = Secret::new(html.to_string());
+        Letter { to, subject: Secret::new(subject), text, html, written_at, ends: written_at + lasts, asked_by }
+    }
+}
+
+/// A form that requests an email code.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CodeForm {
+    ConfirmAddress,
+    SignIn,
+    StepUp,
+    ChangeAddress,
+    ApiKeys,
+    DisableApiKey,
+}
+
+impl CodeForm {
+    /// All forms.
+    pub const ALL: [Self; 6] =
+        [Self::ConfirmAddress, Self::SignIn, Self::StepUp, Self::ChangeAddress, Self::ApiKeys, Self::DisableApiKey];
+
+    /// Returns the purpose for which its codes are accepted.
+    pub const fn purpose(self) -> Purpose {
+        match self {
+            Self::ConfirmAddress | Self::StepUp | Self::ApiKeys | Self::DisableApiKey => Purpose::Prove,
+            Self::SignIn => Purpose::SignIn,
+            Self::ChangeAddress => Purpose::ChangeAddress,
+        }
+    }
+
+    /// Returns the path of its page.
+    pub const fn path(self) -> &'static str {
+        match self {
+            Self::ConfirmAddress => "/email-code",
+            Self::SignIn => "/sign-in",
+            Self::StepUp => "/step-up",
+            Self::ChangeAddress => "/account/address",
+            Self::ApiKeys => "/clients",
+            Self::DisableApiKey => "/clients/disable",
+        }
+    }
+
+    fn text(self) -> Message {
+        match self {
+            Self::ConfirmAddress => message!("mail-code-confirm-address"),
+            Self::SignIn => message!("mail-code-sign-in"),
+            Self::StepUp => message!("mail-code-step-up"),
+            Self::ChangeAddress => message!("mail-code-change-address"),
+            Self::ApiKeys => message!("mail-code-api-keys"),
+            Self::DisableApiKey => message!("mail-code-disable-api-key"),
+        }
+    }
+}
+
+/// Renders the email with a one-time code, which expires together with the email.
+pub fn email_code(from: Sender<'_>, envelope: Envelope, form: CodeForm, code: &str) -> Letter {
+    let Message { title: heading, text } = form.text();
+    let minutes = envelope.lasts.as_secs().div_ceil(60);
+    Content {
+        subject: t!("mail-code-subject", code = code),
+        heading,
+        text,
+        code: Some(Secret::new(code.to_owned())),
+        button: t!("mail-code-button"),
+        link: Some(format!("{}{}", from.origin, form.path())),
+        notes: vec![t!("mail-code-validity", count = minutes), t!("mail-code-unexpected")],
+        ..Content::default()
+    }
+    .render(from, envelope)
+}
+
+/// Renders the email with an API key. The email expires together with the key.
+pub fn api_key(from: Sender<'_>, envelope: Envelope, key: &ApiKey) -> Letter {
+    Content {
+        subject: t!("mail-api-key", "subject"),
+        heading: t!("mail-api-key"),
+        text: t!("mail-api-key", "text"),
+        button: t!("mail-api-key", "button"),
+        notes: vec![
+            t!("mail-api-key", "note", hours = envelope.lasts.as_secs() / 3600),
+            t!("mail-api-key", "unexpected"),
+        ],
+        code: Some(Secret::new(key.to_string())),
+        link: Some(format!("{}/clients", from.origin)),
+        ..Content::default()
+    }
+    .render(from, envelope)
+}
+
+/// Renders the invitation to create an account. It contains no secret: sign-up also needs a code that is sent to this
+/// address. The email expires together with the invitation.
+pub fn invitation(from: Sender<'_>, to: MailAddress, now: Timestamp) -> Letter {
+    Content {
+        subject: t!("mail-invitation", "subject"),
+        heading: t!("mail-invitation", portal = from.portal),
+        text: t!("mail-invitation", "text", days = INVITATION_LIFETIME.as_secs() / 86_400),
+        button: t!("mail-invitation", "button"),
+        notes: vec![t!("mail-invitation", "note"), t!("mail-invitation", "unexpected")],
+        link: Some(format!("{}/sign-in", from.origin)),
+        ..Content::default()
+    }
+    .render(from, Envelope { to, written_at: now, lasts: INVITATION_LIFETIME, asked_by: None })
+}
+
+/// Renders the email that tells an owner that the portal was restored from a backup of the time `as_of`.
+pub fn restored(from: Sender<'_>, to: MailAddress, as_of: Timestamp, now: Timestamp) -> Letter {
+    Content {
+        subject: t!("mail-restored", "subject"),
+        heading: t!("mail-restored"),
+        text: t!("mail-restored", "text", as_of = time::full(as_of)),
+        question: Some(t!("mail-restored", "question")),
+        button: t!("mail-restored", "button"),
+        notes: vec![t!("mail-restored", "note")],
+        link: Some(format!("{}/sign-in", from.origin)),
+        ..Content::default()
+    }
+    .render(from, Envelope { to, written_at: now, lasts: NOTIFICATION_LIFETIME, asked_by: None })
+}
+
+/// Renders the email with which an operator tests the delivery of emails.
+pub fn test(from: Sender<'_>, to: MailAddress, now: Timestamp) -> Letter {
+    Content {
+        subject: t!("mail-test", "subject"),
+        heading: t!("mail-test"),
+        text: t!("mail-test", "text"),
+        button: t!("mail-test", "button"),
+        link: Some(format!("{}/", from.origin)),
+        ..Content::default()
+    }
+    .render(from, Envelope { to, written_at: now, lasts: Duration::from_mins(5), asked_by: None })
+}
