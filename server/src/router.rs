@@ -70,6 +70,7 @@ pub struct RouterConfig {
 fn features(app: &AppState) -> Routes {
     Routes::from_iter([
         // One line for each feature.
+        app.factors.routes(&app.portal.holders),
         postern_app::gate::routes(app.gate.clone()),
     ])
 }

@@ -9,12 +9,15 @@ pub use super::components::FactorLabel;
 use super::components::NoteView;
 use super::path::Page;
 use super::refusals::{Wording, describe};
-use crate::holders::{Choice, FactorMethod};
+use super::routes::Routes;
+use crate::holders::{Choice, FactorMethod, Holders};
 use postern_core::factor::email_code;
 use postern_core::model::{FactorKind, NextTry, Refusal, Timestamp};
 
-/// The words and forms of a kind of factor.
-pub trait FactorDisplay: FactorMethod {
+pub use FactorModule as FactorDisplay;
+
+/// A kind of factor with its texts, challenge form and routes.
+pub trait FactorModule: FactorMethod {
     fn label(&self) -> FactorLabel;
 
     /// Returns the page on which a person adds and verifies such a factor, if there is one.
@@ -29,6 +32,19 @@ pub trait FactorDisplay: FactorMethod {
 
     /// Returns the form in which sign-in and step-up ask for this factor.
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm;
+
+    /// Returns the pages, forms and API routes of this kind.
+    fn routes(&self, _holders: &Holders) -> Routes {
+        Routes::new()
+    }
+
+    fn view(&self) -> Option<fn() -> AnyView> {
+        None
+    }
+
+    fn forms(&self) -> Vec<crate::web::form::FormRoute> {
+        Vec::new()
+    }
 
     /// Returns the form that signs in by this factor alone, without an email code, if it counts as two.
     fn sole_challenge(&self, _request: &SoleChallengeRequest<'_>) -> Option<ChallengeForm> {
@@ -85,18 +101,31 @@ pub struct ChallengeForm {
 
 /// The kinds of second factor of a portal, in the order of the walkthrough.
 #[derive(Clone)]
-pub struct FactorCatalog(Arc<[Arc<dyn FactorDisplay>]>);
+pub struct FactorCatalog(pub(crate) Vec<Arc<dyn FactorModule>>);
 
 impl FactorCatalog {
-    pub fn new(all: impl IntoIterator<Item = Arc<dyn FactorDisplay>>) -> Self {
-        Self(all.into_iter().collect())
+    /// Adds more kinds.
+    #[must_use]
+    pub fn with(mut self, more: impl IntoIterator<Item = Arc<dyn FactorModule>>) -> Self {
+        self.0.extend(more);
+        self
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = &dyn FactorDisplay> {
+    /// Returns the kinds without their user interface, for the services.
+    pub fn methods(&self) -> Vec<Arc<dyn FactorMethod>> {
+        self.0.iter().map(|module| Arc::clone(module) as Arc<dyn FactorMethod>).collect()
+    }
+
+    /// Returns the routes of all kinds.
+    pub fn routes(&self, holders: &Holders) -> Routes {
+        self.iter().map(|module| module.routes(holders)).collect()
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = &dyn FactorModule> {
         self.0.iter().map(AsRef::as_ref)
     }
 
-    pub fn of(&self, kind: &FactorKind) -> Option<&dyn FactorDisplay> {
+    pub fn of(&self, kind: &FactorKind) -> Option<&dyn FactorModule> {
         self.iter().find(|factor| factor.kind() == *kind)
     }
 

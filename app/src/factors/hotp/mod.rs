@@ -11,7 +11,7 @@ use leptos::prelude::*;
 use super::FactorModule;
 use super::oath::challenge::code;
 use crate::holders::FactorMethod;
-use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, FactorLabel};
+use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorLabel};
 use crate::web::form::FormRoute;
 use crate::web::path::Page;
 use postern_core::factor::hotp::Hotp;
@@ -24,7 +24,7 @@ pub use page::{PAIR, content};
 
 impl FactorMethod for Hotp {}
 
-impl FactorDisplay for Hotp {
+impl FactorModule for Hotp {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("hotp-label-name"),
@@ -44,9 +44,7 @@ impl FactorDisplay for Hotp {
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
         code(request, t!("hotp-challenge"), message!("hotp-wrong-challenge"))
     }
-}
 
-impl FactorModule for Hotp {
     fn view(&self) -> Option<fn() -> AnyView> {
         Some(|| page::view().into_any())
     }

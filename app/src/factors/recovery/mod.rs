@@ -13,7 +13,7 @@ use super::oath::view::code_hint;
 use crate::holders::{FactorMethod, Holders, Passed, VerificationRequest};
 use crate::i18n::Message;
 use crate::pages::parts::{Note, PostForm, Submit, TextField};
-use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, FactorLabel};
+use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorLabel};
 use crate::web::form::FormRoute;
 use crate::web::note::NoteText;
 use crate::web::refusals::Wording;
@@ -57,7 +57,7 @@ impl FactorMethod for RecoveryCodes {
     }
 }
 
-impl FactorDisplay for RecoveryCodes {
+impl FactorModule for RecoveryCodes {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("recovery-codes-label-name"),
@@ -100,9 +100,7 @@ impl FactorDisplay for RecoveryCodes {
         };
         ChallengeForm { above: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
     }
-}
 
-impl FactorModule for RecoveryCodes {
     fn forms(&self) -> Vec<FormRoute> {
         page::forms()
     }

@@ -9,7 +9,7 @@ use leptos::prelude::*;
 use super::FactorModule;
 use super::oath::challenge::code;
 use crate::holders::FactorMethod;
-use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, FactorLabel};
+use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorLabel};
 use crate::web::form::FormRoute;
 use crate::web::path::Page;
 use postern_core::factor::totp::Totp;
@@ -23,7 +23,7 @@ pub use page::content;
 
 impl FactorMethod for Totp {}
 
-impl FactorDisplay for Totp {
+impl FactorModule for Totp {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("totp-label-name"),
@@ -47,9 +47,7 @@ impl FactorDisplay for Totp {
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
         code(request, t!("totp-challenge"), message!("totp-wrong"))
     }
-}
 
-impl FactorModule for Totp {
     fn view(&self) -> Option<fn() -> AnyView> {
         Some(|| page::view().into_any())
     }

@@ -14,8 +14,8 @@ use leptos::prelude::*;
 
 use super::FactorModule;
 use crate::holders::{FactorMethod, Holders, Passed, VerificationRequest};
-use crate::pages::parts::{Kind, Submit, TrustBrowser};
-use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, FactorLabel, SoleChallengeRequest};
+use crate::pages::parts::{Kind, NoteView, Submit, TrustBrowser};
+use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorLabel, SoleChallengeRequest};
 use crate::web::form::FormRoute;
 use crate::web::path::Page;
 use postern_core::engine::Answer;
@@ -40,7 +40,7 @@ impl FactorMethod for SecurityKey {
     }
 }
 
-impl FactorDisplay for SecurityKey {
+impl FactorModule for SecurityKey {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: t!("webauthn-label-name"),
@@ -82,21 +82,9 @@ impl FactorDisplay for SecurityKey {
     }
 
     fn sole_challenge(&self, request: &SoleChallengeRequest<'_>) -> Option<ChallengeForm> {
-        let above = view! {
-            <ScriptNote note=request.note.clone() />
-            <NoteTemplates origin=request.origin.to_owned() />
-            {request.is_unknown.then(|| view! { <template data-unknown-passkey=""></template> })}
-        };
-        let form = view! {
-            <CeremonyForm action=request.action options=request.key_options ceremony="get" offered=true>
-                <Submit label=t!("webauthn-passkey") kind=Kind::Outlined />
-            </CeremonyForm>
-        };
-        Some(ChallengeForm { above: above.into_any(), form: form.into_any() })
+        Some(passkey_form(request.note.clone(), request.is_unknown, request.action, request.origin))
     }
-}
 
-impl FactorModule for SecurityKey {
     fn view(&self) -> Option<fn() -> AnyView> {
         Some(|| page::view().into_any())
     }
@@ -104,4 +92,31 @@ impl FactorModule for SecurityKey {
     fn forms(&self) -> Vec<FormRoute> {
         page::forms()
     }
+}
+
+/// Returns the form that signs in with a passkey alone. With `is_unknown`, the script tells the password manager that no
+/// account has the passkey that was just used.
+pub fn passkey_form(note: Option<NoteView>, is_unknown: bool, action: &'static str, origin: &str) -> ChallengeForm {
+    let above = view! {
+        <ScriptNote note />
+        <NoteTemplates origin=origin.to_owned() />
+        {is_unknown.then(|| view! { <template data-unknown-passkey=""></template> })}
+    };
+    let form = view! {
+        <CeremonyForm action options="/api/v1/passkeys/authentication" ceremony="get" offered=true>
+            <Submit label=t!("webauthn-passkey") kind=Kind::Outlined />
+        </CeremonyForm>
+    };
+    ChallengeForm { above: above.into_any(), form: form.into_any() }
+}
+
+/// The script that reads [`Passkeys`].
+pub const PASSKEYS_SCRIPT: &str = "passkeys.js";
+
+/// The passkeys of an account, for the browser's password managers.
+#[component]
+pub fn Passkeys(details: Option<PasskeyDetails>) -> impl IntoView {
+    details.map(|PasskeyDetails { user, name, credentials }| {
+        view! { <template data-passkeys=credentials.join(" ") data-user=user data-name=name></template> }
+    })
 }

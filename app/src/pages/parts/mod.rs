@@ -1,8 +1,7 @@
 //! Components that have not moved to their feature yet.
 
-mod passkeys;
 mod protection;
 
+pub use crate::factors::webauthn::{PASSKEYS_SCRIPT, Passkeys};
 pub use crate::ui::components::*;
-pub use passkeys::{PASSKEYS_SCRIPT, Passkeys};
 pub use protection::Protection;

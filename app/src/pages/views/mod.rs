@@ -6,7 +6,7 @@ pub mod change_address;
 pub mod clients;
 pub mod delete_account;
 pub mod email_code;
-pub mod email_code_cards;
+pub use crate::factors::email::cards as email_code_cards;
 pub mod end_sessions;
 pub mod front;
 pub mod keep;

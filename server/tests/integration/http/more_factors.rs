@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use postern_app::factors::FactorModule;
 use postern_app::holders::{FactorAnswer, FactorMethod};
 use postern_app::web::context::RequestContext;
-use postern_app::web::factor::{ChallengeForm, ChallengeRequest, FactorDisplay, FactorLabel};
+use postern_app::web::factor::{ChallengeForm, ChallengeRequest, FactorLabel};
 use postern_app::web::flash::Outcome;
 use postern_app::web::form::{FormFields, FormRoute};
 use postern_app::web::path::Page;
@@ -48,7 +48,7 @@ impl Factor for PrintedList {
 
 impl FactorMethod for PrintedList {}
 
-impl FactorDisplay for PrintedList {
+impl FactorModule for PrintedList {
     fn label(&self) -> FactorLabel {
         FactorLabel {
             name: "Printed list".to_owned(),
@@ -70,9 +70,7 @@ impl FactorDisplay for PrintedList {
         };
         ChallengeForm { above: ().into_any(), form: form.into_any() }
     }
-}
 
-impl FactorModule for PrintedList {
     fn forms(&self) -> Vec<FormRoute> {
         let begin = async |context: RequestContext, _: FormFields| {
             let codes = || Secret::new(b"111111 222222 333333 444444".to_vec());
