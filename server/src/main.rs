@@ -49,7 +49,7 @@ fn main() -> ExitCode {
             if let Err(error) = core_dumps_forbidden {
                 tracing::warn!(%error, "core dumps cannot be forbidden");
             }
-            for path in config.files_open_to_others() {
+            for path in config.exposed_secret_files() {
                 tracing::warn!(
                     path,
                     "other users of this machine may read this file, which holds secrets; chmod 600 it"

@@ -133,7 +133,7 @@ pub struct Invocation {
 pub fn parse(args: impl IntoIterator<Item = impl Into<OsString> + Clone>) -> Result<Invocation, clap::Error> {
     let CommandLine { config, settings: SettingFlags(flags), command } = CommandLine::try_parse_from(args)?;
     let command = command.unwrap_or(Command::Serve);
-    Ok(Invocation { command, given: ConfigSources::by_process(config, flags) })
+    Ok(Invocation { command, given: ConfigSources::from_process(config, flags) })
 }
 
 /// The settings that were given as flags, by name. Flags are accepted before and after the command.

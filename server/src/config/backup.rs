@@ -1,69 +1,68 @@
-//! The settings of regular backups.
+//! Scheduled backups.
 
 use std::path::PathBuf;
 use std::time::Duration;
 
 use url::Url;
 
-use super::mistake::InvalidValue;
-use super::{Reader, values};
+use super::error::{ParseResult, expected};
+use super::parse;
+use super::schema::{Field, optional, setting, settings};
 
-/// Settings of regular backups.
-#[derive(Clone, Debug)]
-pub struct BackupSettings {
-    pub folder: PathBuf,
-    /// The time between two backups.
-    pub every: Duration,
-    pub keep: Retention,
-    /// Where all files are copied to: `s3://bucket/folder`.
-    pub bucket: Option<Url>,
-}
-
-/// Which backups are kept.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Retention {
-    /// How many of the newest ones.
-    pub newest: usize,
-    /// For how many weeks the last one of each.
-    pub weeks: usize,
-    /// For how many months the last one of each.
-    pub months: usize,
-}
-
-impl Reader<'_> {
-    pub(super) fn backup(&mut self) -> Option<BackupSettings> {
-        let folder = self.read("backup.dir", values::folder);
-        let bucket = self.read("backup.bucket", bucket);
-        let (every, keep) = (self.read("backup.every", values::hours), self.read("backup.keep", retention));
-        if folder.is_none() && bucket.is_some() {
-            let what = "is missing, and is needed with backup.bucket";
-            self.wrong("backup.dir", InvalidValue::new(what, "Give a folder for the files that are copied"));
-        }
-        Some(BackupSettings { folder: folder?, every: every?, keep: keep?, bucket })
+settings! {
+    struct BackupSection {
+        /// Directory for scheduled backups, preferably on another disk. If unset, none are made.
+        folder: Option<PathBuf> = optional("backup.dir", parse::directory),
+        /// Interval between backups: 1h to 720h.
+        every: Duration = setting("backup.every", "24h", parse::duration(1..=720, "h")),
+        /// Number of backups to keep. `14,8,12` also keeps 8 weekly and 12 monthly ones.
+        keep: Retention = setting("backup.keep", "14", retention).allow_array(),
+        /// `s3://bucket/folder` to upload backups to. Credentials come from `AWS_*` variables or the instance role.
+        bucket: Option<Url> = optional("backup.bucket", bucket),
     }
 }
 
-/// Parses how many backups are kept: the newest ones, and optionally weekly and monthly ones.
-fn retention(text: &str) -> Result<Retention, InvalidValue> {
+#[derive(Clone, Debug)]
+pub struct BackupSettings {
+    pub folder: PathBuf,
+    pub every: Duration,
+    pub keep: Retention,
+    pub bucket: Option<Url>,
+}
+
+/// How many of the newest, weekly and monthly backups are kept.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Retention {
+    pub newest: usize,
+    pub weeks: usize,
+    pub months: usize,
+}
+
+pub(super) fn section() -> Field<Option<BackupSettings>> {
+    BackupSection::section().validate(|BackupSection { folder, every, keep, bucket }, reader| {
+        reader.require_with("backup.dir", "backup.bucket");
+        Some(folder.map(|folder| BackupSettings { folder, every, keep, bucket }))
+    })
+}
+
+fn retention(text: &str) -> ParseResult<Retention> {
     let mut parts = text.split(',');
-    let newest = values::number(parts.next().unwrap_or_default(), "backups", 1..=1_000)?;
-    let weeks = parts.next().map_or(Ok(0), |text| values::number(text, "weeks", 0..=520))?;
-    let months = parts.next().map_or(Ok(0), |text| values::number(text, "months", 0..=120))?;
+    let newest = parse::integer(1..=1_000)(parts.next().unwrap_or_default())?;
+    let weeks = parts.next().map_or(Ok(0), parse::integer(0..=520))?;
+    let months = parts.next().map_or(Ok(0), parse::integer(0..=120))?;
     if parts.next().is_some() {
-        let right = "Give up to three numbers, like 14,8,12: the newest, weekly and monthly ones";
-        return Err(InvalidValue::new(format!("{text:?} has more than three numbers"), right));
+        return Err(expected("at most three numbers (newest, weekly, monthly)", text));
     }
     Ok(Retention { newest, weeks, months })
 }
 
-/// Parses a folder in a bucket. The error does not quote it, since somebody may write a password into it.
-fn bucket(text: &str) -> Result<Url, InvalidValue> {
-    let url = Url::parse(text.trim()).ok().filter(|url| {
+/// The error does not quote the URL, which may contain a password.
+fn bucket(text: &str) -> ParseResult<Url> {
+    let url = Url::parse(text).ok().filter(|url| {
         let is_plain = url.username().is_empty() && url.password().is_none() && url.port().is_none();
         url.scheme() == "s3" && url.host_str().is_some() && is_plain && url.query().is_none()
     });
-    let right = "Give it like s3://bucket/folder, and credentials and address in the variables of AWS";
-    url.ok_or_else(|| InvalidValue::new("is no folder in a bucket", right))
+    url.ok_or_else(|| "expected s3://bucket/folder; set credentials and endpoint in AWS_* variables".to_owned())
 }
 
 #[cfg(test)]
@@ -85,8 +84,8 @@ mod tests {
         for text in
             ["", "company", "https://company/mfa", "s3://key:secret@company", "s3://minio:9000/company", "s3:///x"]
         {
-            let refusal = bucket(text).expect_err(text);
-            assert!(!refusal.what.contains("secret"), "{refusal:?}");
+            let error = bucket(text).expect_err(text);
+            assert!(!error.contains("secret"), "{error:?}");
         }
     }
 }

@@ -1,53 +1,182 @@
-//! The settings of the gate.
+//! Forward auth: the gate's settings and its rules file.
+
+use std::fmt::Display;
+use std::time::Duration;
 
 use postern_app::gate::{GateSettings, RemoteUser};
-use postern_core::rules::gate::{Access, HostPattern, Rules, is_within};
+use postern_core::rules::gate::{
+    Access, HostPattern, InvalidPrefix, Member, Method, PathPrefix, Requirement, Rule, Rules, is_within,
+};
+use postern_core::rules::sign_up::AllowListEntry;
+use toml::Spanned;
+use toml::de::{DeTable, DeValue};
 
-use super::gate_rules::read_rules;
-use super::mistake::InvalidValue;
-use super::{PublicOrigin, Reader, values};
+use super::error::{ConfigErrors, ParseResult, expected};
+use super::parse;
+use super::schema::{Field, Reader, list, optional, setting, settings};
+use super::sources::{TomlFile, decimal};
 
-impl Reader<'_> {
-    pub(super) fn gate(&mut self, origin: Option<&PublicOrigin>) -> Option<GateSettings> {
-        let file = self.read("gate.rules_file", values::file);
-        let cookie_domains = self.read("gate.cookie_domains", values::host_names).unwrap_or_default();
-        let remote_user = self.read("gate.remote_user", remote_user);
-        let rules = file.and_then(|file| read_rules(&file, &mut self.mistakes)).unwrap_or_default();
-        self.check_cookies(&rules, &cookie_domains, origin?);
-        Some(GateSettings { rules, cookie_domains, remote_user: remote_user? })
-    }
-
-    /// Checks that browsers send the cookie to all applications that need it.
-    fn check_cookies(&mut self, rules: &Rules, domains: &[String], origin: &PublicOrigin) {
-        let restricted = || rules.iter().filter(|rule| matches!(rule.access, Access::Restricted(_)));
-        if restricted().next().is_some() && !origin.is_https() {
-            let right = "Begin it with https://, for instance with the certificate that `postern dev-cert` makes";
-            let what = "is not https, without which browsers do not keep the cookie of the gate";
-            self.wrong("public_origin", InvalidValue::new(what, right));
-        }
-        for domain in domains {
-            if !domain.contains('.') {
-                let right = "Give domains of your applications, like example.org";
-                let what = format!("{domain:?} belongs to nobody, so browsers refuse its cookies");
-                self.wrong("gate.cookie_domains", InvalidValue::new(what, right));
-            }
-        }
-        let hosts = restricted().flat_map(|rule| rule.hosts.iter().map(HostPattern::name));
-        let mut outside: Vec<&str> =
-            hosts.filter(|host| !domains.iter().any(|domain| is_within(host, domain))).collect();
-        outside.sort_unstable();
-        outside.dedup();
-        if !outside.is_empty() {
-            let what = format!("has no domain of {}, whose rules need one", outside.join(", "));
-            self.wrong("gate.cookie_domains", InvalidValue::new(what, "Give the domain of these hosts"));
-        }
+settings! {
+    struct GateSection {
+        /// TOML file with the access rules for forward auth. If unset, the gate denies every request.
+        file: Option<TomlFile> = optional("gate.rules_file", |path| TomlFile::read(&parse::file(path)?)),
+        /// Domains of the protected applications, such as `example.org`. All their hosts receive the gate's cookie.
+        cookie_domains: Vec<String> = list("gate.cookie_domains", parse::host_name),
+        /// Value of the `Remote-User` header: `id` (the account id, which never changes) or `email`.
+        remote_user: RemoteUser =
+            setting("gate.remote_user", "id", parse::one_of([("id", RemoteUser::Id), ("email", RemoteUser::Email)])),
     }
 }
 
-fn remote_user(text: &str) -> Result<RemoteUser, InvalidValue> {
-    match text.trim() {
-        "id" => Ok(RemoteUser::Id),
-        "email" => Ok(RemoteUser::Email),
-        other => Err(InvalidValue::new(format!("{other:?} is nothing that an account has"), "Give id or email")),
+pub(super) fn section() -> Field<GateSettings> {
+    GateSection::section().validate(|GateSection { file, cookie_domains, remote_user }, reader| {
+        let rules = file.and_then(|file| RulesParser { file: &file, errors: &mut reader.errors }.parse());
+        let settings = GateSettings { rules: rules.unwrap_or_default(), cookie_domains, remote_user };
+        validate_cookie_scope(&settings, reader);
+        Some(settings)
+    })
+}
+
+/// Checks that browsers will send the cookie to every application that needs it.
+fn validate_cookie_scope(GateSettings { rules, cookie_domains, .. }: &GateSettings, reader: &mut Reader) {
+    let restricted = rules.iter().filter(|rule| matches!(rule.access, Access::Restricted(_)));
+    let mut hosts: Vec<&str> = restricted.flat_map(|rule| rule.hosts.iter().map(HostPattern::name)).collect();
+    if !hosts.is_empty() && reader.origin().is_some_and(|origin| !origin.is_https()) {
+        reader.error("public_origin", "must be https for the gate's cookie; for development, see `postern dev-cert`");
     }
+    for domain in cookie_domains.iter().filter(|domain| !domain.contains('.')) {
+        reader.error("gate.cookie_domains", format!("{domain:?} is a top-level domain; browsers reject its cookies"));
+    }
+    hosts.retain(|host| !cookie_domains.iter().any(|domain| is_within(host, domain)));
+    hosts.sort_unstable();
+    hosts.dedup();
+    if !hosts.is_empty() {
+        reader.error("gate.cookie_domains", format!("does not cover {}, which the rules restrict", hosts.join(", ")));
+    }
+}
+
+type Value<'a> = Spanned<DeValue<'a>>;
+
+/// Parses the rules file and reports every error with its line.
+struct RulesParser<'a> {
+    file: &'a TomlFile,
+    errors: &'a mut ConfigErrors,
+}
+
+impl RulesParser<'_> {
+    fn error(&mut self, key: &str, offset: usize, message: impl Display) {
+        self.errors.add(key, &self.file.source(offset), message);
+    }
+
+    fn parse(mut self) -> Option<Rules> {
+        let earlier_errors = self.errors.0.len();
+        let (mut rules, mut offsets) = (Vec::new(), Vec::new());
+        for (key, value) in &self.file.parse(self.errors) {
+            let (DeValue::Array(items), "rule") = (value.get_ref(), key.get_ref().as_ref()) else {
+                self.error(key.get_ref(), key.span().start, "expected [[rule]]");
+                continue;
+            };
+            for item in items {
+                let DeValue::Table(table) = item.get_ref() else {
+                    self.error("rule", item.span().start, "expected a table");
+                    continue;
+                };
+                rules.push(self.rule(table, item.span().start));
+                offsets.push(item.span().start);
+            }
+        }
+        let rules = Rules::new(rules.into_iter().collect::<Option<_>>()?);
+        for (index, earlier) in rules.unreachable() {
+            let message = format!(
+                "shadowed: rule {} before it covers all of it or makes part of it public; put specific rules first",
+                earlier + 1
+            );
+            self.error(&format!("rule {}", index + 1), offsets[index], message);
+        }
+        (self.errors.0.len() == earlier_errors).then_some(rules)
+    }
+
+    fn rule(&mut self, table: &DeTable<'_>, offset: usize) -> Option<Rule> {
+        let mut rule = Rule { hosts: Vec::new(), paths: Vec::new(), methods: Vec::new(), access: Access::Public };
+        let (mut is_public, mut level, mut fresh, mut who) = (false, None, None, Vec::new());
+        for (key, value) in table {
+            let key = key.get_ref().as_ref();
+            match key {
+                "hosts" => rule.hosts = self.list(key, value, host),
+                "paths" => rule.paths = self.list(key, value, path),
+                "methods" => rule.methods = self.list(key, value, method),
+                "allow" => is_public = self.scalar(key, value, parse::one_of([("public", ())])).is_some(),
+                "level" => level = self.scalar(key, value, parse::integer(1..=3)),
+                "fresh" => fresh = self.scalar(key, value, max_age),
+                "who" => who = self.list(key, value, member),
+                _ => {
+                    let message = "unknown key; expected hosts, paths, methods, allow, level, fresh or who";
+                    self.error(key, value.span().start, message);
+                }
+            }
+        }
+        let has = |name: &str| table.keys().any(|key| key.get_ref() == name);
+        if !has("hosts") {
+            self.error("hosts", offset, "required");
+        }
+        match (has("allow"), has("level") || has("fresh") || has("who")) {
+            (true, true) => self.error("allow", offset, "conflicts with level, fresh and who"),
+            (false, false) => self.error("allow", offset, "either allow = \"public\" or level is required"),
+            (false, true) if !has("level") => self.error("level", offset, "required with fresh and who"),
+            _ => {}
+        }
+        if !is_public {
+            rule.access = Access::Restricted(Requirement { level: level?, fresh, who });
+        }
+        Some(rule)
+    }
+
+    fn scalar<T>(&mut self, key: &str, value: &Value<'_>, parse: impl Fn(&str) -> ParseResult<T>) -> Option<T> {
+        let parsed = match value.get_ref() {
+            DeValue::String(text) => parse(text),
+            DeValue::Integer(number) => decimal(number).and_then(|text| parse(&text)),
+            other => Err(format!("expected a string or an integer, got type {}", other.type_str())),
+        };
+        parsed.map_err(|message| self.error(key, value.span().start, message)).ok()
+    }
+
+    fn list<T>(&mut self, key: &str, value: &Value<'_>, parse: fn(&str) -> ParseResult<T>) -> Vec<T> {
+        let DeValue::Array(items) = value.get_ref() else { return Vec::from_iter(self.scalar(key, value, parse)) };
+        // An empty list would match everything, which is rarely intended.
+        if items.is_empty() {
+            self.error(key, value.span().start, "list is empty; add an item or remove the key");
+        }
+        items.iter().filter_map(|item| self.scalar(key, item, parse)).collect()
+    }
+}
+
+fn host(text: &str) -> ParseResult<HostPattern> {
+    HostPattern::read(text).map_err(|_| expected("a host such as wiki.example.org or *.example.org", text))
+}
+
+fn path(text: &str) -> ParseResult<PathPrefix> {
+    PathPrefix::read(text).map_err(|error| match error {
+        InvalidPrefix::Malformed => expected("a normalised path prefix such as /admin", text),
+        InvalidPrefix::Pattern => format!("{text:?} looks like a pattern; use a literal prefix such as /admin"),
+    })
+}
+
+fn method(text: &str) -> ParseResult<Method> {
+    Method::read(text).map_err(|_| expected("an HTTP method in upper case", text))
+}
+
+fn member(text: &str) -> ParseResult<Member> {
+    let member = match text.strip_prefix("group:") {
+        Some(name) => name.parse().ok().map(Member::Group),
+        None if text.contains('@') => AllowListEntry::read(text).ok().map(Member::Listed),
+        None => None,
+    };
+    member.ok_or_else(|| expected("an email address, @domain or group:name", text))
+}
+
+/// Parses `fresh`, which needs a unit and cannot exceed the lifetime of a session.
+fn max_age(text: &str) -> ParseResult<Duration> {
+    let range = Duration::from_secs(30)..=Duration::from_hours(12);
+    let age = humantime::parse_duration(text).ok().filter(|age| range.contains(age));
+    age.ok_or_else(|| expected("a duration from 30s to 12h", text))
 }

@@ -1,150 +1,221 @@
-//! The configuration: merged from flags, environment and file, and checked as a whole.
+//! The configuration, merged from flags, the environment and a TOML file, and validated as a whole.
 //!
-//! | File | Contents |
-//! |---|---|
-//! | `setting` | The table of all settings. |
-//! | `gather` | Merges the sources and records where each value came from. |
-//! | `toml_file` | Reads `postern.toml`. |
-//! | `secret_file` | Reads secrets from files. |
-//! | `values` | Parsers, one function for each type. |
-//! | `origin`, `smtp` | Parsers of the public origin and the mail server. |
-//! | `backup`, `connections`, `tls` | The settings of regular backups, of connections, and of the certificate. |
-//! | `gate`, `gate_rules` | The settings of the gate, and its file of rules. |
-//! | `master_keys` | The master keys, configured or generated. |
-//! | `mistake` | Errors in a configuration. |
-//! | `show` | Prints the effective configuration and the table of settings. |
+//! To add a setting, add a field to [`Config`] or to one of its sections. The environment variable, the flag, `--help`
+//! and the table in `docs/configuration.md` are derived from that declaration.
 
 mod backup;
-mod connections;
+mod error;
 mod gate;
-mod gate_rules;
-mod gather;
+mod mail;
 mod master_keys;
-mod mistake;
 mod origin;
-mod secret_file;
-mod setting;
-mod show;
-mod smtp;
+mod parse;
+mod schema;
+mod sources;
 mod tls;
-mod toml_file;
-mod values;
 
+use std::collections::BTreeSet;
+use std::fmt::Write as _;
 use std::net::SocketAddr;
+use std::os::unix::fs::{DirBuilderExt as _, PermissionsExt as _};
 use std::path::PathBuf;
+use std::sync::LazyLock;
 use std::time::Duration;
+use std::{fs, io};
 
 use ipnet::IpNet;
 use postern_app::admin::Admin;
 use postern_app::gate::GateSettings;
 use postern_core::model::Secret;
+use postern_core::port::Entropy;
 use postern_core::rules::sign_up::SignUp;
+use postern_core::seal::{MasterBytes, PasswordHash};
 
 pub use backup::{BackupSettings, Retention};
-pub use connections::ConnectionLimits;
-pub use gather::{ConfigSources, DEFAULT_FILE};
-pub use master_keys::{DataDirError, MasterKeyError, MasterKeys};
-pub use mistake::{InvalidValue, Mistake, Mistakes, Source};
+pub use error::ConfigErrors;
+pub use mail::{Mail, SmtpEncryption, SmtpServer, SmtpSettings};
+pub use master_keys::{MasterKeyError, MasterKeys};
 pub use origin::PublicOrigin;
-pub use setting::{FILE_VARIABLE, SETTINGS, Secrecy, Setting};
-pub use smtp::{Login, Sender, SmtpEncryption, SmtpServer, SmtpSettings};
+pub(crate) use parse::log_filter;
+pub use schema::{Secrecy, Setting};
+pub use sources::ConfigSources;
+pub(crate) use sources::{DEFAULT_FILE, FILE_VARIABLE};
 pub use tls::{AcmeSettings, CertificateFiles, CertificateSource, TlsSettings};
-pub use values::log_filter;
 
-use gather::Values;
+use error::Source;
+use parse::{days, duration, integer, one_of, zero_disables};
+use schema::{Field, RawValues, computed, list, optional, setting, settings};
 
-/// The whole configuration. `Debug` does not show secrets.
-#[derive(Clone, Debug)]
-pub struct Config {
-    pub address: SocketAddr,
-    pub public_origin: PublicOrigin,
-    pub data_dir: PathBuf,
-    pub master_keys: MasterKeys,
-    /// `None`: the embedded store in `data_dir`.
-    pub redis_url: Option<Secret<String>>,
-    pub redis: RedisSettings,
-    pub mail: Mail,
-    /// `None`: a reverse proxy ends the encryption.
-    pub tls: Option<TlsSettings>,
-    pub trusted_proxies: Vec<IpNet>,
-    /// The maximum number of open connections.
-    pub max_connections: usize,
-    pub connections: ConnectionLimits,
-    /// How long a stopping process still serves.
-    pub drain: Duration,
-    pub portal_name: String,
-    pub front: FrontPage,
-    /// How many steps a time-based code may be early or late: 0 or 1.
-    pub totp_skew: u8,
-    pub support_contact: Option<String>,
-    pub sign_up: SignUp,
-    pub require_second_factor: bool,
-    /// For how long a browser can be trusted; `None`: not at all.
-    pub browser_trust: Option<Duration>,
-    pub activity_lasts: Duration,
-    /// `None`: accounts are kept for good.
-    pub unused_lasts: Option<Duration>,
-    /// Further host names, in lower case, by which services reach their APIs.
-    pub client_hosts: Vec<String>,
-    /// The value that a request for an API key must carry; `None`: none is required.
-    pub gateway_key: Option<Secret<String>>,
-    /// The maximum size of all vaults together, in bytes.
-    pub vault_max_bytes: u64,
-    /// `None`: vaults are kept for good.
-    pub vault_unused_lasts: Option<Duration>,
-    pub gate: GateSettings,
-    /// `None`: no regular backups.
-    pub backup: Option<BackupSettings>,
-    /// The maximum number of shares in a quorum.
-    pub quorum_max_shares: u8,
-    pub emails_per_network: u32,
-    /// `None`: there is no such limit.
-    pub emails_per_hour: Option<u32>,
-    /// `None`: no metrics.
-    pub metrics_address: Option<SocketAddr>,
-    /// `None`: no routes for operators.
-    pub admin: Option<Admin>,
-    /// A filter in the syntax of `tracing_subscriber::EnvFilter`.
-    pub log: String,
-    pub log_format: LogFormat,
-    given: Values,
-    /// Variables that describe neighbouring services and are no settings.
-    ignored: Vec<String>,
-}
-
-/// Settings of the connection to Redis.
-#[derive(Clone, Debug)]
-pub struct RedisSettings {
-    /// What the names of all keys begin with, except those of sessions.
-    pub prefix: String,
-    /// How long the start retries while Redis refuses connections or loads its data.
-    pub start_wait: Duration,
-    /// The number of replicas that must acknowledge a write before it is answered; 0: none.
-    pub wait_replicas: u32,
-}
-
-/// The version of Postern, and of a release its commit.
+/// The version of Postern, including the commit in a release build.
 pub const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), env!("BUILD_COMMIT"));
 
-impl Default for RedisSettings {
-    fn default() -> Self {
-        Self { prefix: "postern:".to_owned(), start_wait: Duration::ZERO, wait_replicas: 0 }
+/// All settings, in the order of their declaration.
+pub static SETTINGS: LazyLock<Vec<Setting>> = LazyLock::new(|| Config::section().settings);
+
+settings! {
+    /// The validated configuration. `Debug` redacts secrets.
+    #[derive(Clone, Debug)]
+    pub struct Config {
+        /// IP address and port to listen on.
+        pub address: SocketAddr = setting("address", "127.0.0.1:3000", parse::socket_address),
+        /// Origin that browsers use: scheme, host and port. Must be https unless the host is localhost. Security keys
+        /// are bound to its host.
+        pub public_origin: PublicOrigin = setting("public_origin", "http://localhost:3000", PublicOrigin::parse),
+        /// Directory for the embedded store and a generated master key.
+        pub data_dir: PathBuf = setting("data_dir", "data", parse::directory),
+        /// Base64 of 32 random bytes. Separate several keys with commas or line breaks, newest first. Required unless
+        /// the public origin is localhost.
+        pub master_keys: MasterKeys = optional("master_key", master_keys::parse)
+            .allow_array()
+            .confidential(Secrecy::Secret)
+            .validate(master_keys::validate),
+        /// `redis://`, `rediss://`, `redis-sentinel://` or `redis-cluster://` URL. If unset, the embedded store is used.
+        pub redis_url: Option<Secret<String>> = optional("redis.url", parse::redis_url).confidential(Secrecy::Sensitive),
+        pub redis: RedisSettings = RedisSettings::section(),
+        pub mail: Mail = mail::section(),
+        pub tls: Option<TlsSettings> = tls::section(),
+        /// IP addresses or CIDR ranges of reverse proxies whose `X-Forwarded-For` is trusted.
+        pub trusted_proxies: Vec<IpNet> = list("trusted_proxies", parse::proxy_network),
+        /// Maximum number of open connections: 8 to 65536. One network may use an eighth (at least 16), and an IPv6 /48
+        /// four times that. Behind a trusted proxy, this share limits each client's concurrent requests instead.
+        pub max_connections: usize = setting("limits.connections", "2048", integer(8..=65_536)),
+        pub connections: ConnectionLimits = ConnectionLimits::section(),
+        /// Maximum number of emails that one network can request per hour: 1 to 10000. An IPv6 /48 gets ten times that.
+        pub emails_per_network: u32 = setting("limits.emails_per_network", "20", integer(1..=10_000)),
+        /// Maximum total number of emails per hour: up to 1000000, or 0 for no limit. Browsers that have signed in
+        /// before are exempt.
+        pub emails_per_hour: Option<u32> =
+            setting("limits.emails_per_hour", "10000", zero_disables(integer(0..=1_000_000))),
+        /// How long to keep serving after a shutdown signal while `/readyz` returns 503: 0s to 10m.
+        pub drain: Duration = setting("drain", "0s", duration(0..=600, "s")),
+        /// Name shown on pages, in emails and in authenticator apps.
+        pub portal_name: String = setting("portal.name", "Postern", parse::name(64)),
+        /// Front page: `sign-in`, or `walkthrough`, which is otherwise at `/try`. The demo always uses the walkthrough.
+        pub front: FrontPage = setting(
+            "portal.front",
+            "sign-in",
+            one_of([("sign-in", FrontPage::SignIn), ("walkthrough", FrontPage::Walkthrough)]),
+        ),
+        /// Number of time steps that a TOTP code may be early or late: 0 or 1.
+        pub totp_skew: u8 = setting("totp.skew", "1", one_of([("0", 0), ("1", 1)])),
+        /// Support contact, shown verbatim to users who need help.
+        pub support_contact: Option<String> = optional("support.contact", parse::line),
+        /// Who can create an account: `open`, `closed`, or a list of email addresses and domains. Others need
+        /// `postern accounts invite`.
+        pub sign_up: SignUp = setting("sign_up", "open", parse::sign_up).allow_array(),
+        /// Whether an account must add a second factor before it can do anything else.
+        pub require_second_factor: bool = setting("require_second_factor", "false", parse::from_str("true or false")),
+        /// How long a trusted browser can sign in with only an email code: up to 90d, or 0 to disable.
+        pub browser_trust: Option<Duration> = setting("trusted_browser_days", "30d", zero_disables(days(0..=90))),
+        /// Retention period of account activity: 1d to 3650d.
+        pub activity_lasts: Duration = setting("activity_days", "90d", days(1..=3650)),
+        /// Time after which an unused account is deleted: up to 3650d, or 0 for never.
+        pub unused_lasts: Option<Duration> = setting("unused_days", "0d", zero_disables(days(0..=3650))),
+        /// Additional host names, such as `mfa-api`, that serve only `/api/v1/mfa`, `/api/v1/vault` and
+        /// `/api/v1/quorum`.
+        pub client_hosts: Vec<String> = list("clients.hosts", parse::host_name),
+        /// Value of `x-api-key` that is required to request and activate API keys: at least 16 characters. If unset,
+        /// anyone can request one.
+        pub gateway_key: Option<Secret<String>> =
+            optional("clients.gateway_key", parse::header_secret).confidential(Secrecy::Secret),
+        /// Storage quota of all vaults together, in bytes: up to 1 TiB. 0 rejects new entries.
+        pub vault_max_bytes: u64 = setting("vault.max_bytes", "536870912", integer(0..=1 << 40)),
+        /// Time after which an unused vault is deleted: up to 3650d, or 0 for never. 400d suits a public portal.
+        pub vault_unused_lasts: Option<Duration> = setting("vault.unused_days", "0d", zero_disables(days(0..=3650))),
+        pub gate: GateSettings = gate::section(),
+        pub backup: Option<BackupSettings> = backup::section(),
+        /// Maximum number of shares in a quorum: 2 to 255. Detecting forged shares is slow in large groups.
+        pub quorum_max_shares: u8 = setting("quorum.max_shares", "32", integer(2..=255)),
+        /// IP address and port for Prometheus `/metrics`, which is unauthenticated. If unset, metrics are disabled.
+        pub metrics_address: Option<SocketAddr> =
+            optional("metrics.address", parse::socket_address).validate(|metrics, reader| {
+                if metrics == reader.address() && metrics.is_some_and(|metrics| metrics.port() != 0) {
+                    reader.error("metrics.address", "must differ from address");
+                }
+                Some(metrics)
+            }),
+        pub admin: Option<Admin> = AdminSection::section().validate(|AdminSection { user, password }, reader| {
+            reader.require_with("admin.password_hash", "admin.user");
+            reader.require_with("admin.user", "admin.password_hash");
+            Some(user.zip(password).map(|(user, password)| Admin { user, password }))
+        }),
+        /// Log filter: `error`, `warn`, `info`, `debug`, `trace`, or a list of `target=level`.
+        pub log: String = setting("log", "info", log_filter).allow_array(),
+        /// `pretty`, `json`, or `auto`, which is pretty on a terminal and JSON otherwise.
+        pub log_format: LogFormat = setting(
+            "log_format",
+            "auto",
+            one_of([("auto", LogFormat::Auto), ("pretty", LogFormat::Pretty), ("json", LogFormat::Json)]),
+        ),
+        raw: RawValues = computed(|reader| reader.values.clone()),
+        ignored_variables: Vec<String> = computed(|reader| reader.ignored_variables.clone()),
     }
 }
 
-/// How emails are delivered.
-#[derive(Clone, Debug)]
-pub enum Mail {
-    /// To the demo's outbox. Only without SMTP, with a loopback origin and a loopback address.
-    Demo,
-    Smtp(Box<SmtpSettings>),
+settings! {
+    #[derive(Clone, Debug)]
+    pub struct RedisSettings {
+        /// Key prefix, for running several portals on one Redis. Session keys have no prefix.
+        pub prefix: String = setting("redis.prefix", "postern:", parse::redis_prefix),
+        /// How long to wait for Redis at startup: 0s to 1h.
+        pub start_wait: Duration = setting("redis.start_wait", "60s", duration(0..=3600, "s")),
+        /// Number of replicas that must acknowledge a write, so that a failover cannot lose it: 0 to 10. The request
+        /// fails if fewer do so within a second.
+        pub wait_replicas: u32 = setting("redis.wait_replicas", "0", integer(0..=10)),
+    }
 }
 
-/// What the front page offers.
+impl Default for RedisSettings {
+    /// Returns the default settings, but without waiting for Redis.
+    fn default() -> Self {
+        Self { start_wait: Duration::ZERO, ..Self::section().default_value() }
+    }
+}
+
+settings! {
+    /// The timeouts and limits of one connection.
+    #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+    pub struct ConnectionLimits {
+        /// Timeout for receiving request headers: 1s to 1h.
+        pub header: Duration = setting("limits.header_timeout", "10s", duration(1..=3600, "s")),
+        /// Timeout for receiving a request body: 1s to 1h.
+        pub body: Duration = setting("limits.body_timeout", "30s", duration(1..=3600, "s")),
+        /// Keep-alive timeout: 1s to 1h. A reverse proxy should use a shorter one.
+        pub idle: Duration = setting("limits.idle_timeout", "75s", duration(1..=3600, "s")),
+        /// Timeout for the peer to receive the next 512 KiB of a response.
+        pub write: Duration = computed(|_| Duration::from_secs(30)),
+        /// How long unread input is discarded before closing, so that the peer still receives the response.
+        pub linger: Duration = computed(|_| Duration::from_secs(2)),
+        /// Maximum number of requests per connection: 1 to 1000000.
+        pub requests: usize = setting("limits.requests_per_connection", "10000", integer(1..=1_000_000)),
+        /// Maximum number of concurrent HTTP/2 streams per connection: 1 to 1000.
+        pub streams: u32 = setting("limits.http2_streams", "64", integer(1..=1000)),
+        /// Maximum number of HTTP/2 streams that a client may reset before they are accepted (CVE-2023-44487): 1 to
+        /// 1000.
+        pub resets: usize = setting("limits.http2_resets", "20", integer(1..=1000)),
+    }
+}
+
+impl Default for ConnectionLimits {
+    fn default() -> Self {
+        static DEFAULT: LazyLock<ConnectionLimits> = LazyLock::new(|| ConnectionLimits::section().default_value());
+        *DEFAULT
+    }
+}
+
+settings! {
+    struct AdminSection {
+        /// User name for `/api/v1/admin`. If unset, the admin API is disabled.
+        user: Option<String> = optional("admin.user", parse::name(300)),
+        /// Argon2id hash of the admin password, from `postern hash-password`. Required with `admin.user`.
+        password: Option<PasswordHash> =
+            optional("admin.password_hash", parse::password_hash).confidential(Secrecy::Secret),
+    }
+}
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FrontPage {
     SignIn,
-    /// All kinds of second factor, to be tried one after the other.
     Walkthrough,
 }
 
@@ -155,235 +226,129 @@ pub enum LogFormat {
     Json,
 }
 
+/// Error returned when the data directory cannot be created.
+#[derive(Debug, thiserror::Error)]
+#[error("cannot create data_dir {0}: {1}")]
+pub struct DataDirError(PathBuf, io::Error);
+
 impl Config {
-    /// Returns the whole configuration, or every mistake in it.
-    pub fn load(given: &ConfigSources) -> Result<Self, Mistakes> {
-        let mut mistakes = Vec::new();
-        let values = gather::gather(given, &mut mistakes);
-        let mut reader = Reader { values: &values, mistakes };
-        let config = reader.config();
-        match config {
-            Some(config) if reader.mistakes.is_empty() => Ok(Self { ignored: gather::neighbours(given), ..config }),
-            _ => Err(Mistakes(reader.mistakes)),
-        }
+    /// Merges, parses and validates the configuration.
+    ///
+    /// # Errors
+    ///
+    /// Returns every unknown, invalid, missing or conflicting setting and every unreadable file.
+    pub fn load(sources: &ConfigSources) -> Result<Self, ConfigErrors> {
+        let mut reader = sources::merge(sources, &SETTINGS);
+        Self::section().read(&mut reader).filter(|_| reader.errors.0.is_empty()).ok_or(reader.errors)
     }
 
-    /// Returns the public origin alone. Mistakes in other settings do not matter.
-    pub fn public_origin(given: &ConfigSources) -> Result<PublicOrigin, Mistakes> {
-        let gathered = gather::gather(given, &mut Vec::new());
-        let address = gathered.get("address").and_then(|(text, _)| values::socket_address(text.expose()).ok());
-        let mut reader = Reader { values: &gathered, mistakes: Vec::new() };
-        reader.public_origin(address).ok_or(Mistakes(reader.mistakes))
-    }
-
-    /// Returns the files with secrets that other users of this machine may read.
-    pub fn files_open_to_others(&self) -> Vec<String> {
-        let kept = self.master_key_path();
-        let kept = (matches!(self.master_keys, MasterKeys::KeptInDataDir) && secret_file::is_open_to_others(&kept))
-            .then(|| kept.display().to_string());
-        let of_tls = match self.tls.as_ref().map(|tls| &tls.certificate) {
-            Some(CertificateSource::Files(files)) if secret_file::is_open_to_others(&files.key) => {
-                Some(files.key.display().to_string())
-            }
-            _ => None,
-        };
-        secret_file::open_to_others(&self.given).into_iter().chain(kept).chain(of_tls).collect()
-    }
-
-    /// Returns the names of the settings whose values differ in another configuration.
-    pub fn differences(&self, other: &Self) -> Vec<&'static str> {
-        let text = |config: &Self, name: &'static str| config.given.get(name).map(|(text, _)| text.expose().clone());
-        let names = SETTINGS.iter().map(|setting| setting.name);
-        names.filter(|&name| text(self, name) != text(other, name)).collect()
+    /// Loads only the public origin, ignoring errors in other settings.
+    pub(crate) fn public_origin(sources: &ConfigSources) -> Result<PublicOrigin, ConfigErrors> {
+        let mut reader = sources::merge(sources, &SETTINGS);
+        reader.errors.0.clear();
+        reader.parse("public_origin", PublicOrigin::parse).ok_or(reader.errors)
     }
 
     pub fn is_demo(&self) -> bool {
         matches!(self.mail, Mail::Demo)
     }
-}
 
-/// Parses settings one by one and collects the mistakes instead of stopping at the first.
-struct Reader<'v> {
-    values: &'v Values,
-    mistakes: Vec<Mistake>,
-}
-
-impl Reader<'_> {
-    fn config(&mut self) -> Option<Config> {
-        let address = self.read("address", values::socket_address);
-        let public_origin = self.public_origin(address);
-        // All settings are parsed before any is required, so that all mistakes are found.
-        let data_dir = self.read("data_dir", values::folder);
-        let master_keys = self.master_keys(public_origin.as_ref());
-        let redis_url = self.read("redis.url", values::redis_url);
-        let prefix = self.read("redis.prefix", values::key_prefix);
-        let start_wait = self.read("redis.start_wait", values::start_wait);
-        let wait_replicas = self.read("redis.wait_replicas", values::replicas);
-        let mail = self.mail(address, public_origin.as_ref());
-        let tls = self.tls(public_origin.as_ref());
-        let trusted_proxies = self.read("trusted_proxies", values::networks);
-        let max_connections = self.read("limits.connections", values::connections);
-        let connections = self.connection_limits();
-        let drain = self.read("drain", values::seconds);
-        let portal_name = self.read("portal.name", values::portal_name);
-        let front = self.read("portal.front", values::front);
-        let totp_skew = self.read("totp.skew", values::skew);
-        let support_contact = self.read("support.contact", values::line);
-        let sign_up = self.read("sign_up", values::sign_up);
-        let require_second_factor = self.read("require_second_factor", values::yes_or_no);
-        let browser_trust = self.read("trusted_browser_days", values::days_of_trust);
-        let activity_lasts = self.read("activity_days", values::days);
-        let unused_lasts = self.read("unused_days", values::days_or_never);
-        let client_hosts = self.read("clients.hosts", values::host_names);
-        let gateway_key = self.read("clients.gateway_key", values::header_secret);
-        let vault_max_bytes = self.read("vault.max_bytes", values::bytes);
-        let vault_unused_lasts = self.read("vault.unused_days", values::days_or_never);
-        let gate = self.gate(public_origin.as_ref());
-        let backup = self.backup();
-        let quorum_max_shares = self.read("quorum.max_shares", values::group_size);
-        let emails_per_network = self.read("limits.emails_per_network", values::emails_per_network);
-        let emails_per_hour = self.read("limits.emails_per_hour", values::emails_per_hour);
-        let metrics_address = self.metrics_address(address);
-        let admin = self.admin();
-        let log = self.read("log", values::log_filter);
-        let log_format = self.read("log_format", values::log_format);
-        Some(Config {
-            address: address?,
-            public_origin: public_origin?,
-            data_dir: data_dir?,
-            master_keys: master_keys?,
-            redis_url,
-            redis: RedisSettings { prefix: prefix?, start_wait: start_wait?, wait_replicas: wait_replicas? },
-            mail: mail?,
-            tls,
-            trusted_proxies: trusted_proxies.unwrap_or_default(),
-            max_connections: max_connections?,
-            connections: connections?,
-            drain: drain?,
-            portal_name: portal_name?,
-            front: front?,
-            totp_skew: totp_skew?,
-            support_contact,
-            sign_up: sign_up?,
-            require_second_factor: require_second_factor?,
-            browser_trust: browser_trust?,
-            activity_lasts: activity_lasts?,
-            unused_lasts: unused_lasts?,
-            client_hosts: client_hosts.unwrap_or_default(),
-            gateway_key,
-            vault_max_bytes: vault_max_bytes?,
-            vault_unused_lasts: vault_unused_lasts?,
-            gate: gate?,
-            backup,
-            quorum_max_shares: quorum_max_shares?,
-            emails_per_network: emails_per_network?,
-            emails_per_hour: emails_per_hour?,
-            metrics_address,
-            admin,
-            log: log?,
-            log_format: log_format?,
-            given: self.values.clone(),
-            ignored: Vec::new(),
-        })
-    }
-
-    /// Returns `None` when the setting is missing or invalid; an invalid one is recorded as a mistake.
-    fn read<T>(&mut self, key: &'static str, parse: impl FnOnce(&str) -> Result<T, InvalidValue>) -> Option<T> {
-        let (text, _) = self.values.get(key)?;
-        parse(text.expose()).map_err(|wrong| self.wrong(key, wrong)).ok()
-    }
-
-    fn wrong(&mut self, key: &'static str, wrong: InvalidValue) {
-        let source = self.values.get(key).map_or(Source::Default, |(_, source)| source.clone());
-        self.mistakes.push(Mistake { key: key.to_owned(), source, wrong });
-    }
-
-    /// Returns the public origin; by default localhost with the port of `address`.
-    fn public_origin(&mut self, address: Option<SocketAddr>) -> Option<PublicOrigin> {
-        match (self.values.get("public_origin"), address) {
-            (Some((_, Source::Default)), Some(address)) if address.port() != 0 => {
-                PublicOrigin::parse(&format!("http://localhost:{}", address.port())).ok()
-            }
-            _ => self.read("public_origin", PublicOrigin::parse),
+    pub(crate) fn certificate_files(&self) -> Option<&CertificateFiles> {
+        match &self.tls.as_ref()?.certificate {
+            CertificateSource::Files(files) => Some(files),
+            CertificateSource::Acme(_) => None,
         }
     }
 
-    fn master_keys(&mut self, origin: Option<&PublicOrigin>) -> Option<MasterKeys> {
-        let given = self.read("master_key", MasterKeys::parse);
-        match (self.values.contains_key("master_key"), self.values.contains_key("master_key_file")) {
-            (true, _) => given,
-            // A file is named but could not be read, which is recorded already.
-            (false, true) => None,
-            (false, false) if origin?.is_loopback() => Some(MasterKeys::KeptInDataDir),
-            (false, false) => {
-                let what = "is missing, and is needed unless the public origin is localhost";
-                let right = "Make one with `openssl rand -base64 32`, keep a copy where the data is not, and set \
-                             POSTERN_MASTER_KEY or master_key_file";
-                self.wrong("master_key", InvalidValue::new(what, right));
-                None
-            }
+    /// Creates the data directory with mode 0700, unless it exists.
+    pub(crate) fn make_data_dir(&self) -> Result<(), DataDirError> {
+        let created = fs::DirBuilder::new().recursive(true).mode(0o700).create(&self.data_dir);
+        created.map_err(|error| DataDirError(self.data_dir.clone(), error))
+    }
+
+    pub(crate) fn needs_data_dir(&self) -> bool {
+        self.redis_url.is_none() || matches!(self.master_keys, MasterKeys::Generated)
+    }
+
+    /// Returns the master keys, newest first. Generates one if none is configured or stored.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the key file is malformed or cannot be read or created.
+    pub fn master_keys(&self, entropy: &dyn Entropy) -> Result<Vec<MasterBytes>, MasterKeyError> {
+        if self.known_master_keys()?.is_none() {
+            let path = self.master_key_path();
+            self.make_data_dir()
+                .map_err(io::Error::other)
+                .and_then(|()| master_keys::generate(&self.data_dir, &path, entropy))
+                .map_err(|error| MasterKeyError { path, error })?;
+        }
+        self.known_master_keys()?.ok_or_else(|| self.no_master_keys())
+    }
+
+    /// Returns the existing master keys, or `None` if the first start would generate one.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the key file is malformed or unreadable.
+    pub fn known_master_keys(&self) -> Result<Option<Vec<MasterBytes>>, MasterKeyError> {
+        let path = self.master_key_path();
+        match &self.master_keys {
+            MasterKeys::Configured(keys) => Ok(Some(keys.clone())),
+            MasterKeys::Generated => master_keys::read(&path).map_err(|error| MasterKeyError { path, error }),
         }
     }
 
-    fn mail(&mut self, address: Option<SocketAddr>, origin: Option<&PublicOrigin>) -> Option<Mail> {
-        let server = self.read("smtp.url", SmtpServer::parse);
-        let from = self.read("mail.from", Sender::parse);
-        let extra_roots = self.read("smtp.ca_file", values::certificates);
-        if !self.values.contains_key("smtp.url") {
-            return self.demo(address?, origin?);
-        }
-        if !self.values.contains_key("mail.from") {
-            let what = "is missing, and is needed with smtp.url";
-            self.wrong(
-                "mail.from",
-                InvalidValue::new(what, "Give the sender of letters, like Postern <mfa@example.org>"),
-            );
-        }
-        let is_encrypted = server.as_ref().is_some_and(|server| server.privacy != SmtpEncryption::None);
-        if is_encrypted && extra_roots.is_none() && !values::has_certificates() {
-            self.wrong("smtp.url", values::no_certificates());
-        }
-        let hello = origin?.host().to_owned();
-        Some(Mail::Smtp(Box::new(SmtpSettings { server: server?, from: from?, extra_roots, hello })))
+    /// Returns the error for a sealed store without a master key.
+    pub(crate) fn no_master_keys(&self) -> MasterKeyError {
+        let message = "not found; set master_key to the store's key, or data_dir to the directory that contains it";
+        MasterKeyError { path: self.master_key_path(), error: io::Error::other(message) }
     }
 
-    /// Returns the address of the metrics listener. It must not be the public one, since it needs no password.
-    fn metrics_address(&mut self, address: Option<SocketAddr>) -> Option<SocketAddr> {
-        let metrics = self.read("metrics.address", values::socket_address)?;
-        if metrics.port() != 0 && Some(metrics) == address {
-            self.wrong("metrics.address", InvalidValue::new("is the portal's own address", "Give another port"));
-        }
-        Some(metrics)
+    fn master_key_path(&self) -> PathBuf {
+        self.data_dir.join("master.key")
     }
 
-    fn admin(&mut self) -> Option<Admin> {
-        let user = self.read("admin.user", values::user_name);
-        let password = self.read("admin.password_hash", values::password_hash);
-        let makes_one = "Make one with `postern hash-password` and set POSTERN_ADMIN_PASSWORD_HASH";
-        match (self.values.contains_key("admin.user"), self.values.contains_key("admin.password_hash")) {
-            (true, false) => {
-                let what = "is missing, and is needed with admin.user";
-                self.wrong("admin.password_hash", InvalidValue::new(what, makes_one));
-            }
-            (false, true) => {
-                let what = "is missing, and is needed with admin.password_hash";
-                self.wrong("admin.user", InvalidValue::new(what, "Give a name"));
-            }
-            _ => {}
-        }
-        Some(Admin { user: user?, password: password? })
+    /// Returns the files with secrets that their group or other users can read or write.
+    pub fn exposed_secret_files(&self) -> BTreeSet<PathBuf> {
+        let configured = SETTINGS.iter().filter_map(|setting| match self.raw.get(setting.name.as_str())? {
+            (path, _) if setting.file_of.is_some() => Some(PathBuf::from(path.expose().trim())),
+            (_, Source::File { path, .. }) if setting.secrecy != Secrecy::Public => Some(path.clone()),
+            _ => None,
+        });
+        configured
+            .chain(matches!(self.master_keys, MasterKeys::Generated).then(|| self.master_key_path()))
+            .chain(self.certificate_files().map(|files| files.key.clone()))
+            // systemd protects credentials with an ACL, which shows up in the group bits.
+            .filter(|path| !path.starts_with("/run/credentials"))
+            .filter(|path| fs::metadata(path).is_ok_and(|file| file.permissions().mode() & 0o066 != 0))
+            .collect()
     }
 
-    fn demo(&mut self, address: SocketAddr, origin: &PublicOrigin) -> Option<Mail> {
-        let listens_here = address.ip().to_canonical().is_loopback();
-        let what = match (origin.is_loopback(), listens_here) {
-            (true, true) => return Some(Mail::Demo),
-            (false, _) => format!("is missing, and without it Postern is a demo for localhost only, not for {origin}"),
-            (true, false) => format!("is missing, and without it Postern is a demo that may not listen on {address}"),
-        };
-        let right = "Give a mail server, like smtps://user:password@mail.example.org, and mail.from; or, for the demo, \
-                     leave address and public_origin as they are";
-        self.wrong("smtp.url", InvalidValue::new(what, right));
-        None
+    /// Returns the names of the settings whose values differ in `other`.
+    pub(crate) fn differences(&self, other: &Self) -> Vec<&'static str> {
+        let text = |config: &Self, name: &str| config.raw.get(name).map(|(text, _)| text.clone());
+        let names = SETTINGS.iter().map(|setting| setting.name.as_str());
+        names.filter(|name| text(self, name) != text(other, name)).collect()
+    }
+
+    /// Returns one line per setting with its name, value and source. Secrets are redacted.
+    pub fn effective(&self) -> String {
+        let width = SETTINGS.iter().map(|setting| setting.name.len()).max().unwrap_or(0);
+        let generated = format!("(stored in {})", self.master_key_path().display());
+        let mut lines = String::new();
+        for Setting { name, secrecy, .. } in SETTINGS.iter() {
+            let (value, source) = match self.raw.get(name.as_str()) {
+                Some((text, source)) if *secrecy == Secrecy::Public => (text.expose().as_str(), source),
+                Some((_, source)) => ("(set)", source),
+                None if name == "master_key" => (generated.as_str(), &Source::Default),
+                None => ("(not set)", &Source::Default),
+            };
+            let _ = writeln!(lines, "{name:width$}  {value}  [{source}]");
+        }
+        if !self.ignored_variables.is_empty() {
+            let _ = writeln!(lines, "ignored service link variables: {}", self.ignored_variables.join(", "));
+        }
+        lines
     }
 }

@@ -1,14 +1,13 @@
 //! The public origin: the address that browsers use, and to which security keys are bound.
 
 use std::fmt;
-use std::net::IpAddr;
 
-use url::{Host, Url};
+use url::Url;
 
-use super::mistake::InvalidValue;
+use super::error::expected;
 
 /// An origin as `scheme://host[:port]`, without the port where it is the scheme's default.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PublicOrigin {
     ascii: String,
     host: String,
@@ -16,40 +15,27 @@ pub struct PublicOrigin {
 }
 
 impl PublicOrigin {
-    pub fn parse(text: &str) -> Result<Self, InvalidValue> {
-        const RIGHT: &str = "Give scheme, host and port alone, like https://mfa.example.org";
-        let url = Url::parse(text.trim())
-            .map_err(|error| InvalidValue::new(format!("{text:?} is no URL: {error}"), RIGHT))?;
-        if !matches!(url.scheme(), "http" | "https") {
-            return Err(InvalidValue::new(format!("{text:?} is neither http nor https"), RIGHT));
+    /// Parses an origin at which browsers offer WebAuthn.
+    ///
+    /// # Errors
+    ///
+    /// Returns a message for the operator unless `text` is an https origin with a host name, or localhost.
+    pub fn parse(text: &str) -> Result<Self, String> {
+        let url = Url::parse(text.trim()).ok().filter(|url| matches!(url.scheme(), "http" | "https"));
+        let url = url.ok_or_else(|| expected("a URL such as https://mfa.example.org", text))?;
+        let ascii = url.origin().ascii_serialization();
+        if url.as_str().strip_suffix('/') != Some(&ascii) {
+            return Err(expected("only scheme, host and port", text));
         }
-        let more = !matches!(url.path(), "" | "/") || url.query().is_some() || url.fragment().is_some();
-        if more || !url.username().is_empty() || url.password().is_some() {
-            return Err(InvalidValue::new(format!("{text:?} says more than an origin"), RIGHT));
+        let host = url.domain().ok_or_else(|| expected("a host name or localhost, as WebAuthn requires", text))?;
+        if host.ends_with('.') {
+            return Err(expected("a host name without a trailing dot", text));
         }
-        let host = Self::name(&url).map_err(|(what, right)| InvalidValue::new(format!("{text:?} {what}"), right))?;
-        let origin = Self { ascii: url.origin().ascii_serialization(), https: url.scheme() == "https", host };
+        let origin = Self { ascii, host: host.to_owned(), https: url.scheme() == "https" };
         if !origin.https && !origin.is_loopback() {
-            let right = format!("Give https://{}; browsers offer security keys nowhere else", origin.host);
-            return Err(InvalidValue::new(format!("{text:?} is reached without encryption"), right));
+            return Err(expected(format!("https://{host}, as WebAuthn requires"), text));
         }
         Ok(origin)
-    }
-
-    fn name(url: &Url) -> Result<String, (&'static str, &'static str)> {
-        let is_loopback = |address: IpAddr| address.to_canonical().is_loopback();
-        let address: IpAddr = match url.host() {
-            Some(Host::Domain(name)) if !name.ends_with('.') => return Ok(name.to_owned()),
-            Some(Host::Domain(_)) => return Err(("has a dot at the end of its host", "Leave the last dot out")),
-            None => return Err(("has no host", "Give one, like https://mfa.example.org")),
-            Some(Host::Ipv4(address)) => address.into(),
-            Some(Host::Ipv6(address)) => address.into(),
-        };
-        Err(if is_loopback(address) {
-            ("has an IP address, which security keys cannot be bound to", "Write localhost instead")
-        } else {
-            ("has an IP address, which security keys cannot be bound to", "Give a host name")
-        })
     }
 
     /// Returns the origin as browsers write it in an `Origin` header.
@@ -87,11 +73,6 @@ impl fmt::Display for PublicOrigin {
     }
 }
 
-impl fmt::Debug for PublicOrigin {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.ascii)
-    }
-}
 
 #[cfg(test)]
 mod tests {
@@ -114,20 +95,19 @@ mod tests {
     #[test]
     fn everything_else_is_refused_with_what_would_be_right() {
         for (text, why) in [
-            ("http://127.0.0.1:3000", "Write localhost instead"),
-            ("http://[::1]:3000", "Write localhost instead"),
-            ("https://192.0.2.1", "Give a host name"),
-            ("http://mfa.example.org", "Give https://mfa.example.org"),
-            ("https://mfa.example.org/portal", "more than an origin"),
-            ("https://user@mfa.example.org", "more than an origin"),
-            ("https://mfa.example.org?x", "more than an origin"),
-            ("https://mfa.example.org.", "Leave the last dot out"),
-            ("ftp://mfa.example.org", "neither http nor https"),
-            ("mfa.example.org", "is no URL"),
+            ("http://127.0.0.1:3000", "or localhost"),
+            ("http://[::1]:3000", "or localhost"),
+            ("https://192.0.2.1", "expected a host name"),
+            ("http://mfa.example.org", "expected https://mfa.example.org"),
+            ("https://mfa.example.org/portal", "only scheme, host and port"),
+            ("https://user@mfa.example.org", "only scheme, host and port"),
+            ("https://mfa.example.org?x", "only scheme, host and port"),
+            ("https://mfa.example.org.", "without a trailing dot"),
+            ("ftp://mfa.example.org", "expected a URL"),
+            ("mfa.example.org", "expected a URL"),
         ] {
-            let wrong = PublicOrigin::parse(text).expect_err(text);
-            let said = format!("{} {}", wrong.what, wrong.right);
-            assert!(said.contains(why), "{text}: {said}");
+            let message = PublicOrigin::parse(text).expect_err(text);
+            assert!(message.contains(why), "{text}: {message}");
         }
     }
 }

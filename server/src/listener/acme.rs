@@ -204,7 +204,7 @@ impl CertificateOrders {
             }
             order => order?,
         };
-        let over_tls = self.settings.in_handshake;
+        let over_tls = self.settings.uses_tls_alpn;
         let (kind, port) = if over_tls { (ChallengeType::TlsAlpn01, 443) } else { (ChallengeType::Http01, 80) };
         let mut authorizations = order.authorizations();
         while let Some(authorization) = authorizations.next().await {

@@ -21,10 +21,10 @@ pub struct PasswordHash(phc::PasswordHash);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum PasswordHashError {
     /// It is not a complete Argon2id hash of version 0x13 in PHC string format.
-    #[error("is no Argon2id hash in PHC form")]
+    #[error("expected an Argon2id hash in PHC format")]
     NotArgon2id,
     /// It was created with less memory or fewer passes than [`StretchCost::PRESENT`].
-    #[error("is easier to guess at than m=19456,t=2, the least that counts")]
+    #[error("parameters are weaker than m=19456,t=2")]
     Weak,
     /// It needs more than 1 GiB of memory.
     #[error("asks for more than 1 GiB of memory at each try")]

@@ -96,7 +96,7 @@ pub async fn examine(config: &Config, args: DoctorArgs) -> Result<(), ServeError
     if let Some(server) = &args.ntp {
         findings.push(clock(server).await);
     }
-    findings.extend(config.files_open_to_others().into_iter().map(|path| {
+    findings.extend(config.exposed_secret_files().into_iter().map(|path| {
         advice("files", format!("other users of this machine may read {path}, which holds secrets; chmod 600 it"))
     }));
     if args.json {
@@ -151,7 +151,7 @@ fn origin(config: &Config) -> Finding {
 
 fn master_key(config: &Config) -> Finding {
     match &config.master_keys {
-        MasterKeys::KeptInDataDir => advice(
+        MasterKeys::Generated => advice(
             "master_key",
             "it is in the data folder, so a thief of the folder has both; set master_key for real use",
         ),

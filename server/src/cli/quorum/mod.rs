@@ -16,7 +16,7 @@ use std::path::PathBuf;
 use postern_app::quorum::{QuorumRefusal, ShareFlaw};
 use serde_json::{Value, json};
 
-use crate::config::{Config, ConfigSources, Mistakes, PublicOrigin};
+use crate::config::{Config, ConfigSources, ConfigErrors, PublicOrigin};
 pub use args::QuorumArgs;
 use args::QuorumCommand;
 use portal::PortalClient;
@@ -43,7 +43,7 @@ pub enum CustodianError {
     #[error("--portal: {0}")]
     InvalidPortal(String),
     #[error(transparent)]
-    InvalidOrigin(#[from] Mistakes),
+    InvalidOrigin(#[from] ConfigErrors),
     #[error("{0:?} is neither an id nor a link")]
     InvalidSession(String),
     #[error("this link leads to another portal than {0}; if you trust it, name it with --portal")]

@@ -23,14 +23,14 @@ fn variables_of_neighbours_never_stop_the_start_and_are_named() {
     ])
     .expect("those are not meant for us");
     let effective = config.effective();
-    assert!(effective.contains("not settings") && effective.contains("POSTERN_REDIS_MASTER_PORT"), "{effective}");
+    assert!(effective.contains("ignored service link") && effective.contains("POSTERN_REDIS_MASTER_PORT"), "{effective}");
     for (name, value) in [
         ("POSTERN_REDIS_MASTER_HOST", "10.0.0.2"),
         ("POSTERN_METRICS_PORT", "nine"),
         ("POSTERN_DB_SERVICE_HOST", "/var/run"),
         ("POSTERN_REDIS_URI", "tcp://10.0.0.2:6379"),
     ] {
-        assert!(mistake(&[(name, value)]).contains("is no setting"), "{name}");
+        assert!(mistake(&[(name, value)]).contains("unknown setting"), "{name}");
     }
 }
 
@@ -44,7 +44,7 @@ fn every_secret_can_stand_in_a_file_and_not_in_two_places() {
         ("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2"),
         ("POSTERN_ADMIN_PASSWORD_HASH", HASH),
     ];
-    let guarded = SETTINGS.iter().filter(|setting| setting.secrecy != Secrecy::Open).count();
+    let guarded = SETTINGS.iter().filter(|setting| setting.secrecy != Secrecy::Public).count();
     assert_eq!(secrets.len(), guarded, "all of them");
     let rest = [("POSTERN_MAIL_FROM", "mfa@example.org"), ("POSTERN_ADMIN_USER", "root")];
     let files: Vec<(String, String)> = secrets
@@ -73,9 +73,9 @@ fn every_secret_can_stand_in_a_file_and_not_in_two_places() {
         let mut both = files.clone();
         both.push(((*name).to_owned(), (*secret).to_owned()));
         let all = mistakes(&named(&both));
-        assert!(all.len() == 1 && all[0].contains("is given, and so is") && all[0].contains("_file"), "{all:#?}");
+        assert!(all.len() == 1 && all[0].contains("conflicts with") && all[0].contains("_file"), "{all:#?}");
         for (path, what) in
-            [("/nowhere/secret", "cannot be read"), (folder.file("empty", " \n").to_str().expect("text"), "is empty")]
+            [("/nowhere/secret", "cannot read"), (folder.file("empty", " \n").to_str().expect("text"), "is empty")]
         {
             let mut spoilt = files.clone();
             spoilt.retain(|other| other != file);
@@ -108,12 +108,12 @@ fn files_with_secrets_that_others_may_read_are_named() {
         for path in [&secret, &settings, &key, &tls_key] {
             std::fs::set_permissions(path, std::fs::Permissions::from_mode(mode)).expect("ours");
         }
-        assert_eq!(config.files_open_to_others().len(), open, "{mode:o}");
+        assert_eq!(config.exposed_secret_files().len(), open, "{mode:o}");
     }
     let harmless = ConfigSources { file: Some(folder.file("q.toml", "totp.skew = 0\n")), ..variables(&[]) };
     let data_dir = ("POSTERN_DATA_DIR".to_owned(), folder.0.join("none").to_string_lossy().into_owned());
     let harmless = ConfigSources { variables: vec![data_dir], ..harmless };
-    assert!(Config::load(&harmless).expect("all right").files_open_to_others().is_empty(), "no secret in it");
+    assert!(Config::load(&harmless).expect("all right").exposed_secret_files().is_empty(), "no secret in it");
 }
 
 #[test]
@@ -127,7 +127,7 @@ fn empty_and_short_secrets_are_mistakes() {
         }
     }
     let key = |text| load(&[("POSTERN_CLIENTS_GATEWAY_KEY", text)]);
-    assert!(mistake(&[("POSTERN_CLIENTS_GATEWAY_KEY", " fifteen-letters ")]).contains("fewer than 16 characters"));
+    assert!(mistake(&[("POSTERN_CLIENTS_GATEWAY_KEY", " fifteen-letters ")]).contains("at least 16"));
     assert!(key("sixteen-letters-").is_ok());
     // A password is the other side's to choose.
     load(&[("POSTERN_SMTP_URL", "smtps://ada:x@mail.example.org"), ("POSTERN_MAIL_FROM", "mfa@example.org")])
@@ -142,7 +142,7 @@ fn limits_for_emails_are_numbers() {
     let config = load(&both).expect("all right");
     assert_eq!((config.emails_per_network, config.emails_per_hour), (200, None));
     for text in ["0", "-1", "many", "10001"] {
-        assert!(mistake(&[("POSTERN_LIMITS_EMAILS_PER_NETWORK", text)]).contains("is no number of emails"), "{text}");
+        assert!(mistake(&[("POSTERN_LIMITS_EMAILS_PER_NETWORK", text)]).contains("from 1 to 10000"), "{text}");
     }
 }
 
@@ -172,8 +172,8 @@ fn missing_certificates_are_told_as_that_and_not_as_a_bad_url() {
         let output = postern(&["check-config"], &variables);
         let said = String::from_utf8_lossy(&output.stderr);
         assert_eq!(output.status.code(), Some(1));
-        assert!(said.contains(setting) && said.contains("certificate authorities cannot be read"), "{said}");
-        assert!(!said.contains("is no Redis URL"), "{said}");
+        assert!(said.contains(setting) && said.contains("cannot load the system's CA"), "{said}");
+        assert!(!said.contains("expected redis://"), "{said}");
     }
 }
 
@@ -184,7 +184,7 @@ fn secret_files_that_are_no_regular_files_are_refused_by_name() {
     assert!(Command::new("mkfifo").arg(&pipe).status().expect("mkfifo is installed").success());
     for path in [pipe.to_string_lossy().as_ref(), "/dev/null", "/tmp"] {
         let said = mistake(&[("POSTERN_MASTER_KEY_FILE", path)]);
-        assert!(said.contains("master_key_file") && said.contains("is no regular file"), "{path}: {said}");
+        assert!(said.contains("master_key_file") && said.contains("not a regular file"), "{path}: {said}");
     }
 }
 

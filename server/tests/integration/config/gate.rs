@@ -59,23 +59,23 @@ fn all_mistakes_in_the_rules_are_named_at_once_with_their_lines() {
     );
     let all = mistakes(&variables(&settings(&file.to_string_lossy())));
     let expected: [&[&str]; 17] = [
-        &["hosts", "line 2)", "\"https://a.example.org\" is no host"],
-        &["paths", "line 3)", "\"admin\" is not the beginning"],
-        &["paths", "line 3)", "\"/a/../b\" is not the beginning"],
-        &["level", "line 4)", "4 is no level"],
+        &["hosts", "line 2)", "expected a host", "got \"https://a.example.org\""],
+        &["paths", "line 3)", "expected a normalised path", "got \"admin\""],
+        &["paths", "line 3)", "expected a normalised path", "got \"/a/../b\""],
+        &["level", "line 4)", "from 1 to 3, got \"4\""],
         &["hosts", "line 6)", "is empty"],
-        &["methods", "line 7)", "\"get\" is no method"],
-        &["allow", "line 8)", "\"all\" is not known"],
-        &["who", "line 9)", "\"ada\" names nobody"],
-        &["who", "line 9)", "\"group:a b\" names nobody"],
-        &["allow", "line 5)", "stands beside"],
-        &["hosts", "line 10)", "is missing"],
-        &["fresh", "line 12)", "\"10\" is no such time"],
-        &["path", "line 13)", "is no member of a rule"],
-        &["allow", "line 14)", "are both missing"],
-        &["fresh", "line 18)", "\"1d\" is no such time"],
-        &["level", "line 16)", "is missing"],
-        &["rules", "line 19)", "is not a rule"],
+        &["methods", "line 7)", "expected an HTTP method", "got \"get\""],
+        &["allow", "line 8)", "expected public", "got \"all\""],
+        &["who", "line 9)", "expected an email address", "got \"ada\""],
+        &["who", "line 9)", "expected an email address", "got \"group:a b\""],
+        &["allow", "line 5)", "conflicts with"],
+        &["hosts", "line 10)", "required"],
+        &["fresh", "line 12)", "expected a duration", "got \"10\""],
+        &["path", "line 13)", "unknown key"],
+        &["allow", "line 14)", "or level is required"],
+        &["fresh", "line 18)", "expected a duration", "got \"1d\""],
+        &["level", "line 16)", "required"],
+        &["rules", "line 19)", "expected [[rule]]"],
     ];
     assert_each_is_named(&all, &expected);
 }
@@ -105,13 +105,13 @@ fn applications_that_would_never_get_the_cookie_are_named() {
         mistakes(&sources)
     };
     let said = with("POSTERN_GATE_REMOTE_USER", "name");
-    assert!(said.len() == 2 && said[0].contains("Give id or email"), "{said:#?}");
+    assert!(said.len() == 2 && said[0].contains("expected id or email"), "{said:#?}");
     let said = with("POSTERN_GATE_COOKIE_DOMAINS", "example.org");
-    assert!(said.len() == 1 && said[0].contains("has no domain of a.example.net, whose"), "{said:#?}");
+    assert!(said.len() == 1 && said[0].contains("does not cover a.example.net, which"), "{said:#?}");
     let said = with("POSTERN_GATE_COOKIE_DOMAINS", "example.net, org");
-    assert!(said.len() == 1 && said[0].contains("\"org\" belongs to nobody"), "{said:#?}");
+    assert!(said.len() == 1 && said[0].contains("\"org\" is a top-level domain"), "{said:#?}");
     let said = with("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000");
-    assert!(said.iter().any(|line| line.starts_with("public_origin") && line.contains("is not https")), "{said:#?}");
+    assert!(said.iter().any(|line| line.starts_with("public_origin") && line.contains("must be https")), "{said:#?}");
     let said = with("POSTERN_GATE_RULES_FILE", "/nowhere/gate.toml");
-    assert!(said.len() == 1 && said[0].contains("is no file"), "{said:#?}");
+    assert!(said.len() == 1 && said[0].contains("expected an existing file"), "{said:#?}");
 }

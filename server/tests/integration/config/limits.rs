@@ -1,6 +1,6 @@
 //! Settings that bound something.
 
-use super::{load, mistake};
+use super::{load, load_file, mistake, variables};
 
 #[test]
 fn vaults_together_have_a_number_of_bytes() {
@@ -12,18 +12,21 @@ fn vaults_together_have_a_number_of_bytes() {
     for text in ["-1", "1 GiB", "1e9", "1.5", "1099511627777"] {
         let said = mistake(&[("POSTERN_VAULT_MAX_BYTES", text)]);
         assert!(said.starts_with("vault.max_bytes (environment POSTERN_VAULT_MAX_BYTES)"), "{said}");
-        assert!(said.contains("is no number of bytes"), "{said}");
+        assert!(said.contains("expected an integer from 0 to"), "{said}");
     }
 }
 
 #[test]
-fn older_name_of_a_setting_is_read_and_the_present_one_holds_where_both_are_given() {
-    let older = ("POSTERN_VAULT_MOST_BYTES", "1");
-    let present = ("POSTERN_VAULT_MAX_BYTES", "2");
-    let bytes = |variables: &[(&str, &str)]| load(variables).expect("all right").vault_max_bytes;
-    assert_eq!((bytes(&[older]), bytes(&[older, present]), bytes(&[present, older])), (1, 2, 2));
-    let said = mistake(&[("POSTERN_VAULT_MOST_BYTES", "many")]);
-    assert!(said.starts_with("vault.max_bytes (environment POSTERN_VAULT_MOST_BYTES)"), "{said}");
+fn durations_accept_units_and_bare_numbers_within_their_range() {
+    for (drain, activity) in [("90", "14"), ("'1m 30s'", "'2weeks'"), ("'90s'", "'336h'")] {
+        let config = load_file(&format!("drain = {drain}\nactivity_days = {activity}"), variables(&[])).expect(drain);
+        assert_eq!((config.drain.as_secs(), config.activity_lasts.as_secs()), (90, 14 * 86_400));
+    }
+    for text in ["601", "11m", "-1", "99999999999", "soon"] {
+        assert!(mistake(&[("POSTERN_DRAIN", text)]).contains("expected a duration from 0s to 600s"), "{text}");
+    }
+    // Six minutes, where six months were probably meant.
+    assert!(mistake(&[("POSTERN_UNUSED_DAYS", "6m")]).contains("expected a whole number of days"));
 }
 
 #[test]
@@ -32,7 +35,7 @@ fn groups_of_a_quorum_have_2_to_255_shares() {
     assert_eq!(load(&[]).expect("all right").quorum_max_shares, 32);
     assert_eq!((most("2").expect("2"), most("255").expect("255")), (2, 255));
     for text in ["1", "256", "-3", "many"] {
-        assert!(mistake(&[("POSTERN_QUORUM_MAX_SHARES", text)]).contains("is no number of shares"), "{text}");
+        assert!(mistake(&[("POSTERN_QUORUM_MAX_SHARES", text)]).contains("from 2 to 255"), "{text}");
     }
 }
 
@@ -41,5 +44,5 @@ fn vaults_are_kept_for_good_unless_days_are_given() {
     let unused = |text| load(&[("POSTERN_VAULT_UNUSED_DAYS", text)]).map(|config| config.vault_unused_lasts);
     assert_eq!(load(&[]).expect("all right").vault_unused_lasts, None);
     assert_eq!(unused("400").expect("400"), Some(std::time::Duration::from_hours(400 * 24)));
-    assert!(mistake(&[("POSTERN_VAULT_UNUSED_DAYS", "soon")]).contains("is no number of days"));
+    assert!(mistake(&[("POSTERN_VAULT_UNUSED_DAYS", "soon")]).contains("expected a duration"));
 }

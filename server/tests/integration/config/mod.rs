@@ -11,7 +11,7 @@ use std::process::{Command, Output};
 use std::sync::atomic::{AtomicU8, AtomicU32, Ordering};
 
 use postern::cli;
-use postern::config::{Config, ConfigSources, FrontPage, Mistakes, SETTINGS, Secrecy};
+use postern::config::{Config, ConfigSources, FrontPage, ConfigErrors, SETTINGS, Secrecy};
 use postern_core::port::Entropy;
 use postern_core::rules::sign_up::SignUp;
 
@@ -58,14 +58,13 @@ fn variables(pairs: &[(&str, &str)]) -> ConfigSources {
     ConfigSources { variables, ..ConfigSources::default() }
 }
 
-fn load(pairs: &[(&str, &str)]) -> Result<Config, Mistakes> {
+fn load(pairs: &[(&str, &str)]) -> Result<Config, ConfigErrors> {
     Config::load(&variables(pairs))
 }
 
 /// Every mistake as a line.
 fn mistakes(given: &ConfigSources) -> Vec<String> {
-    let mistakes = Config::load(given).expect_err("a mistake");
-    mistakes.0.iter().map(ToString::to_string).collect()
+    Config::load(given).expect_err("a mistake").0
 }
 
 /// The one mistake of a configuration.
@@ -103,7 +102,7 @@ fn a_flag_counts_over_the_environment_that_over_the_file_and_that_over_the_defau
     }
 }
 
-fn load_file(text: &str, given: ConfigSources) -> Result<Config, Mistakes> {
+fn load_file(text: &str, given: ConfigSources) -> Result<Config, ConfigErrors> {
     let folder = Folder::new();
     Config::load(&ConfigSources { file: Some(folder.file("p.toml", text)), ..given })
 }
@@ -139,11 +138,11 @@ fn empty_values_wrong_types_and_patterns_in_the_file_are_rejected() {
         ("require_second_factor = []", "type array"),
         ("portal.name = true", "type boolean"),
         ("data_dir = 0x10", "type integer"),
-        ("log = []", "no log filter"),
+        ("log = []", "expected a log level"),
         ("backup.keep = []", "backup.keep"),
         ("sign_up = ['open']", "keyword in a list"),
-        ("sign_up = ['*@example.org']", "neither an address nor a domain"),
-        ("gate.cookie_domains = '*.example.org'", "no host name"),
+        ("sign_up = ['*@example.org']", "email addresses and domains"),
+        ("gate.cookie_domains = '*.example.org'", "expected a host name"),
     ] {
         let error = load_file(text, variables(&[])).expect_err(text).to_string();
         assert!(error.contains(expected), "{text}: {error}");
@@ -155,7 +154,7 @@ fn front_page_offers_sign_in_unless_the_walkthrough_is_chosen() {
     let front = |pairs: &[(&str, &str)]| load(pairs).expect("all right").front;
     assert_eq!(front(&[]), FrontPage::SignIn);
     assert_eq!(front(&[("POSTERN_PORTAL_FRONT", "walkthrough")]), FrontPage::Walkthrough);
-    assert!(mistake(&[("POSTERN_PORTAL_FRONT", "tour")]).contains("Give sign-in or walkthrough"));
+    assert!(mistake(&[("POSTERN_PORTAL_FRONT", "tour")]).contains("expected sign-in or walkthrough"));
 }
 
 #[test]
@@ -184,16 +183,16 @@ fn all_mistakes_are_named_at_once_with_their_key_and_where_it_stands() {
     ));
     let all = mistakes(&given);
     let expected: [&[&str]; 12] = [
-        &["adress (", "p.toml line 1)", "Did you mean address?"],
-        &["meil.from (", "p.toml line 11)", "Did you mean mail.from?"],
-        &["totp.step (", "p.toml line 5)", "is no setting"],
+        &["adress (", "p.toml line 1)", "did you mean address?"],
+        &["meil.from (", "p.toml line 11)", "did you mean mail.from?"],
+        &["totp.step (", "p.toml line 5)", "unknown setting"],
         &["portal.name (", "p.toml line 7)", "type float"],
-        &["POSTERN_ADRESS (environment POSTERN_ADRESS)", "Did you mean POSTERN_ADDRESS?"],
-        &["public_origin (flag --public-origin)", "says more than an origin"],
+        &["POSTERN_ADRESS (environment POSTERN_ADRESS)", "did you mean POSTERN_ADDRESS?"],
+        &["public_origin (flag --public-origin)", "only scheme, host and port"],
         &["master_key (environment POSTERN_MASTER_KEY)", "key 1 has 5 bytes, not 32"],
         &["smtp.url (", "p.toml line 9)", "mail.example.org unencrypted", "?tls=required"],
-        &["mail.from (default)", "is missing, and is needed with smtp.url"],
-        &["trusted_proxies (environment POSTERN_TRUSTED_PROXIES)", "\"proxy\" is neither"],
+        &["mail.from (default)", "required with smtp.url"],
+        &["trusted_proxies (environment POSTERN_TRUSTED_PROXIES)", "CIDR range, got \"proxy\""],
         &["totp.skew (", "p.toml line 4)", "0 or 1"],
         &["log (environment POSTERN_LOG)", "\"inof\""],
     ];
@@ -204,7 +203,7 @@ fn all_mistakes_are_named_at_once_with_their_key_and_where_it_stands() {
 fn a_file_that_is_named_but_not_there_or_not_toml_is_a_mistake() {
     let folder = Folder::new();
     let said = mistake(&[("POSTERN_CONFIG", "/nowhere/postern.toml")]);
-    assert!(said.starts_with("config (environment POSTERN_CONFIG): /nowhere/postern.toml cannot be read"), "{said}");
+    assert!(said.starts_with("config (environment POSTERN_CONFIG): cannot read /nowhere/postern.toml"), "{said}");
     let file = Some(folder.file("p.toml", "address = \"127.0.0.1:1\"\nlog = info\n"));
     let all = mistakes(&ConfigSources { file, ..ConfigSources::default() });
     assert!(all[0].starts_with("syntax (") && all[0].contains("p.toml line 2)"), "{all:#?}");
@@ -218,13 +217,13 @@ fn a_pod_beside_a_service_called_postern_may_start() {
         ("POSTERN_PORT_3000_TCP_ADDR", "10.0.0.1"),
     ])
     .expect("those are not meant for us");
-    assert!(mistake(&[("POSTERN_PORT", "3000")]).contains("is no setting"));
+    assert!(mistake(&[("POSTERN_PORT", "3000")]).contains("unknown setting"));
 }
 
 #[test]
 fn without_a_mail_server_it_is_a_demo_on_localhost_or_nothing() {
     let said = mistake(&[("POSTERN_ADDRESS", "0.0.0.0:3000")]);
-    assert!(said.starts_with("smtp.url (default): is missing"), "{said}");
+    assert!(said.starts_with("smtp.url (default): required"), "{said}");
     assert!(said.contains("may not listen on 0.0.0.0:3000"), "{said}");
     let said = mistake(&[("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"), ("POSTERN_MASTER_KEY", KEY)]);
     assert!(said.contains("a demo for localhost only, not for https://mfa.example.org"), "{said}");
@@ -265,26 +264,26 @@ fn operators_have_a_name_and_a_hash_that_is_dear_to_guess_at_or_neither() {
     let admin = load(&both).expect("all right").admin.expect("an admin");
     assert!(admin.user == "root" && admin.password.matches(b"correct horse"));
 
-    assert!(mistake(&both[..1]).starts_with("admin.password_hash (default): is missing"));
-    assert!(mistake(&both[1..]).starts_with("admin.user (default): is missing"));
+    assert!(mistake(&both[..1]).starts_with("admin.password_hash (default): required"));
+    assert!(mistake(&both[1..]).starts_with("admin.user (default): required"));
     for (hash, what) in [
-        ("correct horse".to_owned(), "is no Argon2id hash"),
-        (HASH.replace("argon2id", "argon2i"), "is no Argon2id hash"),
-        (HASH.replace("m=19456", "m=9216"), "is easier to guess at than m=19456,t=2"),
-        (HASH.replace("t=2", "t=1"), "is easier to guess at than m=19456,t=2"),
+        ("correct horse".to_owned(), "expected an Argon2id hash"),
+        (HASH.replace("argon2id", "argon2i"), "expected an Argon2id hash"),
+        (HASH.replace("m=19456", "m=9216"), "weaker than m=19456,t=2"),
+        (HASH.replace("t=2", "t=1"), "weaker than m=19456,t=2"),
     ] {
         let said = mistake(&[("POSTERN_ADMIN_USER", "root"), ("POSTERN_ADMIN_PASSWORD_HASH", &hash)]);
         assert!(said.contains(what) && said.contains("postern hash-password"), "{said}");
     }
-    assert!(mistake(&[("POSTERN_ADMIN_USER", "ro:ot"), both[1]]).contains("has a colon"));
+    assert!(mistake(&[("POSTERN_ADMIN_USER", "ro:ot"), both[1]]).contains("without a colon"));
 }
 
 #[test]
 fn metrics_have_an_address_of_their_own() {
     let address = |text| load(&[("POSTERN_METRICS_ADDRESS", text)]).expect("all right").metrics_address;
     assert_eq!(address("127.0.0.1:9464").map(|address| address.to_string()).as_deref(), Some("127.0.0.1:9464"));
-    assert!(mistake(&[("POSTERN_METRICS_ADDRESS", "127.0.0.1:3000")]).contains("is the portal's own address"));
-    assert!(mistake(&[("POSTERN_METRICS_ADDRESS", "9464")]).contains("is no address to listen on"));
+    assert!(mistake(&[("POSTERN_METRICS_ADDRESS", "127.0.0.1:3000")]).contains("must differ from address"));
+    assert!(mistake(&[("POSTERN_METRICS_ADDRESS", "9464")]).contains("expected an IP address and port"));
 }
 
 #[test]
@@ -360,21 +359,21 @@ fn given_master_keys_come_newest_first_from_the_environment_or_a_file() {
     assert_eq!(count_and_newest(&[("POSTERN_MASTER_KEY", &format!("{KEY},{other}"))]), (2, b'A'));
     assert_eq!(count_and_newest(&[("POSTERN_MASTER_KEY_FILE", &file.to_string_lossy())]), (2, b'B'));
     let both = [("POSTERN_MASTER_KEY", KEY), ("POSTERN_MASTER_KEY_FILE", &*file.to_string_lossy())];
-    assert!(mistake(&both).contains("and so is master_key_file"));
+    assert!(mistake(&both).contains("conflicts with master_key_file"));
     let said = mistakes(&variables(&[("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org")])).join("\n");
-    assert!(said.contains("master_key (default): is missing"), "{said}");
+    assert!(said.contains("master_key (default): required"), "{said}");
 }
 
 #[test]
 fn every_setting_has_a_flag_but_the_secret_one() {
-    for setting in SETTINGS {
+    for setting in SETTINGS.iter() {
         let Some(flag) = setting.flag().map(|flag| format!("--{flag}")) else {
-            assert_eq!(setting.secrecy, Secrecy::Is);
+            assert_eq!(setting.secrecy, Secrecy::Secret);
             continue;
         };
-        for args in [["postern", "check-config", &flag, "x"], ["postern", &flag, "x", "serve"]] {
+        for args in [["postern", "check-config", &flag, "x"], ["postern", "serve", &flag, "x"], ["postern", &flag, "x", "serve"]] {
             let invocation = cli::parse(args).unwrap_or_else(|error| panic!("{args:?}: {error}"));
-            assert_eq!(invocation.given.flags, [(setting.name, "x".to_owned())], "{args:?}");
+            assert_eq!(invocation.sources.flags, [(setting.name.as_str(), "x".to_owned())], "{args:?}");
         }
     }
     assert!(cli::parse(["postern", "--master-key", KEY]).is_err());
@@ -397,7 +396,7 @@ fn check_config_prints_what_is_in_effect_and_ends_with_0_or_every_mistake_and_1(
     let wrong = postern(&["check-config"], &[("POSTERN_TOTP_SKEW", "9"), ("POSTERN_LOG_FORMAT", "xml")]);
     let said = String::from_utf8_lossy(&wrong.stderr);
     assert_eq!(wrong.status.code(), Some(1));
-    assert!(said.contains("2 mistakes") && said.contains("totp.skew") && said.contains("log_format"), "{said}");
+    assert!(said.contains("2 configuration errors") && said.contains("totp.skew") && said.contains("log_format"), "{said}");
 }
 
 #[test]
@@ -405,7 +404,7 @@ fn bad_usage_ends_with_2_and_help_with_0() {
     for args in [&["--no-such-flag"][..], &["no-such-command"], &["send-test-email"], &["send-test-email", "ada"]] {
         assert_eq!(postern(args, &[]).status.code(), Some(2), "{args:?}");
     }
-    let help = postern(&["--help"], &[]);
+    let help = postern(&["serve", "--help"], &[]);
     let said = String::from_utf8_lossy(&help.stdout);
     assert_eq!(help.status.code(), Some(0));
     assert!(SETTINGS.iter().all(|setting| said.contains(&setting.variable())), "{said}");
@@ -413,9 +412,52 @@ fn bad_usage_ends_with_2_and_help_with_0() {
 }
 
 #[test]
-fn the_documents_have_the_table_of_settings() {
-    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../docs/configuration.md");
-    let document = std::fs::read_to_string(path).unwrap_or_default();
-    let section = document.split("<!-- config -->").nth(1).unwrap_or_default().trim();
-    assert_eq!(section, Config::table().trim(), "between two <!-- config --> lines should stand:\n{}", Config::table());
+fn only_the_help_of_serve_lists_settings() {
+    for (command, lists_settings) in [("serve", true), ("--help", false), ("backup", false), ("accounts", false)] {
+        let help = cli::parse(["postern", command, "--help"]).err().expect("help is an error").to_string();
+        assert_eq!(help.contains("--smtp-url"), lists_settings, "{help}");
+    }
 }
+
+/// `UPDATE_DOCS=1` regenerates the table.
+#[test]
+fn the_documents_have_the_table_of_settings() {
+    let rows = SETTINGS.iter().map(|setting| {
+        let flag = setting.flag().map_or("none (secret)".to_owned(), |flag| format!("`--{flag}`"));
+        let default = setting.default.map_or(String::new(), |default| format!("`{default}`"));
+        format!("| `{}` | `{}` | {flag} | {default} | {} |", setting.name, setting.variable(), setting.help)
+    });
+    let head = "| In `postern.toml` | Environment | Flag | Default | Description |\n|---|---|---|---|---|";
+    let table = format!("\n{head}\n{}\n", rows.collect::<Vec<_>>().join("\n"));
+    let path = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../docs/configuration.md");
+    let document = std::fs::read_to_string(&path).expect("the document exists");
+    let section = document.split("<!-- config -->").nth(1).expect("the document has a table");
+    if std::env::var_os("UPDATE_DOCS").is_some() {
+        std::fs::write(path, document.replacen(section, &table, 1)).expect("the document is writable");
+    } else {
+        assert!(section == table, "run this test with UPDATE_DOCS=1 to write:{table}");
+    }
+}
+
+    #[test]
+    fn authority_gets_an_email_address_and_is_not_named_without_one() {
+        let common = [
+            ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
+            ("POSTERN_MASTER_KEY", "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVphYmNkZWY="),
+            ("POSTERN_SMTP_URL", "smtps://mail.example.org"),
+            ("POSTERN_MAIL_FROM", "mfa@example.org"),
+        ];
+        let load = |more: (&str, &str)| {
+            let pairs = common.into_iter().chain([more]);
+            let variables = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+            Config::load(&ConfigSources { variables, ..ConfigSources::default() })
+        };
+        assert!(load(("POSTERN_TLS_ACME_CONTACT", "ops@example.org")).is_ok_and(|config| config.tls.is_some()));
+        for (name, value, what) in [
+            ("POSTERN_TLS_ACME_CONTACT", "mailto:ops@example.org", "expected an email address"),
+            ("POSTERN_TLS_ACME_DIRECTORY", "https://acme.example.org/directory", "required for TLS"),
+        ] {
+            let mistakes = load((name, value)).expect_err(value).to_string();
+            assert!(mistakes.contains(what), "{mistakes}");
+        }
+    }

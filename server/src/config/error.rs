@@ -1,0 +1,43 @@
+//! Configuration errors. Each names its setting and where the value came from.
+
+use std::fmt::{self, Display};
+use std::path::PathBuf;
+
+/// Where a value came from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Source {
+    Default,
+    File { path: PathBuf, line: usize },
+    Variable(String),
+    Flag(String),
+}
+
+impl Display for Source {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Default => f.write_str("default"),
+            Self::File { path, line } => write!(f, "{} line {line}", path.display()),
+            Self::Variable(name) => write!(f, "environment {name}"),
+            Self::Flag(name) => write!(f, "flag --{name}"),
+        }
+    }
+}
+
+/// All errors in a configuration, in the order in which they were found. They never quote a secret.
+#[derive(Clone, Debug, Default, PartialEq, Eq, thiserror::Error)]
+#[error("{} configuration error{}:\n  {}", .0.len(), if .0.len() == 1 { "" } else { "s" }, .0.join("\n  "))]
+pub struct ConfigErrors(pub Vec<String>);
+
+impl ConfigErrors {
+    pub(super) fn add(&mut self, key: &str, source: &Source, message: impl Display) {
+        self.0.push(format!("{key} ({source}): {message}"));
+    }
+}
+
+/// The result of parsing one value. The error is a message for the operator.
+pub(super) type ParseResult<T> = Result<T, String>;
+
+/// Formats the error for an invalid value. Must not be used for secrets.
+pub(super) fn expected(what: impl Display, got: &str) -> String {
+    format!("expected {what}, got {got:?}")
+}

@@ -1,0 +1,219 @@
+//! The `settings!` macro, which derives a setting's environment variable, flag, help text, default and typed field from
+//! one declaration.
+
+use std::collections::BTreeMap;
+use std::fmt::Display;
+
+use postern_core::model::Secret;
+
+use super::error::{ConfigErrors, ParseResult, Source};
+use super::origin::PublicOrigin;
+
+pub(super) const VARIABLE_PREFIX: &str = "POSTERN_";
+
+/// Declares a struct of settings. Each field is initialised by a [`Field`], and its doc comment is its help text. The
+/// generated `section()` returns the whole struct as a `Field`, so structs nest.
+macro_rules! settings {
+    (
+        $(#[$attribute:meta])*
+        $visibility:vis struct $name:ident {
+            $($(#[doc = $help:literal])* $field_visibility:vis $field:ident: $type:ty = $declaration:expr,)*
+        }
+    ) => {
+        $(#[$attribute])*
+        $visibility struct $name {
+            $($(#[doc = $help])* $field_visibility $field: $type,)*
+        }
+
+        impl $name {
+            fn section() -> Field<Self> {
+                let mut settings = Vec::new();
+                $(let $field = $declaration.register(concat!($($help),*), &mut settings);)*
+                Field::new(settings, move |reader| {
+                    // Reads every field before giving up, so that all errors are reported together.
+                    $(let $field = $field.read(reader);)*
+                    Some(Self { $($field: $field?),* })
+                })
+            }
+        }
+    };
+}
+pub(super) use settings;
+
+/// Whether a value is confidential. A confidential setting `x` is never printed, and can be read from a file named by
+/// `x_file`.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Secrecy {
+    #[default]
+    Public,
+    /// May contain a password.
+    Sensitive,
+    /// Has no flag, because every user of a machine can read command lines.
+    Secret,
+}
+
+/// The description of a setting.
+#[derive(Debug, Default)]
+pub struct Setting {
+    /// The dotted path in the configuration file.
+    pub name: String,
+    pub help: String,
+    /// Parsed like any other value.
+    pub default: Option<&'static str>,
+    pub secrecy: Secrecy,
+    /// For `x_file`, the name of the confidential setting `x`.
+    pub(super) file_of: Option<String>,
+    /// Whether the value is a comma-separated list, or an array in the file.
+    pub(super) is_list: bool,
+}
+
+impl Setting {
+    /// Returns the environment variable: `POSTERN_SMTP_URL` for `smtp.url`.
+    pub fn variable(&self) -> String {
+        format!("{VARIABLE_PREFIX}{}", self.name.replace('.', "_").to_ascii_uppercase())
+    }
+
+    /// Returns the flag without its leading dashes: `smtp-url` for `smtp.url`. Secrets have none.
+    pub fn flag(&self) -> Option<String> {
+        (self.secrecy != Secrecy::Secret).then(|| self.name.replace(['.', '_'], "-"))
+    }
+}
+
+type ReadFn<T> = Box<dyn Fn(&mut Reader) -> Option<T>>;
+
+/// The settings behind one field, and the function that parses them.
+pub(super) struct Field<T> {
+    pub settings: Vec<Setting>,
+    read: ReadFn<T>,
+}
+
+/// Declares a setting with a default.
+pub(super) fn setting<T: 'static>(
+    name: &'static str,
+    default: &'static str,
+    parse: impl Fn(&str) -> ParseResult<T> + 'static,
+) -> Field<T> {
+    let setting = Setting { name: name.to_owned(), default: Some(default), ..Setting::default() };
+    // After an error the default stands in, so that the rest of the section is still validated.
+    Field::new(vec![setting], move |reader| reader.parse(name, &parse).or_else(|| parse(default).ok()))
+}
+
+/// Declares a setting without a default.
+pub(super) fn optional<T: 'static>(
+    name: &'static str,
+    parse: impl Fn(&str) -> ParseResult<T> + 'static,
+) -> Field<Option<T>> {
+    let setting = Setting { name: name.to_owned(), ..Setting::default() };
+    Field::new(vec![setting], move |reader| Some(reader.parse(name, &parse)))
+}
+
+/// Declares a list that is empty by default. `parse` parses one item.
+pub(super) fn list<T: 'static>(name: &'static str, parse: fn(&str) -> ParseResult<T>) -> Field<Vec<T>> {
+    let parse_all = move |text: &str| split_list(text).map(parse).collect::<ParseResult<Vec<T>>>();
+    optional(name, parse_all).allow_array().validate(|items, _| Some(items.unwrap_or_default()))
+}
+
+pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
+    text.split(',').map(str::trim).filter(|item| !item.is_empty())
+}
+
+/// Declares a field that is not configurable.
+pub(super) fn computed<T: 'static>(value: fn(&Reader) -> T) -> Field<T> {
+    Field::new(Vec::new(), move |reader| Some(value(reader)))
+}
+
+impl<T: 'static> Field<T> {
+    pub fn new(settings: Vec<Setting>, read: impl Fn(&mut Reader) -> Option<T> + 'static) -> Self {
+        Self { settings, read: Box::new(read) }
+    }
+
+    pub fn allow_array(mut self) -> Self {
+        self.settings[0].is_list = true;
+        self
+    }
+
+    /// Marks the setting as confidential and declares its `_file` variant.
+    pub fn confidential(mut self, secrecy: Secrecy) -> Self {
+        self.settings[0].secrecy = secrecy;
+        let name = self.settings[0].name.clone();
+        self.settings.push(Setting {
+            name: format!("{name}_file"),
+            help: format!("File to read `{name}` from."),
+            file_of: Some(name),
+            ..Setting::default()
+        });
+        self
+    }
+
+    /// Adds rules that involve several settings. `validate` may return `None` only if an error was recorded.
+    pub fn validate<U: 'static>(self, validate: fn(T, &mut Reader) -> Option<U>) -> Field<U> {
+        let Self { settings, read } = self;
+        Field::new(settings, move |reader| validate(read(reader)?, reader))
+    }
+
+    /// Moves the settings to those of the enclosing struct, with `help` for one that has no help text yet.
+    pub fn register(mut self, help: &str, all: &mut Vec<Setting>) -> Self {
+        if let Some(setting) = self.settings.iter_mut().find(|setting| setting.help.is_empty()) {
+            help.trim().clone_into(&mut setting.help);
+        }
+        all.append(&mut self.settings);
+        self
+    }
+
+    pub fn read(&self, reader: &mut Reader) -> Option<T> {
+        (self.read)(reader)
+    }
+
+    pub fn default_value(&self) -> T {
+        self.read(&mut Reader::default()).expect("defaults are valid")
+    }
+}
+
+/// The unparsed value and the source of each setting, by name.
+pub(super) type RawValues = BTreeMap<&'static str, (Secret<String>, Source)>;
+
+/// Parses raw values and collects the errors.
+#[derive(Default)]
+pub(super) struct Reader {
+    pub values: RawValues,
+    pub errors: ConfigErrors,
+    /// Service discovery variables that happen to have our prefix.
+    pub ignored_variables: Vec<String>,
+}
+
+impl Reader {
+    pub fn text(&self, name: &str) -> Option<&str> {
+        self.values.get(name).map(|(text, _)| text.expose().trim())
+    }
+
+    /// Returns whether the operator set a value, valid or not.
+    pub fn is_set(&self, name: &str) -> bool {
+        self.values.get(name).is_some_and(|(_, source)| *source != Source::Default)
+    }
+
+    /// Returns `None` if the setting is missing or invalid, and records an error if it is invalid.
+    pub fn parse<T>(&mut self, name: &str, parse: impl Fn(&str) -> ParseResult<T>) -> Option<T> {
+        parse(self.text(name)?).map_err(|message| self.error(name, message)).ok()
+    }
+
+    pub fn error(&mut self, name: &str, message: impl Display) {
+        self.errors.add(name, self.values.get(name).map_or(&Source::Default, |(_, source)| source), message);
+    }
+
+    /// Records an error if `other` is set but `name` is not.
+    pub fn require_with(&mut self, name: &str, other: &str) {
+        if self.is_set(other) && !self.is_set(name) {
+            self.error(name, format!("required with {other}"));
+        }
+    }
+
+    /// Returns the public origin for validating other settings, or `None` if it is invalid.
+    pub fn origin(&self) -> Option<PublicOrigin> {
+        PublicOrigin::parse(self.text("public_origin")?).ok()
+    }
+
+    /// Returns the listen address for validating other settings, or `None` if it is invalid.
+    pub fn address(&self) -> Option<std::net::SocketAddr> {
+        self.text("address")?.parse().ok()
+    }
+}

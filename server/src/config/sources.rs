@@ -1,0 +1,291 @@
+//! Merges defaults, the configuration file, the environment, flags and secret files into raw values.
+
+use std::fs::OpenOptions;
+use std::io::{self, Read as _};
+use std::net::IpAddr;
+use std::os::unix::fs::OpenOptionsExt as _;
+use std::path::{Path, PathBuf};
+
+use nix::fcntl::OFlag;
+use postern_core::model::Secret;
+use toml::de::{DeInteger, DeTable, DeValue};
+
+use super::error::{ConfigErrors, ParseResult, Source};
+use super::schema::{Reader, Secrecy, Setting, VARIABLE_PREFIX};
+
+/// Read from the working directory if no other file is named.
+pub(crate) const DEFAULT_FILE: &str = "postern.toml";
+pub(crate) const FILE_VARIABLE: &str = "POSTERN_CONFIG";
+const MAX_SECRET_BYTES: u64 = 64 * 1024;
+
+/// The sources of the configuration, unparsed. Not `Debug`, since they may hold secrets.
+#[derive(Clone, Default)]
+pub struct ConfigSources {
+    /// The value of `--config`.
+    pub file: Option<PathBuf>,
+    /// Environment variables. Only those that begin with `POSTERN_` are read.
+    pub variables: Vec<(String, String)>,
+    /// Names of `POSTERN_` variables whose value is not UTF-8.
+    pub not_utf8: Vec<String>,
+    /// Settings that were given as flags, by name.
+    pub flags: Vec<(&'static str, String)>,
+}
+
+impl ConfigSources {
+    /// Combines the environment of this process with the arguments of its command line.
+    pub(crate) fn from_process(file: Option<PathBuf>, flags: Vec<(&'static str, String)>) -> Self {
+        let (mut variables, mut not_utf8) = (Vec::new(), Vec::new());
+        let named = std::env::vars_os().map(|(name, value)| (name.to_string_lossy().into_owned(), value));
+        for (name, value) in named.filter(|(name, _)| name.starts_with(VARIABLE_PREFIX)) {
+            match value.into_string() {
+                Ok(value) => variables.push((name, value)),
+                Err(_) => not_utf8.push(name),
+            }
+        }
+        Self { file, variables, not_utf8, flags }
+    }
+
+    /// Returns the configuration file: named by the flag, else by the variable, else the default one if it exists.
+    fn file(&self) -> Option<(PathBuf, Source)> {
+        if let Some(path) = &self.file {
+            return Some((path.clone(), Source::Flag("config".into())));
+        }
+        let named = self.variables.iter().find(|(name, value)| name == FILE_VARIABLE && !value.is_empty());
+        if let Some((name, value)) = named {
+            return Some((value.into(), Source::Variable(name.clone())));
+        }
+        let default = Path::new(DEFAULT_FILE);
+        default.exists().then(|| (default.to_owned(), Source::Default))
+    }
+}
+
+/// Merges the sources: flags override the environment, which overrides the file, which overrides the defaults.
+pub(super) fn merge(sources: &ConfigSources, settings: &'static [Setting]) -> Reader {
+    let mut merger = Merger { settings, reader: Reader::default() };
+    for setting in settings {
+        if let Some(default) = setting.default {
+            merger.set(setting, default, Source::Default);
+        }
+    }
+    if let Some((path, source)) = sources.file() {
+        match TomlFile::read(&path) {
+            Ok(file) => {
+                let table = file.parse(&mut merger.reader.errors);
+                merger.add_table(&file, "", &table);
+            }
+            Err(message) => merger.reader.errors.add("config", &source, message),
+        }
+    }
+    for (name, value) in sources.variables.iter().filter(|(name, _)| name.starts_with(VARIABLE_PREFIX)) {
+        merger.add_variable(name, value);
+    }
+    for (name, value) in &sources.flags {
+        if let Some(setting) = settings.iter().find(|setting| setting.name == *name) {
+            merger.set(setting, value, Source::Flag(setting.flag().unwrap_or_default()));
+        }
+    }
+    merger.read_secret_files();
+
+    let mut reader = merger.reader;
+    for name in &sources.not_utf8 {
+        reader.errors.add(name, &Source::Variable(name.clone()), "value is not UTF-8");
+    }
+    // The default origin follows the port of the listen address.
+    if let Some(address) = reader.address().filter(|address| address.port() != 0 && !reader.is_set("public_origin")) {
+        let origin = format!("http://localhost:{}", address.port());
+        reader.values.insert("public_origin", (origin.into(), Source::Default));
+    }
+    reader
+}
+
+struct Merger {
+    settings: &'static [Setting],
+    reader: Reader,
+}
+
+impl Merger {
+    /// Overrides a value. An empty variable or flag counts as unset, because shells and Compose produce one from an
+    /// undefined variable. An empty secret, or an empty scalar in the file, is probably an unfilled placeholder.
+    fn set(&mut self, setting: &'static Setting, text: &str, source: Source) {
+        let (is_empty, is_in_file) = (text.trim().is_empty(), matches!(source, Source::File { .. }));
+        let is_secret = setting.secrecy == Secrecy::Secret || setting.file_of.is_some();
+        if is_empty && (is_secret || (is_in_file && !setting.is_list)) {
+            self.reader.errors.add(&setting.name, &source, "value is empty; set one or remove the setting");
+        } else if !is_empty || is_in_file {
+            self.reader.values.insert(&setting.name, (text.to_owned().into(), source));
+        }
+    }
+
+    fn add_variable(&mut self, name: &str, value: &str) {
+        let source = Source::Variable(name.to_owned());
+        match self.settings.iter().find(|setting| setting.variable() == name) {
+            Some(setting) => self.set(setting, value, source),
+            None if name == FILE_VARIABLE => {}
+            None if is_service_link(name, value) => self.reader.ignored_variables.push(name.to_owned()),
+            None => {
+                let message = unknown_setting(name, self.settings.iter().map(Setting::variable));
+                self.reader.errors.add(name, &source, message);
+            }
+        }
+    }
+
+    fn add_table(&mut self, file: &TomlFile, prefix: &str, table: &DeTable<'_>) {
+        for (key, value) in table {
+            let (name, source) = (format!("{prefix}{}", key.get_ref()), file.source(key.span().start));
+            let section = format!("{name}.");
+            let is_section = self.settings.iter().any(|setting| setting.name.starts_with(&section));
+            match (self.settings.iter().find(|setting| setting.name == name), value.get_ref()) {
+                (Some(setting), value) => match toml_to_text(setting, value) {
+                    Ok(text) => self.set(setting, &text, source),
+                    Err(message) => self.reader.errors.add(&name, &source, message),
+                },
+                // Also descends into a misspelt section, so that each of its settings gets a suggestion.
+                (None, DeValue::Table(inner)) if is_section || !inner.is_empty() => {
+                    self.add_table(file, &section, inner);
+                }
+                (None, _) if is_section => self.reader.errors.add(&name, &source, "expected a table"),
+                (None, _) => {
+                    let message = unknown_setting(&name, self.settings.iter().map(|setting| setting.name.clone()));
+                    self.reader.errors.add(&name, &source, message);
+                }
+            }
+        }
+    }
+
+    /// Sets each confidential setting `x` to the contents of the file that `x_file` names.
+    fn read_secret_files(&mut self) {
+        for Setting { name, file_of, .. } in self.settings {
+            let (Some(secret), Some((path, source))) = (file_of, self.reader.values.get(name.as_str()).cloned()) else {
+                continue;
+            };
+            if self.reader.is_set(secret) {
+                self.reader.error(secret, format!("conflicts with {name}"));
+                continue;
+            }
+            match read_secret(path.expose().trim()) {
+                Ok(text) => drop(self.reader.values.insert(secret, (text, source))),
+                Err(error) => self.reader.error(name, format!("cannot read {}: {error}", path.expose())),
+            }
+        }
+    }
+}
+
+fn read_secret(path: &str) -> io::Result<Secret<String>> {
+    // Opening a pipe without a writer would block for ever.
+    let file = OpenOptions::new().read(true).custom_flags(OFlag::O_NONBLOCK.bits()).open(path)?;
+    if !file.metadata()?.is_file() {
+        return Err(io::Error::other("not a regular file"));
+    }
+    let text = Secret::new(io::read_to_string(file.take(MAX_SECRET_BYTES + 1))?);
+    if text.expose().len() as u64 > MAX_SECRET_BYTES {
+        return Err(io::ErrorKind::FileTooLarge.into());
+    }
+    if text.expose().trim().is_empty() {
+        return Err(io::Error::other("file is empty"));
+    }
+    Ok(text)
+}
+
+/// Formats the error for an unknown name, and suggests a similar known one.
+fn unknown_setting(name: &str, known: impl Iterator<Item = String>) -> String {
+    let closest = known.map(|known| (strsim::damerau_levenshtein(name, &known), known)).min();
+    match closest.filter(|(distance, known)| distance * 3 <= known.trim_start_matches(VARIABLE_PREFIX).len()) {
+        Some((_, known)) => format!("unknown setting; did you mean {known}?"),
+        None => "unknown setting; see `postern serve --help`".to_owned(),
+    }
+}
+
+/// Returns whether a variable was set by Kubernetes service links or Docker links. A service called "postern-redis"
+/// appears as `POSTERN_REDIS_SERVICE_HOST`, `POSTERN_REDIS_PORT_6379_TCP_ADDR` and so on. Docker adds
+/// `POSTERN_REDIS_NAME` and `POSTERN_REDIS_ENV_*`.
+fn is_service_link(name: &str, value: &str) -> bool {
+    let value = value.trim();
+    if name.contains("_ENV_") || (name.ends_with("_NAME") && value.starts_with('/')) {
+        return true;
+    }
+    let is_number = value.parse::<u16>().is_ok();
+    let is_address = value.parse::<IpAddr>().is_ok();
+    let is_protocol = |text: &str| ["tcp", "udp", "sctp"].contains(&text);
+    let is_url = value.split_once("://").is_some_and(|(protocol, _)| is_protocol(protocol));
+    if name == "POSTERN_PORT" {
+        // A number is more likely a mistaken attempt to set `POSTERN_ADDRESS`.
+        return is_url;
+    }
+    let has_link_name = name.ends_with("_SERVICE_HOST")
+        || name.contains("_SERVICE_PORT")
+        || name.ends_with("_PORT")
+        || name.contains("_PORT_");
+    has_link_name && (is_number || is_address || is_url || is_protocol(value))
+}
+
+/// A TOML file whose errors are reported with line numbers.
+pub(super) struct TomlFile {
+    path: PathBuf,
+    text: String,
+}
+
+impl TomlFile {
+    pub fn read(path: &Path) -> ParseResult<Self> {
+        let text = std::fs::read_to_string(path).map_err(|error| format!("cannot read {}: {error}", path.display()))?;
+        Ok(Self { path: path.to_owned(), text })
+    }
+
+    /// Returns the top-level table. It is empty after a syntax error, which makes the rest unreliable.
+    pub fn parse(&self, errors: &mut ConfigErrors) -> DeTable<'_> {
+        let (table, syntax_errors) = DeTable::parse_recoverable(&self.text);
+        for error in &syntax_errors {
+            errors.add("syntax", &self.source(error.span().map_or(0, |span| span.start)), error.message());
+        }
+        if syntax_errors.is_empty() { table.into_inner() } else { DeTable::default() }
+    }
+
+    /// Returns the line of a byte offset.
+    pub fn source(&self, offset: usize) -> Source {
+        let line = 1 + self.text.get(..offset).unwrap_or_default().matches('\n').count();
+        Source::File { path: self.path.clone(), line }
+    }
+}
+
+/// Converts a value to the syntax of environment variables. Every setting accepts a string. Integers are accepted if the
+/// default is a number or a duration, and booleans if it is a boolean.
+fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
+    let default = setting.default.unwrap_or_default();
+    let is_number = default.parse::<u64>().is_ok() || humantime::parse_duration(default).is_ok();
+    let is_boolean = default.parse::<bool>().is_ok();
+    let expected = match value {
+        DeValue::String(text) => return Ok(text.to_string()),
+        DeValue::Integer(number) if is_number => return decimal(number),
+        DeValue::Boolean(value) if is_boolean => return Ok(value.to_string()),
+        DeValue::Array(items) if setting.is_list => {
+            let texts = items.iter().map(|item| toml_to_text(setting, item.get_ref()));
+            let list = texts.collect::<ParseResult<Vec<_>>>()?.join(",");
+            if setting.name == "sign_up" && list.trim() == "open" {
+                return Err("unexpected keyword in a list; write \"open\" without brackets".to_owned());
+            }
+            return Ok(list);
+        }
+        _ if is_number => "an integer or a string",
+        _ if is_boolean => "true or false",
+        _ if setting.is_list => "a string or an array of strings",
+        _ => "a string",
+    };
+    Err(format!("expected {expected}, got type {}", value.type_str()))
+}
+
+/// Formats an integer of any base in decimal notation.
+pub(super) fn decimal(number: &DeInteger<'_>) -> ParseResult<String> {
+    let value = i64::from_str_radix(number.as_str(), number.radix());
+    value.map(|value| value.to_string()).map_err(|error| error.to_string())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_that_only_share_the_prefix_are_not_suggested() {
+        let message = |name| unknown_setting(name, ["POSTERN_SMTP_URL", "POSTERN_LOG"].map(String::from).into_iter());
+        assert!(message("POSTERN_SMPT_URL").contains("POSTERN_SMTP_URL?"));
+        assert!(!message("POSTERN_PORT").contains("did you mean"));
+    }
+}
