@@ -28,7 +28,7 @@ groups:
 
       # A fail-over of Redis is over by then.
       - alert: PosternStoreFaults
-        expr: sum by (instance) (increase(postern_store_faults_total[5m])) > 0
+        expr: sum by (instance) (increase(postern_store_errors_total[5m])) > 0
         for: 6m
         labels: { severity: critical }
         annotations:
@@ -115,7 +115,7 @@ groups:
           runbook: docs/incidents.md#expired-certificate
 
       - alert: PosternLogLinesLost
-        expr: increase(postern_log_lines_lost_total[10m]) > 0
+        expr: increase(postern_log_lines_dropped_total[10m]) > 0
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} lost {{ $value | printf "%.0f" }} log lines in ten minutes'

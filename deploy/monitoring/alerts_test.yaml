@@ -33,10 +33,10 @@ tests:
   - name: the store fails
     interval: 1m
     input_series:
-      - { series: 'postern_store_faults_total{instance="ill", operation="ping"}', values: "0 0+30x20" }
-      - { series: 'postern_store_faults_total{instance="ill", operation="write"}', values: "0x21" }
+      - { series: 'postern_store_errors_total{instance="ill", operation="ping"}', values: "0 0+30x20" }
+      - { series: 'postern_store_errors_total{instance="ill", operation="write"}', values: "0x21" }
       # A fail-over.
-      - { series: 'postern_store_faults_total{instance="well", operation="write"}', values: "0 0 400x19" }
+      - { series: 'postern_store_errors_total{instance="well", operation="write"}', values: "0 0 400x19" }
     promql_expr_test:
       - expr: *firing
         eval_time: 5m
@@ -128,8 +128,8 @@ tests:
   - name: log lines are lost
     interval: 1m
     input_series:
-      - { series: 'postern_log_lines_lost_total{instance="ill"}', values: "0x5 70x25" }
-      - { series: 'postern_log_lines_lost_total{instance="well"}', values: "70x30" }
+      - { series: 'postern_log_lines_dropped_total{instance="ill"}', values: "0x5 70x25" }
+      - { series: 'postern_log_lines_dropped_total{instance="well"}', values: "70x30" }
     promql_expr_test:
       - expr: *firing
         eval_time: 5m

@@ -30,7 +30,7 @@ fn make_set() {
 #[tokio::main]
 async fn main() -> std::io::Result<()> {
     println!("before: {}", high_water());
-    let workers: Arc<dyn BlockingPool> = Arc::new(Workers::of_machine()?);
+    let workers: Arc<dyn BlockingPool> = Arc::new(Workers::per_core()?);
     let renewals = (0..AT_ONCE).map(|number| {
         let network = Network::from(IpAddr::V4(Ipv4Addr::from(0x0a00_0000 + number)));
         let workers = Arc::clone(&workers);

@@ -1,388 +1,407 @@
-//! Chooses the adapters and connects everything. No other module decides which adapter is used.
-
-mod error;
-mod portal;
+//! The composition root: chooses the adapters, opens the services, and runs the listeners and background tasks.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
+use anyhow::{Result, anyhow, bail};
 use axum::Router;
-use axum::middleware::from_fn_with_state;
+use axum::middleware::{from_fn, map_response};
+use axum::response::Response;
+use futures::FutureExt as _;
+use futures::future::BoxFuture;
 use postern_app::Services;
-use postern_app::admin::Admission;
 use postern_app::admin::api::{AdminState, Operators, Process, StoreStatus};
+use postern_app::admin::{AdminService, Admission};
+use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::{FactorModule, FactorModules};
 use postern_app::gate::Gate;
+use postern_app::maintenance::{self, Checked, OpenError};
 use postern_app::quorum::Quorum;
 use postern_app::session::Sessions;
 use postern_app::vault::Vaults;
 use postern_app::web::context::AppServices;
-use postern_core::model::{Language, MailAddress};
-use postern_core::port::{Clock, Entropy, Store};
+use postern_core::model::Timestamp;
+use postern_core::port::{Clock, Entropy};
+use postern_core::seal::MasterBytes;
 use tokio::net::TcpListener;
-use tokio::sync::{Notify, watch};
+use tokio::sync::Notify;
 use tokio::task::JoinSet;
+use tokio::time::sleep;
+use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
 
 use crate::assets;
 use crate::backup::BackupSchedule;
-use crate::config::{CertificateSource, Config, ConnectionLimits, FrontPage, Mail};
-use crate::connections::{BindError, Bounds, ChallengeSource, Listener, Peers, Tls};
-use crate::figures::{ConnectionCounters, PortalMetrics};
+use crate::config::{CertificateSource, Config, FrontPage, Mail};
 use crate::health::{Health, StoreHealth};
-use crate::http;
-use crate::http::network::Proxies;
-use crate::http::shared::shared;
-use crate::listener::acme::{CertificateOrders, HandshakeChallenges};
-use crate::listener::metrics::{MetricsListener, Watched};
-use crate::mail::{self, Carrier, Outbox, PortalLetters, Queue, ReplaceableCarrier, Smtp};
+use crate::listener::acme::{self, AcmeClient};
+use crate::listener::{Bounds, CertificateResolver, Listener, TlsAcceptor, TrustedProxies, bind};
+use crate::mail::{Outbox, Queue, QueueOptions, ReloadableTransport, Smtp};
+use crate::middleware::network::Proxies;
+use crate::middleware::shared::shared;
+use crate::middleware::{self, headers};
 use crate::platform::{SystemClock, SystemEntropy};
 use crate::quorum::Streams;
 use crate::router::{self, RouterConfig};
-use crate::signals::{Draining, stopped};
 use crate::store::{self, OpenStore};
-use crate::telemetry::shared_log_filter;
-use crate::telemetry::{RateLimit, Telemetry, TelemetryError};
+use crate::telemetry::{Logger, metrics};
 use crate::vault_sweep::sweep_vaults;
+use crate::workers::Workers;
 
-pub use error::ServeError;
-pub use portal::{portal, portal_on};
-
-/// How long requests in progress may continue after the process was told to stop.
+/// How long shutdown waits for requests in flight.
 pub const GRACE: Duration = Duration::from_secs(10);
+const METRICS_CONNECTIONS: Bounds = Bounds { total: 32, per_network: 32 };
+const REDIRECT_CONNECTIONS: usize = 256;
+const LOG_FILTER_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
-/// What the machine provides. Tests replace the clock.
+/// The dependencies that tests replace.
 #[derive(Clone)]
 pub struct Platform {
     pub clock: Arc<dyn Clock>,
     pub entropy: Arc<dyn Entropy>,
     /// `None` when another subscriber writes the logs.
-    pub telemetry: Option<Telemetry>,
+    pub logger: Option<Logger>,
     /// Kinds of second factor in addition to the built-in ones.
     pub more_factors: Vec<Arc<dyn FactorModule>>,
 }
 
 impl Default for Platform {
     fn default() -> Self {
-        Self {
-            clock: Arc::new(SystemClock),
-            entropy: Arc::new(SystemEntropy),
-            telemetry: None,
-            more_factors: Vec::new(),
-        }
+        Self { clock: Arc::new(SystemClock), entropy: Arc::new(SystemEntropy), logger: None, more_factors: Vec::new() }
     }
 }
 
-/// A portal with its adapters, ready to serve.
+/// Background tasks, collected while the portal opens and spawned when it runs.
+#[derive(Default)]
+struct Tasks {
+    futures: Vec<BoxFuture<'static, ()>>,
+    shutdown: CancellationToken,
+}
+
+impl Tasks {
+    /// Adds a task that is cancelled on shutdown.
+    fn add(&mut self, task: impl Future<Output = ()> + Send + 'static) {
+        self.futures.push(self.shutdown.clone().run_until_cancelled_owned(task).map(drop).boxed());
+    }
+
+    /// Adds a task that receives the shutdown signal, and that shutdown waits for.
+    fn add_graceful<F>(&mut self, task: impl FnOnce(WaitForCancellationFutureOwned) -> F)
+    where
+        F: Future<Output = ()> + Send + 'static,
+    {
+        self.futures.push(task(self.shutdown.clone().cancelled_owned()).boxed());
+    }
+
+    /// Binds and adds an auxiliary listener. Returns its local address.
+    async fn add_listener(
+        &mut self,
+        setting: &str,
+        address: SocketAddr,
+        bounds: Bounds,
+        router: Router,
+    ) -> Result<SocketAddr> {
+        let socket = bind(setting, address).await?;
+        let address = socket.local_addr()?;
+        self.add(Listener::auxiliary(bounds).serve(socket, router, self.shutdown.clone()));
+        Ok(address)
+    }
+}
+
+/// A portal that is ready to serve.
 pub struct App {
-    router: Router,
-    queue: Queue,
-    opened: OpenStore,
-    health: Arc<StoreHealth>,
-    measured: Option<(MetricsListener, PortalMetrics)>,
-    streams: Streams,
-    peers: Peers,
-    limits: ConnectionLimits,
-    shares_log_filter: bool,
-    https: bool,
-    draining: Draining,
-    mail: Arc<ReplaceableCarrier>,
-    platform: Platform,
-    vaults: Vaults,
-    gate: Gate,
-    backups: BackupSchedule,
-    tls: Option<Tls>,
-    orders: Option<CertificateOrders>,
-    portal: Arc<Services>,
+    /// All routes with their middleware. Can be called without a listener.
+    pub router: Router,
+    pub metrics_address: Option<SocketAddr>,
+    pub(crate) services: Arc<Services>,
+    pub(crate) store: OpenStore,
+    pub(crate) health: Health,
+    pub(crate) mail: Arc<ReloadableTransport>,
+    pub(crate) gate: Gate,
+    listener: Listener,
+    tasks: Tasks,
 }
 
 impl App {
-    pub async fn open(config: &Config, platform: Platform) -> Result<Self, ServeError> {
+    /// Opens the store, creating it if necessary, and assembles the portal.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store, the master key, the certificate, the backup directory or an auxiliary listener's address
+    /// cannot be used.
+    pub async fn open(config: &Config, platform: Platform) -> Result<Self> {
         if config.needs_data_dir() {
             config.make_data_dir()?;
         }
-        let (host, client_hosts) = (config.public_origin.host(), &config.client_hosts);
-        let tls = config.tls.as_ref().map(|tls| Tls::load(&tls.certificate, host, client_hosts)).transpose()?;
-        let measured = measured(config, &platform).await?;
-        let figures = measured.as_ref().map(|(_, figures)| figures);
-        let mut opened = store::await_open(config).await?;
-        if let Some(figures) = figures {
-            opened = opened.measured(figures);
+        let certificate =
+            CertificateResolver::load(config.certificate_files(), config.public_origin.host(), &config.client_hosts)?;
+        let mut store = store::await_open(config).await?;
+        if config.metrics_address.is_some() {
+            metrics::install(platform.clock.now());
+            store = store.measured();
         }
-        let wake = Arc::new(Notify::new());
-        let woken = Arc::clone(&wake);
-        let on_email_queued = Arc::new(move || woken.notify_one());
-        let masters = portal::masters(config, &opened, &platform).await?;
-        let factors = portal::factors(config, &platform);
-        let portal = portal::over(config, &opened, &platform, &masters, &factors, on_email_queued).await?;
-        // Only the serving process writes the marker: a command may run as another user or in another folder.
+        let email_queued = Arc::new(Notify::new());
+        let keys = load_or_generate_keys(config, &store, &platform).await?;
+        let services = open_services(config, &store, &platform, &keys, Arc::clone(&email_queued)).await?;
+        // Only the server writes the marker, because a command may run as another user or in another directory.
         if store::read_marker(&config.data_dir)?.is_none() {
-            store::keep_marker(&config.data_dir, portal.maintenance.store_identity());
+            store::keep_marker(&config.data_dir, services.maintenance.store_identity());
         }
-        let mail = Arc::new(ReplaceableCarrier::new(carrier(config, &portal)?));
-        let carrier: Arc<dyn Carrier> = Arc::<ReplaceableCarrier>::clone(&mail);
-        let queue = queue(&opened, &carrier, &platform, &portal, wake);
-        let queue = queue.counted_by(figures.map(PortalMetrics::letters).unwrap_or_default());
-        let bounds = Bounds::within_descriptors(config.max_connections);
-        let streams = Streams::new(bounds.per_network);
-        let proxies = Proxies::new(&config.trusted_proxies);
-        let draining = Draining::default();
+
+        let mail = Arc::new(ReloadableTransport::new(match &config.mail {
+            Mail::Demo => Arc::new(Outbox(services.demo.clone())),
+            Mail::Smtp(settings) => Arc::new(Smtp::new(settings)?),
+        }));
+        let (clock, emails) = (Arc::clone(&platform.clock), services.emails.clone());
+        let queue = Queue::new(store.store(), mail.clone(), clock, emails, email_queued, QueueOptions::default());
         let health = Health {
-            store: Arc::new(StoreHealth::new(Arc::clone(&portal))),
+            store: Arc::new(StoreHealth::new(services.maintenance.clone())),
             mail: queue.health(),
-            draining: draining.clone(),
+            draining: CancellationToken::new(),
         };
-        let store_health = Arc::clone(&health.store);
-        let vaults = Vaults::new(portal.backend.clone());
-        let vaults = vaults.within(config.vault_max_bytes).unused_for(config.vault_unused_lasts);
-        let gate = Gate::new(portal.holders.clone(), config.gate.clone());
-        let process_state = ProcessState {
-            health,
-            streams: streams.clone(),
-            proxies: proxies.clone(),
-            vaults: vaults.clone(),
-            gate: gate.clone(),
+        let mut tasks = Tasks::default();
+        tasks.futures.push(queue.run(tasks.shutdown.clone()).boxed());
+        let listener = Listener {
+            bounds: Bounds::within_descriptors(config.max_connections),
+            limits: config.connections,
+            proxies: TrustedProxies::new(&config.trusted_proxies),
+            headers: headers::common(config.public_origin.is_https()),
+            tls: set_up_tls(config, certificate, &services, &mut tasks).await?,
+            is_main: true,
         };
-        let router = router(config, &opened, &platform, &portal, factors, process_state)?;
-        let router = match figures {
-            Some(figures) => router.layer(shared(from_fn_with_state(figures.clone(), http::figures::layer))),
-            None => router,
-        };
-        let peers = Peers { bounds, proxies: proxies.trusted() };
-        let (https, health) = (config.public_origin.is_https(), store_health);
-        let backups = BackupSchedule::new(config.backup.clone(), &opened, Arc::clone(&portal), figures.cloned())?;
-        // After the journal has started, so that it contains the checkpoint.
-        if let last_commit @ Some(_) = opened.last_commit() {
-            portal.maintenance.add_checkpoint(last_commit).await;
+        let gate = Gate::new(services.holders.clone(), config.gate.clone());
+        let (router, metrics_address) = (Router::new(), None);
+        let mut app = Self { router, metrics_address, services, store, health, mail, gate, listener, tasks };
+        app.set_up_routes(config, &platform);
+        app.set_up_store_tasks(config, &platform).await?;
+        if let Some(address) = config.metrics_address {
+            app.set_up_metrics(address, platform.logger).await?;
         }
-        let orders = config.tls.as_ref().zip(tls.as_ref()).and_then(|(settings, tls)| match &settings.certificate {
-            CertificateSource::Files(_) => None,
-            CertificateSource::Acme(settings) => {
-                let (settings, current) = (settings.clone(), tls.current());
-                let (portal, waiting) = (Arc::clone(&portal), RateLimit::default());
-                Some(CertificateOrders { settings, portal, current, suggestion: None, waiting })
+        Ok(app)
+    }
+
+    fn set_up_routes(&mut self, config: &Config, platform: &Platform) {
+        let operators = self.set_up_admin_api(config, platform);
+        let services = &self.services;
+        let vaults =
+            Vaults::new(services.backend.clone()).within(config.vault_max_bytes).unused_for(config.vault_unused_lasts);
+        self.tasks.add_graceful(|shutdown| sweep_vaults(vaults.clone(), shutdown));
+        let streams = Streams::new(self.listener.bounds.per_network);
+        let closing = streams.clone();
+        self.tasks.add_graceful(|shutdown| shutdown.map(move |()| closing.close()));
+        let factors = factor_modules(config, platform);
+        let (files, assets) = assets::routes();
+        let app = AppServices {
+            portal: Arc::clone(services),
+            clients: services.clients.clone().behind(config.gateway_key.clone()),
+            vaults,
+            quorum: Quorum::new(services.backend.clone()).with_max_shares(config.quorum_max_shares),
+            gate: self.gate.clone(),
+            factors: factors.catalog(),
+            assets,
+            origin: config.public_origin.as_str().to_owned(),
+            support: config.support_contact.clone(),
+            demo: config.is_demo(),
+            begins_with_walkthrough: config.is_demo() || config.front == FrontPage::Walkthrough,
+        };
+        let wiring = RouterConfig {
+            app: app.into(),
+            assets: files,
+            origin: Arc::new(config.public_origin.clone()),
+            client_hosts: config.client_hosts.clone().into(),
+            sessions: Arc::new(Sessions::new(
+                self.store.sessions(services.backend.clone(), &platform.clock),
+                services.holders.clone(),
+                config.public_origin.is_https(),
+            )),
+            proxies: Proxies::new(&config.trusted_proxies),
+            health: self.health.clone(),
+            streams,
+            operators,
+            factors,
+        };
+        self.router = router::router(wiring);
+    }
+
+    fn set_up_admin_api(&mut self, config: &Config, platform: &Platform) -> Option<Operators> {
+        let admin = config.admin.clone()?;
+        if let Some(logger) = platform.logger.clone().filter(|_| store::is_shared(config)) {
+            self.tasks.add(follow_log_filter(self.services.admin.clone(), logger, platform.clock.now()));
+        }
+        let logger = platform.logger.clone().unwrap_or_else(|| Logger::detached(&config.log));
+        Some(Operators(Arc::new(AdminState {
+            admission: Admission::new(self.services.backend.clone(), admin),
+            process: Box::new(RunningProcess { store: self.store.clone(), logger }),
+            portal: Arc::clone(&self.services),
+            clock: Arc::clone(&platform.clock),
+            started: platform.clock.now(),
+        })))
+    }
+
+    async fn set_up_store_tasks(&mut self, config: &Config, platform: &Platform) -> Result<()> {
+        let Self { services, store, tasks, .. } = self;
+        let backups = BackupSchedule::new(config.backup.clone(), store, Arc::clone(services))?;
+        // After the journal has started, so that it contains the checkpoint.
+        if let last_commit @ Some(_) = store.last_commit() {
+            services.maintenance.add_checkpoint(last_commit).await;
+        }
+        tasks.add_graceful(|shutdown| backups.run(shutdown));
+        tasks.add_graceful(|shutdown| store.clone().run_garbage_collector(Arc::clone(&platform.clock), shutdown));
+        Ok(())
+    }
+
+    async fn set_up_metrics(&mut self, address: SocketAddr, logger: Option<Logger>) -> Result<()> {
+        let (mail, maintenance) = (Arc::clone(&self.health.mail), self.services.maintenance.clone());
+        let router = metrics::router(move || {
+            metrics::set(metrics::MAIL_UP, mail.is_up().into());
+            ::metrics::counter!(metrics::DROPPED_LOG_LINES).absolute(logger.as_ref().map_or(0, Logger::dropped_lines));
+            if let Some(time) = maintenance.store_emptied_at() {
+                metrics::set(metrics::STORE_EMPTIED, time.unix_secs());
             }
         });
-        Ok(Self {
-            router,
-            queue,
-            opened,
-            health,
-            measured,
-            streams,
-            peers,
-            limits: config.connections,
-            shares_log_filter: config.admin.is_some() && store::is_shared(config),
-            https,
-            draining,
-            mail,
-            platform,
-            vaults,
-            gate,
-            backups,
-            tls,
-            orders,
-            portal,
-        })
+        let address = self.tasks.add_listener("metrics.address", address, METRICS_CONNECTIONS, router).await?;
+        self.metrics_address = Some(address);
+        self.tasks.add(metrics::run_upkeep());
+        self.router = self.router.clone().layer(shared(from_fn(middleware::metrics::layer)));
+        Ok(())
     }
 
-    pub fn portal(&self) -> Arc<Services> {
-        Arc::clone(&self.portal)
+    /// Returns the token that stops [`Self::run`].
+    pub fn shutdown_token(&self) -> CancellationToken {
+        self.tasks.shutdown.clone()
     }
 
-    pub fn store(&self) -> Arc<dyn Store> {
-        self.opened.store()
-    }
-
-    /// Returns the routes with all middleware, to be called without a listener.
-    pub fn router(&self) -> Router {
-        self.router.clone()
-    }
-
-    /// Returns the switch that makes `/readyz` answer 503.
-    pub fn draining(&self) -> Draining {
-        self.draining.clone()
-    }
-
-    /// Returns the mail carrier, to be replaced when its settings are read again.
-    pub fn mail(&self) -> Arc<ReplaceableCarrier> {
-        Arc::clone(&self.mail)
-    }
-
-    /// Returns the gate, whose settings are replaced on reload.
-    pub fn gate(&self) -> Gate {
-        self.gate.clone()
-    }
-
-    /// Returns the address of the metrics listener, if there is one.
-    pub fn metrics_address(&self) -> Option<SocketAddr> {
-        self.measured.as_ref().map(|(listener, _)| listener.address())
-    }
-
-    /// Serves until `stop` changes, then lets requests and emails in progress finish.
-    pub async fn run(self, listener: TcpListener, stop: watch::Receiver<bool>) -> Result<(), ServeError> {
-        let Self { router, queue, opened, health, measured, streams, peers, .. } = self;
-        let Self { limits, shares_log_filter, https, platform, vaults, backups, tls, orders, portal, .. } = self;
-        let mut work = JoinSet::new();
-        let mut counters = ConnectionCounters::default();
-        let challenges = orders.as_ref().map(|orders| {
-            let host = orders.current.host().to_owned();
-            Arc::new(HandshakeChallenges { portal: Arc::clone(&portal), host }) as Arc<dyn ChallengeSource>
-        });
-        let acceptor = tls.as_ref().map(|tls| tls.acceptor(challenges));
-        if let Some(orders) = orders {
-            work.spawn(orders.run(stopped(stop.clone())));
-        }
-        if let Some(tls) = tls {
-            work.spawn(tls.watch(measured.as_ref().map(|(_, figures)| figures.clone()), stopped(stop.clone())));
-        }
-        if let Some(telemetry) = platform.telemetry.clone().filter(|_| shares_log_filter) {
-            work.spawn(shared_log_filter::follow(Arc::clone(&portal), telemetry, stopped(stop.clone())));
-        }
-        if let Some((listener, figures)) = measured {
-            counters = figures.connections();
-            let watched =
-                Watched { mail: queue.health(), portal: Arc::clone(&portal), telemetry: platform.telemetry.clone() };
-            work.spawn(listener.serve(figures, watched, stopped(stop.clone())));
-        }
-        work.spawn(queue.run(stopped(stop.clone())));
-        let (lost, moved) = (opened.clone().lost(), Arc::clone(&health));
-        work.spawn(opened.run_garbage_collector(platform.clock, stopped(stop.clone())));
-        work.spawn(health.watch(stopped(stop.clone())));
-        work.spawn(sweep_vaults(vaults, stopped(stop.clone())));
-        work.spawn(backups.run(stopped(stop.clone())));
-        let told = stopped(stop.clone());
-        work.spawn(async move {
-            told.await;
-            streams.close();
-        });
-        let listener = Listener::new(listener, peers, limits)
-            .with_headers(http::headers::common(https))
-            .counted_by(counters)
-            .encrypted_by(acceptor);
-        let serving = listener.serve(router, stopped(stop.clone()));
-        let bounded = async {
-            stopped(stop).await;
-            tokio::time::sleep(GRACE).await;
-        };
+    /// Serves until shutdown, then waits for requests and emails in flight.
+    ///
+    /// # Errors
+    ///
+    /// Fails at once if the store is lost or moved, because further writes would not be saved.
+    pub async fn run(self, socket: TcpListener) -> Result<()> {
+        let Tasks { futures, shutdown } = self.tasks;
+        let mut tasks = JoinSet::from_iter(futures);
         tokio::select! {
-            () = serving => {}
-            () = bounded => tracing::warn!("stopping with requests in flight"),
-            // Further changes would not be saved.
-            why = lost => return Err(ServeError::StoreLost(why)),
-            why = moved.moved() => return Err(ServeError::StoreLost(why)),
+            () = self.listener.serve(socket, self.router, shutdown.clone()) => {}
+            () = shutdown.cancelled().then(|()| sleep(GRACE)) => tracing::warn!("stopping with requests in flight"),
+            reason = self.store.lost() => bail!("the store is lost: {reason}"),
+            reason = self.health.store.watch() => bail!("the store is lost: {reason}"),
         }
-        while work.join_next().await.is_some() {}
+        while tasks.join_next().await.is_some() {}
         Ok(())
     }
 }
 
-/// Returns metrics and their listener, if configured. Binding comes first, so that a used address stops the start.
-async fn measured(config: &Config, platform: &Platform) -> Result<Option<(MetricsListener, PortalMetrics)>, BindError> {
-    let Some(address) = config.metrics_address else { return Ok(None) };
-    let listener = MetricsListener::bind(address).await?;
-    Ok(Some((listener, PortalMetrics::new(platform.clock.now()))))
-}
-
-/// Sends an email without store and queue, to test the mail server.
-pub async fn send_test_email(config: &Config, to: MailAddress, language: Language) -> Result<(), ServeError> {
-    let Platform { clock, entropy, .. } = Platform::default();
-    mail::send_test_email(config, to.clone(), language, clock.now(), &*entropy).await?;
-    println!("The mail server accepted an email to {to}.");
-    Ok(())
-}
-
-fn carrier(config: &Config, portal: &Arc<Services>) -> Result<Arc<dyn Carrier>, ServeError> {
-    Ok(match &config.mail {
-        Mail::Demo => Arc::new(Outbox::new(Arc::clone(portal))),
-        Mail::Smtp(settings) => Arc::new(Smtp::new(settings)?),
-    })
-}
-
-fn queue(
-    opened: &OpenStore,
-    carrier: &Arc<dyn Carrier>,
-    platform: &Platform,
-    portal: &Arc<Services>,
-    wake: Arc<Notify>,
-) -> Queue {
-    let letters = PortalLetters(Arc::clone(portal));
-    Queue::new(opened.store(), Arc::clone(carrier), Arc::clone(&platform.clock), letters).woken_by(wake)
-}
-
-/// State that the router shares with the rest of the process.
-struct ProcessState {
-    health: Health,
-    streams: Streams,
-    proxies: Proxies,
-    vaults: Vaults,
-    gate: Gate,
-}
-
-fn router(
+async fn set_up_tls(
     config: &Config,
-    opened: &OpenStore,
+    resolver: Arc<CertificateResolver>,
+    services: &Services,
+    tasks: &mut Tasks,
+) -> Result<Option<TlsAcceptor>> {
+    let Some(tls) = &config.tls else { return Ok(None) };
+    let store = services.certificates.clone();
+    if let Some(address) = tls.redirect {
+        let add_headers = map_response(async |response: Response| (headers::common(false), response));
+        let router = acme::http_router(config.public_origin.clone(), store.clone()).layer(add_headers);
+        let bounds = Bounds::within_descriptors(REDIRECT_CONNECTIONS);
+        tasks.add_listener("tls.redirect_address", address, bounds, router).await?;
+    }
+    tasks.add(Arc::clone(&resolver).watch());
+    let CertificateSource::Acme(settings) = &tls.certificate else { return TlsAcceptor::new(resolver, None).map(Some) };
+    let client = Arc::new(AcmeClient { settings: settings.clone(), store, resolver: Arc::clone(&resolver) });
+    tasks.add(Arc::clone(&client).run());
+    TlsAcceptor::new(resolver, Some(client)).map(Some)
+}
+
+/// Returns the master keys. Generates one only for a store that was never sealed.
+async fn load_or_generate_keys(config: &Config, store: &OpenStore, platform: &Platform) -> Result<Vec<MasterBytes>> {
+    if let Some(keys) = config.known_master_keys()? {
+        return Ok(keys);
+    }
+    match maintenance::check(&*store.store(), &[], None, platform.clock.now()).await {
+        Ok(_) => Ok(config.master_keys(&*platform.entropy)?),
+        Err(OpenError::NoMasterKey) => Err(config.no_master_keys().into()),
+        Err(error) => Err(error.into()),
+    }
+}
+
+async fn open_services(
+    config: &Config,
+    store: &OpenStore,
     platform: &Platform,
-    portal: &Arc<Services>,
-    factors: FactorModules,
-    process_state: ProcessState,
-) -> Result<Router, TelemetryError> {
-    let ProcessState { health, streams, proxies, vaults, gate } = process_state;
-    let (files, assets) = assets::routes();
-    let app = AppServices {
-        portal: Arc::clone(portal),
-        clients: portal.clients.clone().behind(config.gateway_key.clone()),
-        vaults,
-        quorum: Quorum::new(portal.backend.clone()).with_max_shares(config.quorum_max_shares),
-        gate,
-        factors: factors.catalog(),
-        assets,
+    keys: &[MasterBytes],
+    email_queued: Arc<Notify>,
+) -> Result<Arc<Services>> {
+    let adapters = Adapters {
+        store: store.store(),
+        clock: Arc::clone(&platform.clock),
+        entropy: Arc::clone(&platform.entropy),
+        heavy: Arc::new(Workers::per_core()?),
+        on_email_queued: Arc::new(move || email_queued.notify_one()),
+    };
+    let settings = Settings {
+        name: config.portal_name.clone(),
         origin: config.public_origin.as_str().to_owned(),
         support: config.support_contact.clone(),
-        demo: config.is_demo(),
-        begins_with_walkthrough: config.is_demo() || config.front == FrontPage::Walkthrough,
+        sign_up: config.sign_up.clone(),
+        require_second_factor: config.require_second_factor,
+        browser_trust: config.browser_trust,
+        activity_lasts: config.activity_lasts,
+        unused_lasts: config.unused_lasts,
+        expected_store: store::read_marker(&config.data_dir)?,
+        emails_per_network: config.emails_per_network,
+        emails_per_hour: config.emails_per_hour,
     };
-    let wiring = RouterConfig {
-        app: app.into(),
-        assets: files,
-        origin: Arc::new(config.public_origin.clone()),
-        client_hosts: config.client_hosts.clone().into(),
-        sessions: Arc::new(Sessions::new(
-            opened.sessions(portal.backend.clone(), &platform.clock),
-            portal.holders.clone(),
-            config.public_origin.is_https(),
-        )),
-        proxies,
-        health,
-        streams,
-        operators: operators(config, opened, platform, portal)?,
-        factors,
-    };
-    Ok(router::router(wiring))
+    match Services::open(adapters, keys, settings, factor_modules(config, platform).methods()).await {
+        Ok(services) => Ok(Arc::new(services)),
+        Err(error @ (OpenError::StoreEmptied(_) | OpenError::OtherStore { .. })) => {
+            let marker = store::marker_path(&config.data_dir);
+            Err(anyhow!("{error}. To start with an empty store, remove {}", marker.display()))
+        }
+        Err(error) => Err(error.into()),
+    }
 }
 
-/// Returns the state of the operator routes, if they are configured.
-fn operators(
-    config: &Config,
-    opened: &OpenStore,
-    platform: &Platform,
-    portal: &Arc<Services>,
-) -> Result<Option<Operators>, TelemetryError> {
-    let Some(admin) = &config.admin else { return Ok(None) };
-    let telemetry = platform.telemetry.clone().map_or_else(|| Telemetry::apart(&config.log), Ok)?;
-    let reach = AdminState {
-        admission: Admission::new(portal.backend.clone(), admin.clone()),
-        process: Box::new(RunningProcess { store: opened.clone(), telemetry }),
-        portal: Arc::clone(portal),
-        clock: Arc::clone(&platform.clock),
-        started: platform.clock.now(),
-    };
-    Ok(Some(Operators(Arc::new(reach))))
+/// Opens the services for a command. Emails that it queues are sent by the server.
+///
+/// # Errors
+///
+/// Fails if the store is unavailable or empty, or if the master key is missing or does not open it.
+pub async fn portal(config: &Config) -> Result<Arc<Services>> {
+    let keys = config.known_master_keys()?.ok_or_else(|| config.no_master_keys())?;
+    let store = store::open(config).await?;
+    if let Checked::Empty = maintenance::check(&*store.store(), &keys, None, SystemClock.now()).await? {
+        bail!("the store is empty: start the portal first");
+    }
+    portal_on(config, &store, &keys).await
 }
 
+/// Opens the services for a command on a store that is already open.
+pub(crate) async fn portal_on(config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<Arc<Services>> {
+    open_services(config, store, &Platform::default(), keys, Arc::default()).await
+}
+
+fn factor_modules(config: &Config, platform: &Platform) -> FactorModules {
+    FactorModules::built_in(config.totp_skew.into()).with(platform.more_factors.iter().cloned())
+}
+
+/// Applies log filters that an operator sets on other instances after `since`.
+async fn follow_log_filter(admin: AdminService, logger: Logger, mut since: Timestamp) {
+    loop {
+        sleep(LOG_FILTER_POLL_INTERVAL).await;
+        // The health check reports store errors.
+        if let Ok(Some(stored)) = admin.log_filter().await
+            && since < stored.set_at
+        {
+            since = stored.set_at;
+            if stored.filter != logger.filter() && logger.set_filter(&stored.filter).is_ok() {
+                tracing::warn!(filter = stored.filter, "an operator changed the log filter on another instance");
+            }
+        }
+    }
+}
+
+/// What the admin API can see and change of this process.
 struct RunningProcess {
     store: OpenStore,
-    telemetry: Telemetry,
+    logger: Logger,
 }
 
 #[async_trait::async_trait]
@@ -393,12 +412,12 @@ impl Process for RunningProcess {
     }
 
     fn log_filter(&self) -> String {
-        self.telemetry.filter()
+        self.logger.filter()
     }
 
     fn set_log_filter(&self, filter: &str) -> Result<String, String> {
-        let filter = crate::config::log_filter(filter).map_err(|error| error.right)?;
-        self.telemetry.set_filter(&filter).map_err(|error| error.to_string())?;
+        let filter = crate::config::log_filter(filter)?;
+        self.logger.set_filter(&filter).map_err(|error| error.to_string())?;
         Ok(filter)
     }
 }

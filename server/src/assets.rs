@@ -34,17 +34,17 @@ const IMMUTABLE: &str = "public, max-age=31536000, immutable";
 /// All files with their paths. Files in folders import one another by relative paths, so they are all served below one
 /// path with one fingerprint.
 static FILES: LazyLock<Vec<(&Source, String)>> = LazyLock::new(|| {
-    let mut of_folder = Sha256::new();
+    let mut modules_hash = Sha256::new();
     for Source { name, identity, .. } in SOURCES.iter().filter(|source| source.is_in_folder()) {
-        of_folder.update(format!("{name} {}\n", identity.len()));
-        of_folder.update(identity);
+        modules_hash.update(format!("{name} {}\n", identity.len()));
+        modules_hash.update(identity);
     }
-    let of_folder = fingerprint(of_folder);
+    let modules_hash = fingerprint(modules_hash);
     let path = |source: &Source| match source.name.rsplit_once('.') {
-        Some((stem, ending)) if !source.is_in_folder() => {
-            format!("{PREFIX}{stem}.{}.{ending}", fingerprint(Sha256::new_with_prefix(source.identity)))
+        Some((stem, extension)) if !source.is_in_folder() => {
+            format!("{PREFIX}{stem}.{}.{extension}", fingerprint(Sha256::new_with_prefix(source.identity)))
         }
-        _ => format!("{PREFIX}modules.{of_folder}/{}", source.name),
+        _ => format!("{PREFIX}modules.{modules_hash}/{}", source.name),
     };
     SOURCES.iter().map(|source| (source, path(source))).collect()
 });
@@ -104,12 +104,12 @@ impl Source {
         } else {
             (None, self.identity)
         };
-        let described = [
+        let response_headers = [
             (header::CONTENT_TYPE, self.content_type()),
             (header::CACHE_CONTROL, IMMUTABLE),
             (header::VARY, "accept-encoding"),
         ];
-        let mut response = (described, body).into_response();
+        let mut response = (response_headers, body).into_response();
         if let Some(coding) = coding {
             response.headers_mut().insert(header::CONTENT_ENCODING, HeaderValue::from_static(coding));
         }

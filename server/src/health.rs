@@ -1,5 +1,5 @@
-//! `/healthz` says that the process runs, `/readyz` whether the store can serve requests. The state of mail is reported
-//! but does not count, since only letters wait for it. No session, no cookie.
+//! Liveness (`/healthz`) and readiness (`/readyz`) probes. Readiness reports the mail server, but does not depend on
+//! it, because emails are queued.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -9,56 +9,52 @@ use axum::Json;
 use axum::extract::State;
 use axum::routing::options;
 use http::{HeaderName, StatusCode, header};
-use postern_app::Services;
 use postern_app::api::refusals::{ErrorResponses, MonitoringRoute};
 use postern_app::api::schemas::ServiceStatus;
 use postern_app::api::tag;
-use postern_app::maintenance::NotReady;
+use postern_app::maintenance::{Maintenance, NotReady};
 use serde::Serialize;
-use tokio::sync::{Mutex, Notify};
+use tokio::sync::Mutex;
+use tokio_util::sync::CancellationToken;
 use utoipa::ToSchema;
 use utoipa_axum::router::OpenApiRouter;
 use utoipa_axum::routes;
 
 use crate::mail::MailHealth;
-use crate::signals::Draining;
 
-/// How often the store is checked.
-const LOOK: Duration = Duration::from_secs(2);
+const CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
-/// The paths that monitoring requests.
 pub const PATHS: [&str; 2] = ["/healthz", "/readyz"];
 
 #[derive(Clone)]
 pub struct Health {
     pub store: Arc<StoreHealth>,
     pub mail: Arc<MailHealth>,
-    pub draining: Draining,
+    /// Cancelled when shutdown begins.
+    pub draining: CancellationToken,
 }
 
-/// Checks the store for all who ask at once: a request during a check waits for the next one, and all of them share its
-/// result.
+/// Coalesces readiness checks: requests that arrive during a check share the result of the next one.
 pub struct StoreHealth {
-    portal: Arc<Services>,
-    begun: AtomicU64,
+    maintenance: Maintenance,
+    checks_started: AtomicU64,
     last: Mutex<(u64, Result<(), NotReady>)>,
-    moved: Notify,
 }
 
 impl StoreHealth {
-    pub fn new(portal: Arc<Services>) -> Self {
-        Self { portal, begun: AtomicU64::new(0), last: Mutex::new((0, Ok(()))), moved: Notify::new() }
+    pub fn new(maintenance: Maintenance) -> Self {
+        Self { maintenance, checks_started: AtomicU64::new(0), last: Mutex::new((0, Ok(()))) }
     }
 
     /// Checks whether the store can serve requests now.
-    pub async fn check(&self) -> Result<(), NotReady> {
-        let before = self.begun.load(Ordering::SeqCst);
+    async fn check(&self) -> Result<(), NotReady> {
+        let before = self.checks_started.load(Ordering::SeqCst);
         let mut last = self.last.lock().await;
         if last.0 > before {
             return last.1.clone();
         }
-        let number = self.begun.fetch_add(1, Ordering::SeqCst) + 1;
-        let result = self.portal.maintenance.check_readiness().await;
+        let number = self.checks_started.fetch_add(1, Ordering::SeqCst) + 1;
+        let result = self.maintenance.check_readiness().await;
         if last.1 != result {
             match &result {
                 Ok(()) => tracing::info!("the store is ready again"),
@@ -69,35 +65,21 @@ impl StoreHealth {
         result
     }
 
-    /// Waits until the store was moved. Nothing may change in it any more.
-    pub async fn moved(&self) -> String {
-        self.moved.notified().await;
-        NotReady::Moved.to_string()
-    }
-
-    /// Checks regularly whether the store is still the one that was opened and usable, and logs changes.
-    pub async fn watch(self: Arc<Self>, stop: impl Future<Output = ()> + Send) {
-        let watching = async {
-            let mut seen = Ok(());
-            loop {
-                tokio::time::sleep(LOOK).await;
-                let found = self.portal.maintenance.check_store().await;
-                if found == Err(NotReady::Moved) {
-                    self.moved.notify_one();
-                }
-                if found != seen {
-                    match &found {
-                        Ok(()) => tracing::info!("the store is fit for use again"),
-                        Err(reason) => tracing::error!(%reason, "the store is not fit for use"),
-                    }
-                }
-                seen = found;
+    /// Periodically checks that the store is usable and still the same one. Returns when it was marked as moved, after
+    /// which nothing may be written to it.
+    pub(crate) async fn watch(&self) -> NotReady {
+        let mut previous = Ok(());
+        while previous != Err(NotReady::Moved) {
+            tokio::time::sleep(CHECK_INTERVAL).await;
+            let result = self.maintenance.check_store().await;
+            match &result {
+                _ if result == previous => {}
+                Ok(()) => tracing::info!("the store is usable again"),
+                Err(reason) => tracing::error!(%reason, "the store is unusable"),
             }
-        };
-        tokio::select! {
-            () = watching => {}
-            () = stop => {}
+            previous = result;
         }
+        NotReady::Moved
     }
 }
 
@@ -162,7 +144,7 @@ async fn alive() -> Json<Alive> {
     ),
 )]
 async fn ready(State(health): State<Health>) -> (StatusCode, Json<Ready>) {
-    let (store, draining) = (health.store.check().await, health.draining.is_on());
+    let (store, draining) = (health.store.check().await, health.draining.is_cancelled());
     let status = if store.is_ok() && !draining { StatusCode::OK } else { StatusCode::SERVICE_UNAVAILABLE };
     let mail = health.mail.is_up().into();
     let reason = store.as_ref().err().map(ToString::to_string);

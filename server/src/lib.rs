@@ -54,11 +54,10 @@ pub mod process;
 pub mod quorum;
 pub mod render;
 pub mod router;
-pub mod signals;
 pub mod store;
 pub mod telemetry;
 mod vault_sweep;
 pub mod workers;
 
 // Former paths, until all imports are updated.
-pub use {listener as connections, middleware as http, telemetry::metrics as figures};
+pub use {listener as connections, middleware as http};

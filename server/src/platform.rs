@@ -42,8 +42,8 @@ impl Entropy for SystemEntropy {
     }
 }
 
-/// Chooses the cryptography of TLS for HTTP clients. They cannot be built before.
+/// Installs rustls's default crypto provider, which HTTP clients need.
 pub fn prepare_tls() {
-    // Fails only if it was chosen already.
+    // Fails only if one is already installed.
     let _ = rustls::crypto::ring::default_provider().install_default();
 }

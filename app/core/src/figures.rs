@@ -12,13 +12,13 @@ use crate::model::{FactorKind, Refusal, SessionKind};
 pub const ATTEMPTS: &str = "postern_attempts_total";
 
 /// Counter: sessions begun, by `kind` (`visitor` or `account`).
-pub const SESSIONS_BEGUN: &str = "postern_sessions_begun_total";
+pub const SESSIONS_BEGUN: &str = "postern_sessions_created_total";
 
 /// Counter: sessions ended by sign-out, by `kind`. Sessions that expire are not counted.
 pub const SESSIONS_ENDED: &str = "postern_sessions_ended_total";
 
 /// Counter: failed steps that follow a completed change, by `step`.
-pub const FOLLOW_UP_FAULTS: &str = "postern_follow_up_faults_total";
+pub const FOLLOW_UP_FAULTS: &str = "postern_post_commit_errors_total";
 
 /// The `result` of an attempt whose answer was accepted.
 pub const PASSED: &str = "passed";

@@ -7,7 +7,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 use crate::backend::Backend;
-use postern_core::engine::{Answer, InternalError};
+use postern_core::engine::InternalError;
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Expect, Key, SideEffects};
 use postern_core::rules::limits::CLOCK_SKEW;
@@ -52,29 +52,29 @@ impl Certificates {
     }
 
     /// Returns the certificate that was ordered last.
-    pub async fn load(&self) -> Answer<Option<OrderedCertificate>> {
+    pub async fn load(&self) -> Result<Option<OrderedCertificate>, InternalError> {
         self.load_record("certificate").await
     }
 
     /// Saves a new certificate. The next one may be ordered after `pause`.
-    pub async fn save(&self, certificate: &OrderedCertificate, pause: Duration) -> Answer<()> {
+    pub async fn save(&self, certificate: &OrderedCertificate, pause: Duration) -> Result<(), InternalError> {
         self.save_record("certificate", certificate, None).await?;
         self.save_record("certificate-order", &self.backend.now(), Some(pause)).await
     }
 
     /// Returns the account at a certificate authority, if there is one.
-    pub async fn authority_account(&self) -> Answer<Option<AuthorityAccount>> {
+    pub async fn authority_account(&self) -> Result<Option<AuthorityAccount>, InternalError> {
         self.load_record("certificate-authority").await
     }
 
     /// Saves the account at a certificate authority.
-    pub async fn save_authority_account(&self, account: &AuthorityAccount) -> Answer<()> {
+    pub async fn save_authority_account(&self, account: &AuthorityAccount) -> Result<(), InternalError> {
         self.save_record("certificate-authority", account, None).await
     }
 
     /// Returns whether this instance may order a certificate. Nobody else may for as long as `lasts`, also if it fails,
     /// because authorities limit how often they are asked.
-    pub async fn begin_order(&self, lasts: Duration) -> Answer<bool> {
+    pub async fn begin_order(&self, lasts: Duration) -> Result<bool, InternalError> {
         let (now, place, records) = (self.backend.now(), place("certificate-order"), &self.backend.records);
         let expect = match records.load::<Timestamp>(&place, now).await? {
             None => Expect::Absent,
@@ -86,12 +86,12 @@ impl Certificates {
     }
 
     /// Saves what the authority must find under a token (RFC 8555 8.3).
-    pub async fn save_challenge(&self, token: &str, answer: &str) -> Answer<()> {
+    pub async fn save_challenge(&self, token: &str, answer: &str) -> Result<(), InternalError> {
         self.save_record(&format!("certificate-challenge/{token}"), &answer, Some(CHALLENGE_LASTS)).await
     }
 
     /// Returns what the authority must find under a token. Anybody can ask for it.
-    pub async fn challenge(&self, token: &str) -> Answer<Option<String>> {
+    pub async fn challenge(&self, token: &str) -> Result<Option<String>, InternalError> {
         let is_token = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
         if token.len() > LONGEST_TOKEN || !token.bytes().all(is_token) {
             return Ok(None);
@@ -99,13 +99,18 @@ impl Certificates {
         self.load_record(&format!("certificate-challenge/{token}")).await
     }
 
-    async fn load_record<T: serde::de::DeserializeOwned>(&self, name: &str) -> Answer<Option<T>> {
+    async fn load_record<T: serde::de::DeserializeOwned>(&self, name: &str) -> Result<Option<T>, InternalError> {
         let found = self.backend.records.load(&place(name), self.backend.now()).await;
         // What no master key opens any more is ordered again.
         Ok(InternalError::skip_unreadable(found)?.map(|(value, _)| value))
     }
 
-    async fn save_record<T: Serialize + Sync>(&self, name: &str, value: &T, lasts: Option<Duration>) -> Answer<()> {
+    async fn save_record<T: Serialize + Sync>(
+        &self,
+        name: &str,
+        value: &T,
+        lasts: Option<Duration>,
+    ) -> Result<(), InternalError> {
         let (now, place) = (self.backend.now(), place(name));
         let ends = lasts.map(|lasts| now + lasts);
         self.backend.records.write(&place, Expect::Anything, value, ends, SideEffects::default(), now).await?;

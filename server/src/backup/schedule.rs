@@ -14,10 +14,9 @@ use super::files::{BackupFile, clean_up, make_folder, newest_in};
 use super::format::read_header;
 use super::journal::{Journal, Recorded};
 use crate::config::BackupSettings;
-use crate::figures::PortalMetrics;
 use crate::platform::SystemClock;
 use crate::store::OpenStore;
-use crate::telemetry::with_causes;
+use crate::telemetry::{metrics, with_causes};
 
 /// How often it is checked whether a backup is due, and the pause after one that failed.
 const CHECK: Duration = Duration::from_mins(10);
@@ -26,26 +25,20 @@ const CHECK: Duration = Duration::from_mins(10);
 pub struct BackupSchedule {
     settings: Option<BackupSettings>,
     portal: Arc<Services>,
-    figures: Option<PortalMetrics>,
     /// What the journal contains. Only the embedded store has one.
     recorded: Option<Recorded>,
 }
 
 impl BackupSchedule {
     /// Begins to record the changes of the store, if backups are configured.
-    pub fn new(
-        settings: Option<BackupSettings>,
-        opened: &OpenStore,
-        portal: Arc<Services>,
-        figures: Option<PortalMetrics>,
-    ) -> io::Result<Self> {
+    pub fn new(settings: Option<BackupSettings>, opened: &OpenStore, portal: Arc<Services>) -> io::Result<Self> {
         let recorded = settings.as_ref().zip(opened.last_commit()).map(|(settings, last)| {
             let (journal, recorded) = Journal::start(&settings.folder, portal.maintenance.backup_sealer(), last)?;
             opened.record_changes(Box::new(journal));
             Ok::<_, io::Error>(recorded)
         });
         let recorded = recorded.transpose()?;
-        Ok(Self { settings, portal, figures, recorded })
+        Ok(Self { settings, portal, recorded })
     }
 
     /// Makes backups until `stop`.
@@ -83,9 +76,7 @@ impl BackupSchedule {
                 if files > 0 {
                     tracing::info!(files, "backups copied");
                 }
-                if let Some(figures) = &self.figures {
-                    figures.record_upload();
-                }
+                metrics::set(metrics::LAST_UPLOAD, SystemClock.now().unix_secs());
             }
             Err(error) => {
                 let error = with_causes(&error);
@@ -98,9 +89,7 @@ impl BackupSchedule {
     fn next_in(&self, settings: &BackupSettings) -> io::Result<Duration> {
         make_folder(&settings.folder)?;
         let Some((newest, age)) = newest_in(&settings.folder) else { return Ok(Duration::ZERO) };
-        if let Some(figures) = &self.figures {
-            figures.record_backup(age);
-        }
+        metrics::set(metrics::LAST_BACKUP, (SystemClock.now() - age).unix_secs());
         let header = read_header(&newest).ok();
         if header.as_ref().is_some_and(|header| header.identity != self.portal.maintenance.store_identity()) {
             let why = "has backups of another portal; give each portal a folder of its own, or move them away";
@@ -116,9 +105,9 @@ impl BackupSchedule {
         let mut file = BackupFile::create(&settings.folder, SystemClock.now())?;
         let contents = super::export::write_file(&self.portal, &mut file, false).await?;
         let path = file.finish()?;
-        if let Some(figures) = &self.figures {
-            figures.record_backup(Duration::ZERO);
-            figures.record_master_keys(&contents.by_master_key);
+        metrics::set(metrics::LAST_BACKUP, SystemClock.now().unix_secs());
+        for (id, count) in contents.by_master_key {
+            ::metrics::gauge!(metrics::SEALED_RECORDS, "master_key" => id).set(metrics::to_f64(count));
         }
         clean_up(&settings.folder, settings.keep, &path)?;
         Ok(path)

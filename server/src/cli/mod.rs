@@ -1,74 +1,76 @@
-//! The command line. A new command is a variant of [`Command`]; a new setting gets its flag from [`SETTINGS`].
+//! The command line. A new command is a variant of `Command`; settings get their flags from [`SETTINGS`].
 
-pub mod check;
-pub mod dev_cert;
-pub mod doctor;
-pub mod health_check;
-pub mod operator;
-pub mod password;
-pub mod quorum;
-mod reference;
-pub mod restore;
-pub mod serve;
+mod check;
+mod dev_cert;
+mod doctor;
+mod health;
+mod operator;
+mod password;
+mod quorum;
+mod restore;
+mod serve;
 
 use std::ffi::OsString;
+use std::io;
 use std::path::PathBuf;
+use std::process::ExitCode;
 
-use clap::{Arg, ArgMatches, Args, FromArgMatches, Parser, Subcommand};
+use anyhow::Result;
+use clap::{Arg, CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use clap_complete::Shell;
 use postern_core::model::{Language, MailAddress};
+use postern_core::port::Clock as _;
 
-use crate::cli::dev_cert::DevCertArgs;
-use crate::cli::doctor::DoctorArgs;
-use crate::cli::quorum::QuorumArgs;
-use crate::cli::restore::RestoreArgs;
-use crate::config::{ConfigSources, DEFAULT_FILE, FILE_VARIABLE, SETTINGS, Secrecy, Setting, VERSION};
+use crate::config::{Config, ConfigSources, DEFAULT_FILE, FILE_VARIABLE, SETTINGS, Secrecy, Setting, VERSION};
+use crate::platform::{self, SystemClock, SystemEntropy};
+use crate::telemetry::{Logger, with_causes};
+use crate::{mail, process};
 
-use operator::{AccountsArgs, ClientsArgs};
-pub use reference::{print_completions, write_manual};
+use dev_cert::DevCertArgs;
+use doctor::DoctorArgs;
+use operator::{AccountsArgs, ClientsArgs, Request};
+use quorum::QuorumArgs;
+use restore::RestoreArgs;
 
 #[derive(Parser)]
 #[command(
     name = "postern",
     version = VERSION,
     about = "A self-hosted portal for multi-factor authentication.",
-    after_help = after_help()
+    after_help = "Every command accepts the settings that `postern serve --help` lists."
 )]
 struct CommandLine {
     #[arg(
         long,
         value_name = "FILE",
         global = true,
-        help = format!("Settings file; else {FILE_VARIABLE}, else {DEFAULT_FILE} if it is here")
+        help = format!("Configuration file [env: {FILE_VARIABLE}] [default: {DEFAULT_FILE}, if it exists]")
     )]
     config: Option<PathBuf>,
-    #[command(flatten)]
-    settings: SettingFlags,
     #[command(subcommand)]
     command: Option<Command>,
 }
 
-/// The commands of the program.
 #[derive(Debug, Subcommand)]
-pub enum Command {
+enum Command {
     /// Runs the portal (the default command)
     Serve,
-    /// Checks the configuration and prints the settings in effect, without secrets
+    /// Checks the configuration and prints the effective settings, without secrets
     CheckConfig {
         /// Also connects to the store and the mail server
         #[arg(long)]
         connect: bool,
     },
-    /// Examines the installation and says what to change
+    /// Diagnoses the installation and suggests fixes
     Doctor(DoctorArgs),
     /// Sends a test email
-    #[command(alias = "send-test-letter")]
     SendTestEmail {
         /// The recipient's email address
         #[arg(value_name = "ADDRESS")]
         to: MailAddress,
-        #[command(flatten)]
-        email: EmailArgs,
+        /// The language of the email, such as en or de
+        #[arg(long, default_value = "en")]
+        language: Language,
     },
     /// Shows and deletes accounts, invites people, and unblocks those who are locked out
     Accounts(AccountsArgs),
@@ -76,18 +78,18 @@ pub enum Command {
     Clients(ClientsArgs),
     /// Splits an authenticator key among custodians, and creates codes with enough of them
     Quorum(QuorumArgs),
-    /// Saves everything in the store to a file, while the portal runs
+    /// Writes an online backup of the store
     Backup {
-        /// A new file, or a folder, in which the file gets a name with the time
+        /// A new file, or a folder, for a file with a timestamped name
         #[arg(value_name = "FILE | FOLDER")]
         target: PathBuf,
-        /// Marks the store as moved, so that no portal opens it any more. Stop the portal before
+        /// Marks the store as moved, so that no portal opens it any more. Stop the portal first
         #[arg(long = "move")]
         moves: bool,
     },
-    /// Restores a backup and its journal, while the portal does not run
+    /// Restores a backup and its journal. Stop the portal first
     Restore(RestoreArgs),
-    /// Seals all records with the newest master key, while the portal runs
+    /// Re-encrypts all records with the newest master key, without downtime
     RotateKeys {
         /// Lets you remove the older keys at once, after a leak. Their sessions and emailed links stop working
         #[arg(long)]
@@ -96,100 +98,133 @@ pub enum Command {
         #[arg(long)]
         json: bool,
     },
-    /// Prints the value of admin.password_hash for a password, which is typed or read from standard input
+    /// Hashes a password for admin.password_hash
     HashPassword,
-    /// Asks the running portal whether it is alive
+    /// Checks that the running portal is alive
     Health,
-    /// Makes a certificate for development
+    /// Creates a TLS certificate for development
     DevCert(DevCertArgs),
     /// Writes the manual pages
     Man {
         #[arg(value_name = "FOLDER")]
         folder: PathBuf,
     },
-    /// Prints the completions of a shell
+    /// Prints shell completions
     Completions {
         #[arg(value_name = "SHELL")]
         shell: Shell,
     },
 }
 
-/// The options of a command that sends an email.
-#[derive(Debug, Args)]
-pub struct EmailArgs {
-    /// The language of the email: en or de
-    #[arg(long, value_name = "LANGUAGE", default_value = "en")]
-    pub language: Language,
-}
-
-/// A parsed command line: the command, and the sources of its configuration.
+/// A parsed command line.
 pub struct Invocation {
-    pub command: Command,
-    pub given: ConfigSources,
+    command: Command,
+    pub sources: ConfigSources,
 }
 
-/// Parses a command line, which begins with the program name. `--help` and `--version` are returned as errors too;
-/// [`clap::Error::exit`] prints them, and exits with status 2 for invalid usage.
+/// Runs the command line of this process.
+pub fn main() -> ExitCode {
+    // Before anything else, because every command may hold secrets in memory.
+    if let Err(error) = process::disable_core_dumps() {
+        eprintln!("postern: warning: cannot disable core dumps: {error}");
+    }
+    if let Err(error) = run(parse(std::env::args_os()).unwrap_or_else(|error| error.exit())) {
+        eprintln!("postern: {}", with_causes(&*error));
+        return ExitCode::FAILURE;
+    }
+    ExitCode::SUCCESS
+}
+
+fn run(Invocation { command, sources }: Invocation) -> Result<()> {
+    // These commands work without a valid configuration.
+    match command {
+        Command::Quorum(args) => quorum::run(&args, &sources)?,
+        Command::HashPassword => password::run()?,
+        Command::DevCert(args) => dev_cert::run(&args)?,
+        Command::Man { folder } => {
+            std::fs::create_dir_all(&folder)?;
+            clap_mangen::generate_to(definition(), folder)?;
+        }
+        Command::Completions { shell } => {
+            clap_complete::generate(shell, &mut definition(), "postern", &mut io::stdout())
+        }
+        command => {
+            let config = Config::load(&sources)?;
+            // Other commands print their results to stdout.
+            let (logger, _flush) = match command {
+                Command::Serve => Logger::install(&config, io::stdout())?,
+                _ => Logger::install(&config, io::stderr())?,
+            };
+            for path in config.exposed_secret_files() {
+                tracing::warn!(path = %path.display(), "secret file is accessible to other users; chmod 600 it");
+            }
+            platform::prepare_tls();
+            any_spawner::Executor::init_tokio()?;
+            tokio::runtime::Runtime::new()?.block_on(run_with_config(command, &config, sources, logger))?;
+        }
+    }
+    Ok(())
+}
+
+async fn run_with_config(command: Command, config: &Config, sources: ConfigSources, logger: Logger) -> Result<()> {
+    match command {
+        Command::Serve => serve::run(config, sources, logger).await,
+        Command::CheckConfig { connect } => {
+            print!("{}", config.effective());
+            if connect { check::run(config).await } else { Ok(()) }
+        }
+        Command::Doctor(args) => doctor::run(config, args).await,
+        Command::SendTestEmail { to, language } => {
+            mail::send_test_email(config, to.clone(), language, SystemClock.now(), &SystemEntropy).await?;
+            println!("The mail server accepted an email to {to}.");
+            Ok(())
+        }
+        Command::Accounts(args) => operator::run(config, Request::Accounts(args.command), args.json).await,
+        Command::Clients(args) => operator::clients(config, args).await,
+        Command::Backup { target, moves } => operator::backup(config, &target, moves).await,
+        Command::Restore(args) => restore::restore(config, args).await,
+        Command::RotateKeys { drop_old, json } => operator::run(config, Request::RotateKeys { drop_old }, json).await,
+        Command::Health => health::run(config).await,
+        Command::Quorum(_)
+        | Command::HashPassword
+        | Command::DevCert(_)
+        | Command::Man { .. }
+        | Command::Completions { .. } => unreachable!("runs without a configuration"),
+    }
+}
+
+/// Parses a command line, including the program name.
+///
+/// # Errors
+///
+/// Fails for invalid usage, and for `--help` and `--version`. [`clap::Error::exit`] handles all of them.
 pub fn parse(args: impl IntoIterator<Item = impl Into<OsString> + Clone>) -> Result<Invocation, clap::Error> {
-    let CommandLine { config, settings: SettingFlags(flags), command } = CommandLine::try_parse_from(args)?;
-    let command = command.unwrap_or(Command::Serve);
-    Ok(Invocation { command, given: ConfigSources::from_process(config, flags) })
+    let matches = definition().try_get_matches_from(args)?;
+    let CommandLine { config, command } = CommandLine::from_arg_matches(&matches)?;
+    let names = SETTINGS.iter().filter(|setting| setting.flag().is_some()).map(|setting| setting.name.as_str());
+    let flags = names.filter_map(|name| Some((name, matches.get_one::<String>(name)?.clone()))).collect();
+    Ok(Invocation { command: command.unwrap_or(Command::Serve), sources: ConfigSources::from_process(config, flags) })
 }
 
-/// The settings that were given as flags, by name. Flags are accepted before and after the command.
-struct SettingFlags(Vec<(&'static str, String)>);
-
-impl Args for SettingFlags {
-    fn augment_args(command: clap::Command) -> clap::Command {
-        command.args(SETTINGS.iter().filter_map(flag))
-    }
-
-    fn augment_args_for_update(command: clap::Command) -> clap::Command {
-        Self::augment_args(command)
-    }
+/// Adds the flags of the settings. Every command accepts them, but only the help of `serve` lists them.
+fn definition() -> clap::Command {
+    let flags = || SETTINGS.iter().filter_map(flag);
+    let secrets = SETTINGS.iter().filter(|setting| setting.flag().is_none());
+    let secrets: Vec<_> = secrets.map(|setting| format!("  {}  {}", setting.variable(), setting.help)).collect();
+    let after_help = format!(
+        "Secrets, which have no flag:\n{}\n\nFlags override the environment, which overrides the configuration file.",
+        secrets.join("\n").replace('`', "")
+    );
+    CommandLine::command()
+        .args(flags().map(|flag| flag.hide(true)))
+        .mut_subcommand("serve", |serve| serve.args(flags()).after_help(after_help))
 }
 
-impl FromArgMatches for SettingFlags {
-    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
-        let with_flag = SETTINGS.iter().filter(|setting| setting.flag().is_some());
-        let given =
-            with_flag.filter_map(|setting| Some((setting.name, matches.get_one::<String>(setting.name)?.clone())));
-        Ok(Self(given.collect()))
-    }
-
-    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
-        *self = Self::from_arg_matches(matches)?;
-        Ok(())
-    }
-}
-
-/// Returns the flag of a setting, or `None` for secrets, which must not appear on a command line.
 fn flag(setting: &'static Setting) -> Option<Arg> {
-    let default = setting.default.map_or(String::new(), |default| format!(" [default: {default}]"));
-    let caution = match setting.secrecy {
-        Secrecy::Open | Secrecy::Is => "",
-        Secrecy::MayHold => ". With a password in it use the environment: command lines are public",
-    };
-    Some(
-        Arg::new(setting.name)
-            .long(setting.flag()?)
-            .aliases(setting.alias_flag())
-            .value_name("VALUE")
-            .global(true)
-            .help_heading("Settings")
-            .help(format!("{}{caution}{default}", setting.help.replace('`', ""))),
-    )
-}
-
-fn after_help() -> String {
-    let variables = SETTINGS.iter().map(|setting| {
-        let secret =
-            if setting.secrecy == Secrecy::Is { format!("  {}", setting.help.replace('`', "")) } else { String::new() };
-        format!("  {}{secret}", setting.variable())
-    });
-    let list = variables.collect::<Vec<_>>().join("\n");
-    format!(
-        "Flags override the environment, which overrides the settings file, which overrides the defaults. In the file a \
-         setting has the name of its flag, with the section before the dot: `smtp.url` is `url` under [smtp].\n\nEnvironment:\n{list}"
-    )
+    let Setting { name, help, default, secrecy, .. } = setting;
+    let caution =
+        if *secrecy == Secrecy::Sensitive { " Other users can read passwords on a command line." } else { "" };
+    let default = default.map_or(String::new(), |default| format!(" [default: {default}]"));
+    let help = format!("{}{caution} [key: {name}] [env: {}]{default}", help.replace('`', ""), setting.variable());
+    Some(Arg::new(name).long(setting.flag()?).value_name("VALUE").global(true).help_heading("Settings").help(help))
 }

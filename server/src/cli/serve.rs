@@ -1,57 +1,134 @@
-//! Runs the serving process: signals, limits, the listener and the portal.
+//! `postern serve`: runs the portal and handles signals.
+//!
+//! | Signal | Effect |
+//! |---|---|
+//! | `SIGTERM`, `SIGINT` | Drains for the `drain` period, then shuts down. A second signal ends the period early. |
+//! | `SIGHUP` | Reloads the log filter, the gate and the mail server. |
+//! | `SIGUSR1`, `SIGUSR2` | Ignored. By default they would terminate the process. |
 
+use std::sync::Arc;
+
+use anyhow::Result;
 use futures::FutureExt as _;
-use tokio::sync::watch;
+use postern_app::gate::Gate;
+use tokio::signal::unix::{Signal, SignalKind, signal};
 
-use crate::app::{App, Platform, ServeError};
-use crate::config::{Config, ConfigSources};
-use crate::connections::bind;
-use crate::listener::redirect;
+use crate::app::{App, Platform};
+use crate::config::{Config, ConfigSources, Mail};
+use crate::listener::bind;
+use crate::mail::{ReloadableTransport, Smtp};
 use crate::process;
-use crate::signals::{Reload, Signals, stopped};
 use crate::store::{self, InstanceLease};
-use crate::telemetry::Telemetry;
+use crate::telemetry::{self, Logger};
 
-/// Runs the portal until the process is stopped. SIGHUP reloads the configuration from `given`.
-pub async fn serve(config: &Config, given: ConfigSources, telemetry: Telemetry) -> Result<(), ServeError> {
-    // Signal handlers come first, so that no signal interrupts the opening of the store.
-    let mut signals = Signals::listen()?;
+pub(super) async fn run(config: &Config, sources: ConfigSources, logger: Logger) -> Result<()> {
+    telemetry::log_panics();
+    // Handlers are installed first, so that no signal kills the process while it opens the store.
+    let mut termination = Termination(signal(SignalKind::terminate())?, signal(SignalKind::interrupt())?);
+    let hangup = signal(SignalKind::hangup())?;
+    tokio::spawn(ignore(signal(SignalKind::user_defined1())?, "SIGUSR1"));
+    tokio::spawn(ignore(signal(SignalKind::user_defined2())?, "SIGUSR2"));
     if let Err(error) = process::raise_descriptor_limit() {
-        tracing::warn!(%error, "the limit of file descriptors cannot be raised");
+        tracing::warn!(%error, "cannot raise the file descriptor limit");
     }
-    let address = config.address;
-    let platform = Platform { telemetry: Some(telemetry.clone()), ..Platform::default() };
+    let platform = Platform { logger: Some(logger.clone()), ..Platform::default() };
     let app = tokio::select! {
-        app = App::open(config, platform) => app?,
-        () = signals.stop_requested() => {
-            tracing::info!("stopping before the start was complete");
+        app = Box::pin(App::open(config, platform)) => app?,
+        () = termination.recv() => {
+            tracing::info!("stopping during startup");
             return Ok(());
         }
     };
-    let listener = bind("address", address).await?;
-    let (stop, stopping) = watch::channel(false);
-    if let Some(address) = config.tls.as_ref().and_then(|tls| tls.redirect) {
-        let socket = bind("tls.redirect_address", address).await?;
-        tokio::spawn(redirect::serve(socket, config.public_origin.clone(), app.portal(), stopped(stopping.clone())));
+    let socket = bind("address", config.address).await?;
+
+    let (drain, draining, shutdown) = (config.drain, app.health.draining.clone(), app.shutdown_token());
+    tokio::spawn(async move {
+        termination.recv().await;
+        if !drain.is_zero() {
+            tracing::info!(drain_seconds = drain.as_secs(), "draining: /readyz responds with 503");
+            draining.cancel();
+            let _ = tokio::time::timeout(drain, termination.recv()).await;
+        }
+        tracing::info!("stopping");
+        shutdown.cancel();
+    });
+    tokio::spawn(telemetry::watch_descriptors());
+    tokio::spawn(logger.clone().report_dropped_lines());
+    let reloader =
+        Reloader { sources, initial: config.clone(), logger, mail: app.mail.clone(), gate: app.gate.clone() };
+    tokio::spawn(reloader.run(hangup));
+
+    if let Some(address) = app.metrics_address {
+        tracing::info!(%address, "serving metrics");
     }
-    let reload =
-        Reload { given, config: config.clone(), telemetry: telemetry.clone(), mail: app.mail(), gate: app.gate() };
-    tokio::spawn(signals.act(reload, app.draining(), config.drain, stop));
-    tokio::spawn(process::watch_descriptors());
-    tokio::spawn(telemetry.report_lost_lines());
-    let address = listener.local_addr()?;
-    if let Some(address) = app.metrics_address() {
-        tracing::info!(%address, "metrics can be read");
-    }
-    let commands = super::operator::listen(config, app.portal(), stopped(stopping.clone()));
-    let lease = if store::is_shared(config) { Some(InstanceLease::acquire(app.store()).await) } else { None };
+    let commands = super::operator::listen(config, Arc::clone(&app.services), app.shutdown_token().cancelled_owned());
+    let store = app.store.store();
+    let lease = if store::is_shared(config) { Some(InstanceLease::acquire(store).await) } else { None };
+    let address = socket.local_addr()?;
     tracing::info!(%address, origin = config.public_origin.as_str(), demo = config.is_demo(), "ready");
-    if let Err(error) = process::report_ready() {
-        tracing::warn!(%error, "systemd cannot be told that the portal is ready");
+    if let Err(error) = process::notify_ready() {
+        tracing::warn!(%error, "cannot notify systemd");
     }
-    let serving = Box::pin(async { tokio::try_join!(app.run(listener, stopping), commands.map(Ok)).map(drop) });
+    let serving = Box::pin(async { tokio::try_join!(app.run(socket), commands.map(Ok)).map(drop) });
     match lease {
         Some(lease) => lease.hold_during(serving).await,
         None => serving.await,
+    }
+}
+
+/// `SIGTERM` and `SIGINT`.
+struct Termination(Signal, Signal);
+
+impl Termination {
+    async fn recv(&mut self) {
+        tokio::select! {
+            _ = self.0.recv() => {}
+            _ = self.1.recv() => {}
+        }
+    }
+}
+
+async fn ignore(mut signal: Signal, name: &str) {
+    while signal.recv().await.is_some() {
+        tracing::info!(signal = name, "signal ignored");
+    }
+}
+
+struct Reloader {
+    sources: ConfigSources,
+    initial: Config,
+    logger: Logger,
+    mail: Arc<ReloadableTransport>,
+    gate: Gate,
+}
+
+impl Reloader {
+    async fn run(self, mut hangup: Signal) {
+        while hangup.recv().await.is_some() {
+            if let Err(error) = self.reload() {
+                tracing::error!(%error, "cannot reload the configuration; nothing has changed");
+            }
+        }
+    }
+
+    /// Applies the settings that can change at run time, and logs the names of those that need a restart.
+    fn reload(&self) -> Result<()> {
+        let config = Config::load(&self.sources)?;
+        // Switching to or from the demo needs a restart.
+        let smtp = match (&self.initial.mail, &config.mail) {
+            (Mail::Smtp(_), Mail::Smtp(settings)) => Some(Smtp::new(settings)?),
+            _ => None,
+        };
+        self.logger.set_filter(&config.log)?;
+        self.gate.replace_settings(config.gate.clone());
+        let mut pending = self.initial.differences(&config);
+        pending.retain(|name| *name != "log" && !name.starts_with("gate."));
+        if let Some(smtp) = smtp {
+            self.mail.replace(Arc::new(smtp));
+            pending.retain(|name| *name != "mail.from" && !name.starts_with("smtp."));
+        }
+        let gate_rules = config.gate.rules.iter().count();
+        tracing::warn!(log = %config.log, gate_rules, needs_restart = pending.join(", "), "configuration reloaded");
+        Ok(())
     }
 }

@@ -73,7 +73,6 @@ impl fmt::Display for PublicOrigin {
     }
 }
 
-
 #[cfg(test)]
 mod tests {
     use super::*;

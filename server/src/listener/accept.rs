@@ -1,223 +1,169 @@
-//! Accepts and serves connections until the process stops.
+//! The accept loop.
 
-use std::io::{self, ErrorKind};
+use std::io::ErrorKind;
 use std::net::SocketAddr;
-use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
+use anyhow::anyhow;
 use axum::Router;
 use http::HeaderMap;
 use postern_core::model::Network;
 use tokio::net::{TcpListener, TcpStream};
-use tokio::sync::watch;
 use tokio::task::JoinSet;
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
+use tokio_util::sync::CancellationToken;
 
-use super::acceptor::{Acceptor, Handshake};
-use super::activity::Activity;
-use super::protocol::{Protocol, serve};
+use super::activity::{Activity, CloseReason};
+use super::connection::{Protocol, Server};
+use super::limits::{Admission, Bounds, Registry, RequestQuota};
 use super::proxies::TrustedProxies;
-use super::registry::{Admission, Bounds, Registry};
-use super::requests::RequestQuota;
+use super::tls::TlsAcceptor;
 use crate::config::ConnectionLimits;
-use crate::figures::ConnectionCounters;
-use crate::telemetry::RateLimit;
+use crate::telemetry::{RateLimit, metrics};
 
-/// The pause after `accept` failed, for example because no file descriptors are left.
-const PAUSE: Duration = Duration::from_millis(100);
+/// The delay after `accept` fails, for example because no file descriptors are left.
+const ACCEPT_BACKOFF: Duration = Duration::from_millis(100);
 
-/// The response to a connection that is refused, sent in one non-blocking write.
-const REFUSED: &[u8] = b"HTTP/1.1 503 Service Unavailable\r\nconnection: close\r\nretry-after: 5\r\n\
+const TOO_MANY_CONNECTIONS: &[u8] = b"HTTP/1.1 503 Service Unavailable\r\nconnection: close\r\nretry-after: 5\r\n\
     cache-control: no-store\r\nx-content-type-options: nosniff\r\ncontent-type: text/plain; charset=utf-8\r\n\
     content-length: 60\r\n\r\nToo many connections are open. Try again in a few seconds.\r\n";
 
-/// Limits and trusted proxies of a listener.
-#[derive(Clone, Debug)]
-pub struct Peers {
-    pub bounds: Bounds,
-    /// Proxies that the limit per network does not apply to, since each of them forwards many clients. The requests of these
-    /// clients are limited instead.
-    pub proxies: TrustedProxies,
+/// Binds a socket. The error names the setting that the address came from.
+pub async fn bind(setting: &str, address: SocketAddr) -> anyhow::Result<TcpListener> {
+    TcpListener::bind(address).await.map_err(|error| {
+        let hint = match error.kind() {
+            ErrorKind::AddrInUse => "; stop the program that uses this port, or choose another one",
+            ErrorKind::PermissionDenied => "; ports below 1024 need root or CAP_NET_BIND_SERVICE",
+            ErrorKind::AddrNotAvailable => "; use 0.0.0.0 to listen on all interfaces",
+            _ => "",
+        };
+        anyhow!("{setting} {address}: {error}{hint}")
+    })
 }
 
-/// A bound socket with the rules for its connections.
+/// The options of a listener.
 pub struct Listener {
-    socket: TcpListener,
-    registry: Registry,
-    requests: RequestQuota,
-    proxies: TrustedProxies,
-    limits: ConnectionLimits,
-    counters: ConnectionCounters,
-    headers: Arc<HeaderMap>,
-    tls: Option<Acceptor>,
-    near_bound: RateLimit,
-    refused: RateLimit,
-    failed: RateLimit,
-}
-
-/// What the stream of a connection needs from its listener.
-#[derive(Clone)]
-pub(super) struct Exchange {
+    pub bounds: Bounds,
     pub limits: ConnectionLimits,
-    pub counters: ConnectionCounters,
-    pub network: Network,
-    /// The headers that every response has.
-    pub headers: Arc<HeaderMap>,
+    /// Exempt from the connection limit per network. The requests of their clients are limited instead.
     pub proxies: TrustedProxies,
-    pub requests: RequestQuota,
+    /// Added to the responses that bypass the router.
+    pub headers: HeaderMap,
+    pub tls: Option<TlsAcceptor>,
+    /// Whether this is the main listener, the only one that records connection metrics.
+    pub is_main: bool,
 }
 
 impl Listener {
-    pub fn new(socket: TcpListener, peers: Peers, limits: ConnectionLimits) -> Self {
-        let Peers { bounds, proxies } = peers;
-        Self {
-            socket,
+    /// Returns the options of a plain HTTP listener for metrics or redirects.
+    pub fn auxiliary(bounds: Bounds) -> Self {
+        let (limits, proxies) = (ConnectionLimits::default(), TrustedProxies::new(&[]));
+        Self { bounds, limits, proxies, headers: HeaderMap::new(), tls: None, is_main: false }
+    }
+
+    /// Serves until `shutdown`, then waits for requests in flight.
+    pub async fn serve(self, socket: TcpListener, router: Router, shutdown: CancellationToken) {
+        let Self { bounds, limits, proxies, headers, tls, is_main } = self;
+        let requests = RequestQuota::new(bounds.per_network);
+        let mut acceptor = Acceptor {
+            server: Arc::new(Server { router, limits, proxies, requests, headers, shutdown: shutdown.clone() }),
             registry: Registry::new(bounds),
-            requests: RequestQuota::new(bounds.per_network),
-            proxies,
-            limits,
-            counters: ConnectionCounters::default(),
-            headers: Arc::default(),
-            tls: None,
-            near_bound: RateLimit::default(),
-            refused: RateLimit::default(),
-            failed: RateLimit::default(),
-        }
+            tls,
+            is_main,
+            connections: JoinSet::new(),
+            near_limit_log: RateLimit::default(),
+            rejection_log: RateLimit::default(),
+        };
+        CloseReason::register_metrics();
+        shutdown.run_until_cancelled(acceptor.run(socket)).await;
+        while acceptor.connections.join_next().await.is_some() {}
     }
+}
 
-    /// Adds headers to the responses that the listener makes itself.
-    #[must_use]
-    pub fn with_headers(self, headers: HeaderMap) -> Self {
-        Self { headers: Arc::new(headers), ..self }
-    }
+struct Acceptor {
+    server: Arc<Server>,
+    registry: Registry,
+    tls: Option<TlsAcceptor>,
+    is_main: bool,
+    connections: JoinSet<()>,
+    near_limit_log: RateLimit,
+    rejection_log: RateLimit,
+}
 
-    #[must_use]
-    pub fn counted_by(self, counters: ConnectionCounters) -> Self {
-        Self { counters, ..self }
-    }
-
-    #[must_use]
-    pub fn encrypted_by(self, tls: Option<Acceptor>) -> Self {
-        Self { tls, ..self }
-    }
-
-    /// Serves until `stop` is ready, then waits for requests in progress.
-    pub async fn serve(self, router: Router, stop: impl Future<Output = ()>) {
-        let mut stop = pin!(stop);
-        let (stopping, stopped) = watch::channel(false);
-        let mut connections = JoinSet::new();
+impl Acceptor {
+    async fn run(&mut self, socket: TcpListener) {
+        let peer_errors = [ErrorKind::ConnectionRefused, ErrorKind::ConnectionAborted, ErrorKind::ConnectionReset];
+        let error_log = RateLimit::default();
         loop {
+            if self.is_main {
+                metrics::set(metrics::CONNECTIONS, self.registry.count() as u64);
+            }
             tokio::select! {
-                () = &mut stop => break,
-                Some(_) = connections.join_next() => self.count_open(),
-                accepted = self.socket.accept() => match accepted {
-                    Ok((stream, peer)) => {
-                        if let Some(connection) = self.admit(stream, peer, &router, &stopped) {
-                            connections.spawn(connection);
-                            self.count_open();
-                        }
-                    }
-                    Err(error) if is_of_the_peer(&error) => {}
+                Some(_) = self.connections.join_next() => {}
+                accepted = socket.accept() => match accepted {
+                    Ok((stream, peer)) => self.admit(stream, peer),
+                    Err(error) if peer_errors.contains(&error.kind()) => {}
                     Err(error) => {
-                        if let Some(suppressed) = self.failed.permit() {
-                            tracing::error!(%error, suppressed, "connections cannot be accepted");
+                        if let Some(suppressed) = error_log.permit() {
+                            tracing::error!(%error, suppressed, "cannot accept connections");
                         }
-                        tokio::select! {
-                            () = &mut stop => break,
-                            () = tokio::time::sleep(PAUSE) => {}
-                        }
+                        sleep(ACCEPT_BACKOFF).await;
                     }
                 },
             }
         }
-        drop(self.socket);
-        // Sending fails only if no connection is left.
-        let _ = stopping.send(true);
-        while connections.join_next().await.is_some() {}
     }
 
-    fn count_open(&self) {
-        #[expect(clippy::cast_precision_loss, reason = "a few thousand")]
-        self.counters.open.set(self.registry.count() as f64);
-    }
-
-    /// Returns the task that serves a new connection, if there is room for it.
-    fn admit(
-        &self,
-        stream: TcpStream,
-        peer: SocketAddr,
-        router: &Router,
-        stopped: &watch::Receiver<bool>,
-    ) -> Option<impl Future<Output = ()> + Send + use<>> {
+    /// Spawns a task for a new connection if the limits allow it.
+    fn admit(&mut self, stream: TcpStream, peer: SocketAddr) {
         let network = Network::from(peer.ip());
-        let activity = Arc::new(Activity::new());
-        let share_of = (!self.proxies.contains(peer.ip())).then_some(network);
-        let place = match self.registry.admit(share_of, &activity) {
-            Admission::Admitted(place) => place,
-            Admission::Replaced(place) => {
-                self.counters.replaced.increment(1);
-                place
+        let activity = Arc::new(Activity::new().with_metrics(self.is_main));
+        let limited_network = (!self.server.proxies.contains(peer.ip())).then_some(network);
+        let permit = match self.registry.admit(limited_network, &activity) {
+            Admission::Admitted(permit) => permit,
+            Admission::Replaced(permit) => {
+                activity.count_close(CloseReason::Evicted);
+                permit
             }
-            Admission::Refused => {
-                self.refuse(&stream, network);
-                return None;
+            Admission::Rejected => {
+                activity.count_close(CloseReason::Rejected);
+                return self.reject(&stream, network);
             }
         };
-        if self.registry.is_near_bound()
-            && let Some(suppressed) = self.near_bound.permit()
+        if self.registry.is_near_limit()
+            && let Some(suppressed) = self.near_limit_log.permit()
         {
             let (open, limit) = (self.registry.count(), self.registry.bounds().total);
             tracing::warn!(open, limit, suppressed, "connections are near their limit (limits.connections)");
         }
-        let exchange = Exchange {
-            limits: self.limits,
-            counters: self.counters.clone(),
-            network,
-            headers: Arc::clone(&self.headers),
-            proxies: self.proxies.clone(),
-            requests: self.requests.clone(),
-        };
-        // Without this, small packets, such as events of a stream, would wait for the peer's acknowledgement.
+        // Nagle's algorithm would delay small writes such as server-sent events.
         let _ = stream.set_nodelay(true);
-        let (tls, router, mut stopped) = (self.tls.clone(), router.clone(), stopped.clone());
-        Some(async move {
-            let _place = place;
-            let Some(tls) = tls else {
-                return serve(stream, Protocol::Http1, peer, activity, exchange, router, stopped).await;
-            };
-            let shaken = tokio::select! {
-                shaken = timeout(exchange.limits.header, tls.accept(stream)) => shaken,
-                _ = stopped.wait_for(|stopped| *stopped) => return,
-                // Another connection gets its place.
+        let (server, tls) = (Arc::clone(&self.server), self.tls.clone());
+        self.connections.spawn(async move {
+            let _permit = permit;
+            let Some(tls) = tls else { return server.serve(stream, Protocol::Http1, peer, activity).await };
+            let handshake = tokio::select! {
+                handshake = timeout(server.limits.header, tls.accept(stream)) => handshake,
+                () = server.shutdown.cancelled() => return,
                 _ = activity.closed() => return,
             };
-            match shaken {
-                Ok(Ok(Handshake::Complete(stream, protocol))) => {
-                    serve(*stream, protocol, peer, activity, exchange, router, stopped).await;
-                }
-                Ok(Ok(Handshake::Challenge)) => {}
-                // The peer wants another host or protocol, or is too slow.
-                _ => exchange.counters.no_handshake.increment(1),
+            match handshake {
+                Ok(Ok(Some((stream, protocol)))) => server.serve(*stream, protocol, peer, activity).await,
+                Ok(Ok(None)) => {}
+                _ => activity.count_close(CloseReason::HandshakeFailed),
             }
-        })
+        });
     }
 
-    fn refuse(&self, stream: &TcpStream, network: Network) {
-        self.counters.refused.increment(1);
+    fn reject(&self, stream: &TcpStream, network: Network) {
         if self.tls.is_none() {
-            // Non-blocking: a refused peer that does not read gets no response.
-            let _ = stream.try_write(REFUSED);
+            // Best effort: the accept loop must not wait for a peer.
+            let _ = stream.try_write(TOO_MANY_CONNECTIONS);
         }
-        if let Some(suppressed) = self.refused.permit() {
-            let open = self.registry.count();
-            let Bounds { total, per_network } = self.registry.bounds();
-            tracing::warn!(%network, open, limit = total, per_network, suppressed, "connection refused: too many are open");
+        if let Some(suppressed) = self.rejection_log.permit() {
+            let (open, Bounds { total: limit, per_network }) = (self.registry.count(), self.registry.bounds());
+            tracing::warn!(%network, open, limit, per_network, suppressed, "connection rejected: limit reached");
         }
     }
-}
-
-/// Whether an error concerns only the connecting peer.
-fn is_of_the_peer(error: &io::Error) -> bool {
-    matches!(error.kind(), ErrorKind::ConnectionRefused | ErrorKind::ConnectionAborted | ErrorKind::ConnectionReset)
 }

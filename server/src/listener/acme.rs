@@ -1,18 +1,22 @@
-//! Orders the certificate of the portal from an authority, by ACME (RFC 8555), and renews it. One instance orders; all of them
-//! use the certificate, which is in the store, and answer the authority: at port 80 (HTTP-01, see `redirect`) where they
-//! listen there too, else in the handshake of TLS (TLS-ALPN-01).
+//! Automatic certificates (ACME, RFC 8555), and the plain HTTP listener that serves HTTP-01 and redirects to HTTPS.
+//!
+//! The certificate and pending challenges are in the store, so one instance orders and any instance can respond.
 
 use std::sync::Arc;
 use std::time::Duration;
 
+use anyhow::{Context as _, Error, Result, bail};
 use async_trait::async_trait;
+use axum::Router;
+use axum::extract::{Path, State};
+use axum::response::Redirect;
+use axum::routing::get;
+use http::{Method, StatusCode, Uri};
 use instant_acme::{
     Account, AuthorizationStatus, CertificateIdentifier, ChallengeType, Identifier, NewAccount, NewOrder, Order,
     OrderStatus, RetryPolicy, SuggestedWindow,
 };
-use postern_app::Services;
-use postern_app::maintenance::{AuthorityAccount, OrderedCertificate};
-use postern_core::engine::UseCaseError;
+use postern_app::maintenance::{AuthorityAccount, Certificates, OrderedCertificate};
 use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Clock as _, Entropy as _};
 use rcgen::{CertificateParams, CustomExtension, KeyPair};
@@ -23,189 +27,125 @@ use rustls::sign::{CertifiedKey, SingleCertAndKey};
 use sha2::{Digest as _, Sha256};
 use tokio::time::timeout;
 
-use crate::config::AcmeSettings;
-use crate::connections::{
-    CHALLENGE, Certificate, ChallengeSource, CurrentCertificate, TlsError, server_config_builder,
-};
+use super::tls::{ALPN_ACME, Certificate, CertificateResolver, ChallengeResponder, server_config};
+use crate::config::{AcmeSettings, PublicOrigin};
 use crate::platform::{SystemClock, SystemEntropy};
-use crate::telemetry::{RateLimit, with_causes};
+use crate::telemetry::RateLimit;
 
-/// How often the store is checked for a certificate that another instance has ordered.
-const LOOK: Duration = Duration::from_mins(10);
-
-/// The same while there is no certificate.
-const LOOK_WITHOUT: Duration = Duration::from_secs(2);
-
-/// The pause after an error.
-const RETRY: Duration = Duration::from_mins(1);
-
-/// The time between two orders without a valid certificate. Let's Encrypt refuses a host after five failures within an hour,
-/// and pauses it after many in a row.
-const ORDERS_APART: Duration = Duration::from_mins(15);
-
-/// The maximum time between two orders while there is a valid certificate.
-const RENEWALS_APART: Duration = Duration::from_hours(6);
-
-/// How often the authority is asked when it wants the certificate to be renewed.
-const ASK_AGAIN: Duration = Duration::from_hours(6);
-
-/// How long the authority may take to answer that.
-const ANSWER_LASTS: Duration = Duration::from_secs(30);
-
-/// The place of the answer to a challenge in the handshake, which does not name its token.
-const IN_HANDSHAKE: &str = "handshake";
-
-/// How long the authority may take for an order, and for each of its steps.
-const ORDER_LASTS: Duration = Duration::from_mins(10);
-const PATIENCE: RetryPolicy =
+/// How often the store is checked for a certificate from another instance.
+const POLL_INTERVAL: Duration = Duration::from_mins(10);
+const POLL_INTERVAL_WITHOUT_CERTIFICATE: Duration = Duration::from_secs(2);
+const RETRY_DELAY: Duration = Duration::from_mins(1);
+/// The time between orders while there is no valid certificate. Let's Encrypt allows five failures per hour.
+const ORDER_INTERVAL: Duration = Duration::from_mins(15);
+const MAX_REORDER_INTERVAL: Duration = Duration::from_hours(6);
+const ORDER_TIMEOUT: Duration = Duration::from_mins(10);
+const ORDER_POLLING: RetryPolicy =
     RetryPolicy::new().initial_delay(Duration::from_secs(1)).backoff(1.5).timeout(Duration::from_mins(2));
-
-/// The type of the problem that an authority reports for an account that it does not have (RFC 8555 6.7).
-const NO_ACCOUNT: &str = "urn:ietf:params:acme:error:accountDoesNotExist";
-
-/// Error returned when no certificate was issued.
-#[derive(Debug, thiserror::Error)]
-enum AcmeError {
-    #[error("the authority: {0}")]
-    Authority(#[from] instant_acme::Error),
-    #[error("the authority does not ask for a proof at port {1} of {0}")]
-    NoChallenge(String, u16),
-    #[error("the authority gave no answer in time")]
-    Late,
-    #[error("the authority does not accept that this is {0}; it must reach port {1} there. {2}")]
-    Refused(String, u16, String),
-    #[error("the certificate has no name for the authority: {0}")]
-    Unnamed(String),
-    #[error(transparent)]
-    Certificate(#[from] TlsError),
-    #[error("the store: {0:?}")]
-    Store(UseCaseError),
-    #[error("the account at the authority cannot be read: {0}")]
-    Account(#[from] serde_json::Error),
-}
-
-impl From<UseCaseError> for AcmeError {
-    fn from(error: UseCaseError) -> Self {
-        Self::Store(error)
-    }
-}
+const RENEWAL_INFO_TTL: Duration = Duration::from_hours(6);
+const RENEWAL_INFO_TIMEOUT: Duration = Duration::from_secs(30);
+/// The store key of a TLS-ALPN-01 challenge, whose handshake does not contain the token.
+const TLS_ALPN_KEY: &str = "handshake";
+/// RFC 8555 §6.7.
+const UNKNOWN_ACCOUNT: &str = "urn:ietf:params:acme:error:accountDoesNotExist";
 
 /// Orders and renews the certificate.
-pub struct CertificateOrders {
+pub struct AcmeClient {
     pub settings: AcmeSettings,
-    pub portal: Arc<Services>,
-    pub current: Arc<CurrentCertificate>,
-    pub suggestion: Option<Suggestion>,
-    /// For the log line about a missing certificate.
-    pub waiting: RateLimit,
+    pub store: Certificates,
+    pub resolver: Arc<CertificateResolver>,
 }
 
-/// When a certificate is to be renewed.
-pub struct Suggestion {
-    /// The end of the certificate, by which it is known.
-    expires: Timestamp,
-    renewal: Timestamp,
-    /// When to ask the authority again, which may revoke certificates.
-    ends: Timestamp,
+/// The cached renewal time of the certificate that expires at `not_after`.
+#[derive(Clone, Copy)]
+struct RenewalPlan {
+    not_after: Timestamp,
+    renew_at: Timestamp,
+    refresh_at: Timestamp,
 }
 
-impl CertificateOrders {
-    /// Keeps the certificate valid until `stop`.
-    pub async fn run(mut self, stop: impl Future<Output = ()>) {
-        let ordering = async {
-            loop {
-                let wait = self.renew().await.unwrap_or_else(|error| {
-                    tracing::error!(error = with_causes(&error), "no certificate was issued");
-                    RETRY
-                });
-                tokio::time::sleep(wait).await;
-            }
-        };
-        tokio::select! {
-            () = ordering => {}
-            () = stop => {}
+impl AcmeClient {
+    /// Keeps the certificate valid.
+    pub async fn run(self: Arc<Self>) {
+        let (mut plan, log_limit) = (None, RateLimit::default());
+        loop {
+            let delay = self.renew_if_due(&mut plan, &log_limit).await.unwrap_or_else(|error| {
+                tracing::error!(error = format!("{error:#}"), "no certificate was issued");
+                RETRY_DELAY
+            });
+            tokio::time::sleep(delay).await;
         }
     }
 
-    /// Uses the certificate in the store, or orders one if it is missing or has to be renewed. Returns when to look again.
-    async fn renew(&mut self) -> Result<Duration, AcmeError> {
-        let (current, now) = (Arc::clone(&self.current), SystemClock.now());
-        let host = current.host();
-        let is_ours =
-            |ordered: &OrderedCertificate| ordered.host == host && ordered.directory == self.settings.directory;
-        let (mut is_valid, mut pause) = (false, ORDERS_APART);
-        if let Some(ordered) = self.portal.certificates.load().await?.filter(is_ours) {
-            let certificate = parse(&ordered)?;
-            is_valid = now < certificate.expires;
+    /// Loads the stored certificate, and orders one if it is missing or due. Returns the delay until the next call.
+    async fn renew_if_due(&self, plan: &mut Option<RenewalPlan>, log_limit: &RateLimit) -> Result<Duration> {
+        let (host, now) = (&self.resolver.host, SystemClock.now());
+        let (mut is_valid, mut interval) = (false, ORDER_INTERVAL);
+        if let Some(stored) = self.store.load().await?
+            && stored.host == *host
+            && stored.directory == self.settings.directory
+        {
+            let certificate = parse(&stored)?;
+            is_valid = now < certificate.not_after;
             if is_valid {
-                pause = pause_after(&certificate);
+                interval = reorder_interval(&certificate);
             }
-            if current.expires() != Some(certificate.expires) {
-                current.replace(certificate.clone());
-            }
-            // After a start, connections do not wait for the authority.
-            let renewal = self.renewal_of(&certificate).await;
-            if now < renewal {
-                return Ok(now.until(renewal).min(LOOK));
+            // Before contacting the CA, so that connections do not wait for it after a restart.
+            self.resolver.update(certificate.clone());
+            let renew_at = match *plan {
+                Some(plan) if plan.not_after == certificate.not_after && now < plan.refresh_at => plan.renew_at,
+                _ => plan.insert(self.plan_renewal(&certificate).await).renew_at,
+            };
+            if now < renew_at {
+                return Ok(now.until(renew_at).min(POLL_INTERVAL));
             }
         }
-        if self.portal.certificates.begin_order(pause).await? {
+        if self.store.begin_order(interval).await? {
             tracing::info!(host, "ordering a certificate");
-            let ordered = timeout(ORDER_LASTS, self.order(host)).await.map_err(|_| AcmeError::Late)??;
-            let certificate = parse(&ordered)?;
-            self.portal.certificates.save(&ordered, pause_after(&certificate)).await?;
-            current.replace(certificate);
-            return Ok(LOOK_WITHOUT);
+            let issued = timeout(ORDER_TIMEOUT, self.order(host)).await.context("ACME order timed out")??;
+            let certificate = parse(&issued)?;
+            self.store.save(&issued, reorder_interval(&certificate)).await?;
+            self.resolver.update(certificate);
+        } else if is_valid {
+            return Ok(POLL_INTERVAL.min(interval));
+        } else if log_limit.permit().is_some() {
+            let order_interval_seconds = ORDER_INTERVAL.as_secs();
+            tracing::warn!(host, order_interval_seconds, "no valid certificate yet; clients cannot connect");
         }
-        if is_valid {
-            return Ok(LOOK.min(pause));
-        }
-        if self.waiting.permit().is_some() {
-            let minutes_apart = ORDERS_APART.as_secs() / 60;
-            tracing::warn!(host, minutes_apart, "nobody can connect: the last order gave no certificate yet");
-        }
-        Ok(LOOK_WITHOUT)
+        Ok(POLL_INTERVAL_WITHOUT_CERTIFICATE)
     }
 
-    /// Returns when a certificate is to be renewed: when the authority suggests it (RFC 9773), else when two thirds of its time
-    /// are over.
-    async fn renewal_of(&mut self, certificate: &Certificate) -> Timestamp {
-        let now = SystemClock.now();
-        let is_known = |known: &&Suggestion| known.expires == certificate.expires && now < known.ends;
-        if let Some(known) = self.suggestion.as_ref().filter(is_known) {
-            return known.renewal;
-        }
-        let suggested = timeout(ANSWER_LASTS, self.ask_for_renewal(certificate)).await;
-        let (renewal, again) = suggested.unwrap_or(Err(AcmeError::Late)).unwrap_or_else(|error| {
-            // Few authorities of one's own have this.
-            tracing::debug!(error = with_causes(&error), "the authority does not say when to renew the certificate");
-            (certificate.begins + certificate.begins.until(certificate.expires) * 2 / 3, ASK_AGAIN)
+    /// Plans the renewal as the CA suggests (ARI, RFC 9773), or else after two thirds of the lifetime.
+    async fn plan_renewal(&self, certificate: &Certificate) -> RenewalPlan {
+        let Certificate { not_before, not_after, .. } = *certificate;
+        let suggestion = timeout(RENEWAL_INFO_TIMEOUT, self.fetch_renewal_info(certificate)).await;
+        let (renew_at, ttl) = suggestion.map_err(Error::from).flatten().unwrap_or_else(|error| {
+            tracing::debug!(error = format!("{error:#}"), "ACME renewal information is unavailable");
+            (not_before + not_before.until(not_after) * 2 / 3, RENEWAL_INFO_TTL)
         });
-        self.suggestion = Some(Suggestion { expires: certificate.expires, renewal, ends: now + again });
-        renewal
+        RenewalPlan { not_after, renew_at, refresh_at: SystemClock.now() + ttl }
     }
 
-    /// Returns when the authority wants a certificate to be renewed, and after what time to ask again.
-    async fn ask_for_renewal(&self, certificate: &Certificate) -> Result<(Timestamp, Duration), AcmeError> {
-        let id = certificate.chain().first().ok_or_else(|| "no certificate".to_owned());
-        let id = id.and_then(CertificateIdentifier::try_from).map_err(AcmeError::Unnamed)?;
-        let (info, again) = self.account(false).await?.renewal_info(&id).await?;
+    async fn fetch_renewal_info(&self, certificate: &Certificate) -> Result<(Timestamp, Duration)> {
+        let id = CertificateIdentifier::try_from(certificate.key.end_entity_cert()?).map_err(Error::msg)?;
+        let (info, ttl) = self.account(false).await?.renewal_info(&id).await?;
         let mut random = [0; 4];
         SystemEntropy.fill(&mut random);
-        Ok((moment_in(&info.suggested_window, u32::from_le_bytes(random)), again.clamp(RETRY, ASK_AGAIN)))
+        let renew_at = pick_time(&info.suggested_window, u32::from_le_bytes(random));
+        Ok((renew_at, ttl.clamp(RETRY_DELAY, RENEWAL_INFO_TTL)))
     }
 
-    async fn order(&self, host: &str) -> Result<OrderedCertificate, AcmeError> {
+    async fn order(&self, host: &str) -> Result<OrderedCertificate> {
         let identifier = [Identifier::Dns(host.to_owned())];
         let new = NewOrder::new(&identifier);
         let mut order = match self.account(false).await?.new_order(&new).await {
-            Err(instant_acme::Error::Api(problem)) if problem.r#type.as_deref() == Some(NO_ACCOUNT) => {
+            Err(instant_acme::Error::Api(problem)) if problem.r#type.as_deref() == Some(UNKNOWN_ACCOUNT) => {
                 self.account(true).await?.new_order(&new).await?
             }
             order => order?,
         };
-        let over_tls = self.settings.uses_tls_alpn;
-        let (kind, port) = if over_tls { (ChallengeType::TlsAlpn01, 443) } else { (ChallengeType::Http01, 80) };
+        let uses_alpn = self.settings.uses_tls_alpn;
+        let (kind, port) = if uses_alpn { (ChallengeType::TlsAlpn01, 443) } else { (ChallengeType::Http01, 80) };
         let mut authorizations = order.authorizations();
         while let Some(authorization) = authorizations.next().await {
             let mut authorization = authorization?;
@@ -213,43 +153,43 @@ impl CertificateOrders {
                 continue;
             }
             let challenge = authorization.challenge(kind.clone());
-            let mut challenge = challenge.ok_or_else(|| AcmeError::NoChallenge(host.to_owned(), port))?;
-            let answer = challenge.key_authorization();
-            let place = if over_tls { IN_HANDSHAKE } else { &challenge.token };
-            self.portal.certificates.save_challenge(place, answer.as_str()).await?;
+            let mut challenge = challenge.with_context(|| format!("the CA offers no challenge on port {port}"))?;
+            let key_authorization = challenge.key_authorization();
+            let key = if uses_alpn { TLS_ALPN_KEY } else { &challenge.token };
+            self.store.save_challenge(key, key_authorization.as_str()).await?;
             challenge.set_ready().await?;
         }
-        if order.poll_ready(&PATIENCE).await? != OrderStatus::Ready {
-            return Err(AcmeError::Refused(host.to_owned(), port, why_not(&mut order).await));
+        if order.poll_ready(&ORDER_POLLING).await? != OrderStatus::Ready {
+            bail!("the CA could not validate {host} on port {port}: {}", challenge_errors(&mut order).await);
         }
         let key = Secret::new(order.finalize().await?);
-        let chain = order.poll_certificate(&PATIENCE).await?;
+        let chain = order.poll_certificate(&ORDER_POLLING).await?;
         Ok(OrderedCertificate { host: host.to_owned(), directory: self.settings.directory.clone(), chain, key })
     }
 
-    /// Returns the account at the authority, or makes one if there is none or `anew`.
-    async fn account(&self, anew: bool) -> Result<Account, AcmeError> {
+    /// Returns the ACME account. Registers one if none is stored or `force_new` is set.
+    async fn account(&self, force_new: bool) -> Result<Account> {
         let AcmeSettings { directory, contact, ca_file, .. } = &self.settings;
         let builder = match ca_file {
             Some(path) => Account::builder_with_root(path)?,
             None => Account::builder()?,
         };
-        let known = self.portal.certificates.authority_account().await?.filter(|known| known.directory == *directory);
-        if let Some(known) = known.filter(|_| !anew) {
-            return Ok(builder.from_credentials(serde_json::from_str(known.credentials.expose())?).await?);
+        let stored = self.store.authority_account().await?.filter(|stored| stored.directory == *directory);
+        if let Some(stored) = stored.filter(|_| !force_new) {
+            return Ok(builder.from_credentials(serde_json::from_str(stored.credentials.expose())?).await?);
         }
         let contact = [&*format!("mailto:{contact}")];
         let new = NewAccount { contact: &contact, terms_of_service_agreed: true, only_return_existing: false };
         let (account, credentials) = builder.create(&new, directory.clone(), None).await?;
         let credentials = Secret::new(serde_json::to_string(&credentials)?);
-        let known = AuthorityAccount { directory: directory.clone(), credentials };
-        self.portal.certificates.save_authority_account(&known).await?;
+        let stored = AuthorityAccount { directory: directory.clone(), credentials };
+        self.store.save_authority_account(&stored).await?;
         Ok(account)
     }
 }
 
-/// Returns what the authority says about a challenge that failed.
-async fn why_not(order: &mut Order) -> String {
+/// Returns the CA's explanations for failed challenges.
+async fn challenge_errors(order: &mut Order) -> String {
     let (mut reasons, mut authorizations) = (Vec::new(), order.authorizations());
     while let Some(Ok(mut authorization)) = authorizations.next().await {
         if let Ok(state) = authorization.refresh().await {
@@ -259,50 +199,66 @@ async fn why_not(order: &mut Order) -> String {
     reasons.join("; ")
 }
 
-fn parse(ordered: &OrderedCertificate) -> Result<Certificate, TlsError> {
-    let names = ["the ordered certificate", "its key"].map(str::to_owned);
-    Certificate::parse(ordered.chain.as_bytes(), ordered.key.expose().as_bytes(), names)
+fn parse(ordered: &OrderedCertificate) -> Result<Certificate> {
+    Certificate::parse(ordered.chain.as_bytes(), ordered.key.expose().as_bytes())
+        .context("invalid certificate from the CA")
 }
 
 /// Returns the time after which another certificate may be ordered.
-fn pause_after(certificate: &Certificate) -> Duration {
-    (certificate.begins.until(certificate.expires) / 3).min(RENEWALS_APART)
+fn reorder_interval(certificate: &Certificate) -> Duration {
+    (certificate.not_before.until(certificate.not_after) / 3).min(MAX_REORDER_INTERVAL)
 }
 
-/// Returns a moment in the suggested period, which `random` chooses, so that not all renew at once (RFC 9773 4.2).
-fn moment_in(window: &SuggestedWindow, random: u32) -> Timestamp {
+/// Picks a random time in the window, so that renewals are spread out (RFC 9773 §4.2).
+fn pick_time(window: &SuggestedWindow, random: u32) -> Timestamp {
     let [start, end] = [window.start, window.end].map(|time| Timestamp::from_secs(time.unix_timestamp()));
     start + start.until(end).mul_f64(f64::from(random) / f64::from(u32::MAX))
 }
 
-/// The answers to challenges in the handshake.
-pub struct HandshakeChallenges {
-    pub portal: Arc<Services>,
-    pub host: String,
-}
-
 #[async_trait]
-impl ChallengeSource for HandshakeChallenges {
-    async fn answer(&self) -> Option<Arc<ServerConfig>> {
-        let answer = self.portal.certificates.challenge(IN_HANDSHAKE).await.ok()??;
-        proof(&self.host, &answer).inspect_err(|error| tracing::error!(error, "no proof for the authority")).ok()
+impl ChallengeResponder for AcmeClient {
+    async fn challenge_config(&self) -> Option<Arc<ServerConfig>> {
+        let key_authorization = self.store.challenge(TLS_ALPN_KEY).await.ok()??;
+        validation_config(&self.resolver.host, &key_authorization)
+            .inspect_err(|error| tracing::error!(%error, "cannot create the TLS-ALPN-01 certificate"))
+            .ok()
     }
 }
 
-/// Returns a configuration whose certificate contains the answer to a challenge (RFC 8737 3).
-fn proof(host: &str, answer: &str) -> Result<Arc<ServerConfig>, String> {
-    let made = |why: rcgen::Error| why.to_string();
-    let mut parameters = CertificateParams::new([host.to_owned()]).map_err(made)?;
-    parameters.custom_extensions = vec![CustomExtension::new_acme_identifier(&Sha256::digest(answer))];
-    let key = KeyPair::generate().map_err(made)?;
-    let certificate = parameters.self_signed(&key).map_err(made)?;
-    let key = any_supported_type(&PrivateKeyDer::try_from(key.serialize_der())?).map_err(|why| why.to_string())?;
-    // Its extension is critical, and only authorities know it.
-    let certificate = SingleCertAndKey::from(CertifiedKey::new(vec![certificate.into()], key));
-    let config = server_config_builder().map_err(|why| why.to_string())?;
-    let mut config = config.with_cert_resolver(Arc::new(certificate));
-    config.alpn_protocols = vec![CHALLENGE.to_vec()];
-    Ok(Arc::new(config))
+/// Returns a configuration with a TLS-ALPN-01 validation certificate (RFC 8737 §3).
+fn validation_config(host: &str, key_authorization: &str) -> Result<Arc<ServerConfig>> {
+    let mut parameters = CertificateParams::new([host.to_owned()])?;
+    parameters.custom_extensions = vec![CustomExtension::new_acme_identifier(&Sha256::digest(key_authorization))];
+    let key = KeyPair::generate()?;
+    let certificate = parameters.self_signed(&key)?;
+    let key = any_supported_type(&PrivateKeyDer::Pkcs8(key.serialize_der().into()))?;
+    // `CertifiedKey::from_der` would reject the unknown critical extension.
+    let resolver = SingleCertAndKey::from(CertifiedKey::new(vec![certificate.into()], key));
+    server_config(Arc::new(resolver), &[ALPN_ACME])
+}
+
+/// Returns the router of the plain HTTP listener.
+pub fn http_router(origin: PublicOrigin, store: Certificates) -> Router {
+    let challenge = get(http_challenge).with_state(store);
+    Router::new().route("/.well-stored/acme-challenge/{token}", challenge).fallback(redirect).with_state(origin)
+}
+
+/// RFC 8555 §8.3.
+async fn http_challenge(State(store): State<Certificates>, Path(token): Path<String>) -> Result<String, StatusCode> {
+    store.challenge(&token).await.map_err(|_| StatusCode::SERVICE_UNAVAILABLE)?.ok_or(StatusCode::NOT_FOUND)
+}
+
+/// Redirects only `GET` and `HEAD`: a form has already been sent in clear text and must not be repeated.
+async fn redirect(
+    State(origin): State<PublicOrigin>,
+    method: Method,
+    uri: Uri,
+) -> Result<Redirect, (StatusCode, String)> {
+    if !matches!(method, Method::GET | Method::HEAD) {
+        return Err((StatusCode::BAD_REQUEST, format!("This address is not encrypted. Use {origin}.\n")));
+    }
+    let target = uri.path_and_query().map_or("/", |target| target.as_str());
+    Ok(Redirect::permanent(&format!("{origin}{target}")))
 }
 
 #[cfg(test)]
@@ -314,9 +270,9 @@ mod tests {
     #[test]
     fn renewal_is_within_the_suggested_period() {
         let window = SuggestedWindow { start: datetime!(2027-01-01 0:00 UTC), end: datetime!(2027-01-03 0:00 UTC) };
-        let moments = [0, u32::MAX / 2 + 1, u32::MAX].map(|random| moment_in(&window, random).rfc3339());
+        let moments = [0, u32::MAX / 2 + 1, u32::MAX].map(|random| pick_time(&window, random).rfc3339());
         assert_eq!(moments.each_ref().map(|moment| &moment[..13]), ["2027-01-01T00", "2027-01-02T00", "2027-01-03T00"]);
         let over = SuggestedWindow { start: window.end, end: window.start };
-        assert_eq!(moment_in(&over, u32::MAX).rfc3339()[..10], *"2027-01-03");
+        assert_eq!(pick_time(&over, u32::MAX).rfc3339()[..10], *"2027-01-03");
     }
 }

@@ -1,123 +1,153 @@
-//! The state of a connection. Its stream and its service report it; the registry uses it to find an idle connection to
-//! close.
+//! The state of one connection. Its stream and its service update it; timeouts and eviction depend on it.
 
 use std::collections::HashMap;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
+use metrics::{Counter, counter};
 use tokio::sync::Notify;
 use tokio::time::Instant;
 
 use crate::config::ConnectionLimits;
+use crate::telemetry::metrics::CONNECTIONS_CLOSED;
 
-/// The time for handshake and header from which on a connection may be closed for another.
-const SLOW: Duration = Duration::from_secs(1);
+/// A connection whose handshake and headers take longer than this can be evicted.
+const SLOW_HEADER: Duration = Duration::from_secs(1);
+/// How long an evicted idle connection may take to respond to a request that has just arrived.
+const EVICTION_GRACE: Duration = Duration::from_secs(2);
 
-/// How long an idle connection that makes room may take to end, for the response to a request that has just arrived.
-const LEAVES_WITHIN: Duration = Duration::from_secs(2);
+/// Why the server closed a connection.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum CloseReason {
+    HeaderTimeout,
+    IdleTimeout,
+    WriteTimeout,
+    Evicted,
+    Rejected,
+    MalformedRequest,
+    HandshakeFailed,
+}
 
-/// The state of one connection, shared by its stream and its service.
-#[derive(Debug)]
+impl CloseReason {
+    /// In the order of the variants.
+    const LABELS: [&str; 7] =
+        ["header_timeout", "idle_timeout", "write_timeout", "evicted", "rejected", "malformed", "handshake_failed"];
+
+    /// Exports every series from zero, so that Prometheus sees its first increase.
+    pub fn register_metrics() {
+        drop(Self::LABELS.map(Self::counter));
+    }
+
+    fn counter(label: &'static str) -> Counter {
+        counter!(CONNECTIONS_CLOSED, "reason" => label)
+    }
+}
+
+#[derive(Debug, Default)]
 pub struct Activity {
     state: Mutex<State>,
-    unread: AtomicBool,
     close: Notify,
+    has_metrics: bool,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Default)]
 struct State {
     phase: Phase,
-    /// Whether several requests can be in progress at a time, as by HTTP/2.
-    is_multiplexed: bool,
-    /// By HTTP/2, the responses that the peer is receiving, and since when it has not received enough of them.
+    is_http2: bool,
+    needs_linger: bool,
+    /// When the write timeout of each HTTP/2 response started, by request number.
     transfers: HashMap<usize, Instant>,
-    /// How long the connection may still last after it was asked to close.
-    patience: Duration,
+    /// How long the connection may stay open after it was asked to close.
+    grace: Duration,
 }
 
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 enum Phase {
-    /// Receiving a header since this time.
+    /// Receiving request headers since this time.
     Header(Instant),
-    /// Answering this number of requests.
-    Answering(usize),
-    /// The response is complete but not yet passed to the operating system.
+    /// This many requests are in flight.
+    Responding(usize),
+    /// The response is complete, but still buffered.
+    #[default]
     Flushing,
     /// Idle since this time.
     Idle(Instant),
 }
 
-/// The time limit that was exceeded.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Overdue {
-    Header,
-    Idle,
-    Write,
-}
-
 impl Activity {
-    /// Returns the state of a new connection, whose peer has to send a header.
     pub(super) fn new() -> Self {
-        let phase = Phase::Header(Instant::now());
-        let state = State { phase, is_multiplexed: false, transfers: HashMap::new(), patience: Duration::ZERO };
-        Self { state: Mutex::new(state), unread: AtomicBool::new(false), close: Notify::new() }
+        let state = State { phase: Phase::Header(Instant::now()), ..State::default() };
+        Self { state: Mutex::new(state), ..Self::default() }
     }
 
-    /// Records that the protocol is HTTP/2. What the peer sends between requests then begins none: it may only say that
-    /// it has received a response.
-    pub(super) fn multiplex(&self) {
-        self.lock().is_multiplexed = true;
+    pub(super) fn with_metrics(self, has_metrics: bool) -> Self {
+        Self { has_metrics, ..self }
     }
 
-    /// Records that the peer is still sending a body that nobody will read, so that the connection is closed only after
-    /// the response has arrived.
-    pub fn leave_unread(&self) {
-        self.unread.store(true, Ordering::Relaxed);
+    pub(super) fn count_close(&self, reason: CloseReason) {
+        if self.has_metrics {
+            CloseReason::counter(CloseReason::LABELS[reason as usize]).increment(1);
+        }
     }
 
-    pub(super) fn has_unread(&self) -> bool {
-        self.unread.load(Ordering::Relaxed)
+    /// With HTTP/2, bytes between requests are control frames and do not change the phase.
+    pub(super) fn set_http2(&self) {
+        self.lock().is_http2 = true;
     }
 
-    /// Records received bytes. The first ones after a pause begin a header.
-    pub(super) fn receive(&self) {
+    /// Requests a lingering close, because the peer is still sending data that nobody will read.
+    pub fn request_linger(&self) {
+        self.lock().needs_linger = true;
+    }
+
+    pub(super) fn needs_linger(&self) -> bool {
+        self.lock().needs_linger
+    }
+
+    pub(super) fn on_read(&self) {
         let mut state = self.lock();
-        if matches!(state.phase, Phase::Idle(_)) && !state.is_multiplexed {
+        if matches!(state.phase, Phase::Idle(_)) && !state.is_http2 {
             state.phase = Phase::Header(Instant::now());
         }
     }
 
-    /// Records that the header is complete.
-    pub(super) fn begin_answer(&self) {
+    /// An HTTP/1 write without a request in flight is hyper rejecting a request that it has not read to the end.
+    pub(super) fn on_write(&self) {
+        let mut state = self.lock();
+        if matches!(state.phase, Phase::Header(_) | Phase::Idle(_)) && !state.is_http2 && !state.needs_linger {
+            state.needs_linger = true;
+            self.count_close(CloseReason::MalformedRequest);
+        }
+    }
+
+    pub(super) fn begin_response(&self) {
         let mut state = self.lock();
         state.phase = match state.phase {
-            Phase::Answering(count) => Phase::Answering(count + 1),
-            _ => Phase::Answering(1),
+            Phase::Responding(count) => Phase::Responding(count + 1),
+            _ => Phase::Responding(1),
         };
     }
 
-    /// Records that the last part of a response was handed over, or that the peer does not want it any more.
-    pub(super) fn end_answer(&self, response: usize) {
+    /// Records that a response is complete or was cancelled.
+    pub(super) fn end_response(&self, response: usize) {
         let mut state = self.lock();
         state.transfers.remove(&response);
         state.phase = match state.phase {
-            Phase::Answering(count) if count > 1 => Phase::Answering(count - 1),
+            Phase::Responding(count) if count > 1 => Phase::Responding(count - 1),
             _ => Phase::Flushing,
         };
     }
 
-    /// Records that the peer has received enough of a response of HTTP/2, and now has to receive more.
+    /// Starts or restarts the write timeout of an HTTP/2 response.
     pub(super) fn begin_transfer(&self, response: usize) {
         self.lock().transfers.insert(response, Instant::now());
     }
 
-    /// Records that the peer does not have to receive anything of a response of HTTP/2.
+    /// Stops the write timeout of an HTTP/2 response.
     pub(super) fn end_transfer(&self, response: usize) {
         self.lock().transfers.remove(&response);
     }
 
-    /// Records that everything was passed to the operating system.
     pub(super) fn flush(&self) {
         let mut state = self.lock();
         if matches!(state.phase, Phase::Flushing) {
@@ -125,51 +155,45 @@ impl Activity {
         }
     }
 
-    /// Returns the next deadline of the peer and the limit that sets it, or `None` if the peer has nothing to send.
-    pub(super) fn deadline(&self, limits: &ConnectionLimits) -> Option<(Instant, Overdue)> {
+    /// Returns the peer's next deadline, or `None` while the peer is waiting for the server.
+    pub(super) fn deadline(&self, limits: &ConnectionLimits) -> Option<(Instant, CloseReason)> {
         let state = self.lock();
         match state.phase {
-            Phase::Header(since) => Some((since + limits.header, Overdue::Header)),
-            Phase::Idle(since) => Some((since + limits.idle, Overdue::Idle)),
-            // By HTTP/1, the stream has the only response, and its time limit.
-            Phase::Answering(_) | Phase::Flushing => {
-                state.transfers.values().min().map(|since| (*since + limits.write, Overdue::Write))
+            Phase::Header(since) => Some((since + limits.header, CloseReason::HeaderTimeout)),
+            Phase::Idle(since) => Some((since + limits.idle, CloseReason::IdleTimeout)),
+            // With HTTP/1, the stream enforces the write timeout.
+            Phase::Responding(_) | Phase::Flushing => {
+                state.transfers.values().min().map(|since| (*since + limits.write, CloseReason::WriteTimeout))
             }
         }
     }
 
-    /// Whether no request is being answered. Bytes that are written then come from the HTTP library itself.
-    pub(super) fn is_between_requests(&self) -> bool {
-        matches!(self.lock().phase, Phase::Header(_) | Phase::Idle(_))
-    }
-
-    /// Returns the time since which the connection is idle. One whose header takes long counts as idle too, so that silent
-    /// connections cannot keep others out.
+    /// Returns when the connection became idle. Slow headers count as idle, which defeats Slowloris attacks.
     pub(super) fn idle_since(&self, now: Instant) -> Option<Instant> {
         match self.lock().phase {
             Phase::Idle(since) => Some(since),
-            Phase::Header(since) if now >= since + SLOW => Some(since),
+            Phase::Header(since) if now >= since + SLOW_HEADER => Some(since),
             _ => None,
         }
     }
 
-    /// Asks the connection to close for another. One whose header takes long ends at once, as its peer could otherwise
-    /// keep a file descriptor beyond the limit.
-    pub(super) fn make_room(&self) {
-        let is_silent = matches!(self.lock().phase, Phase::Header(_));
-        self.close(if is_silent { Duration::ZERO } else { LEAVES_WITHIN });
+    /// Closes the connection in favour of a new one. One with slow headers gets no grace period, because its peer could
+    /// otherwise hold a file descriptor beyond the limit.
+    pub(super) fn evict(&self) {
+        let is_stalled = matches!(self.lock().phase, Phase::Header(_));
+        self.close(if is_stalled { Duration::ZERO } else { EVICTION_GRACE });
     }
 
-    /// Asks the connection to close, and to end within `patience` whatever its peer does.
-    pub(super) fn close(&self, patience: Duration) {
-        self.lock().patience = patience;
+    /// Starts a graceful close, which is forced after `grace`.
+    pub(super) fn close(&self, grace: Duration) {
+        self.lock().grace = grace;
         self.close.notify_one();
     }
 
-    /// Waits until the connection is asked to close. Returns how long it may still last.
+    /// Waits for [`Self::close`] and returns the grace period.
     pub(super) async fn closed(&self) -> Duration {
         self.close.notified().await;
-        self.lock().patience
+        self.lock().grace
     }
 
     fn lock(&self) -> MutexGuard<'_, State> {
@@ -186,8 +210,8 @@ mod tests {
         let (activity, since) = (Activity::new(), Instant::now());
         activity.lock().phase = Phase::Header(since);
         assert!(activity.idle_since(since).is_none());
-        assert_eq!(activity.idle_since(since + SLOW), Some(since));
-        activity.begin_answer();
-        assert!(activity.idle_since(since + SLOW).is_none());
+        assert_eq!(activity.idle_since(since + SLOW_HEADER), Some(since));
+        activity.begin_response();
+        assert!(activity.idle_since(since + SLOW_HEADER).is_none());
     }
 }

@@ -13,8 +13,7 @@ use postern_core::model::Network;
 
 pub const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
-/// The routes for reverse proxies, which ask them under the host name of an application or under an internal one. They
-/// answer only proxies that are trusted.
+/// The forward auth routes. They accept any `Host`, but only from trusted proxies.
 pub const OF_PROXIES: [&str; 2] = [FORWARD_AUTH, AUTH_REQUEST];
 
 /// The route of Caddy, Traefik and HAProxy.
@@ -88,14 +87,14 @@ impl TrustedProxies {
         known(proxy)
     }
 
-    /// Returns the network whose limits hold for a request; `None` if the request counts for a trusted proxy, which has none.
-    /// So do the questions of proxies to the gate: no client can delay their answers, and one that has used up the
-    /// limit would close all applications to its whole network.
-    pub(super) fn limited<B: Body>(&self, peer: IpAddr, request: &Request<B>) -> Option<Network> {
+    /// Returns the network whose request limit applies, or `None` for a trusted proxy's own requests and its forward
+    /// auth requests. Clients cannot stall those, and limiting them would let one client block every application for
+    /// its whole network.
+    pub(super) fn limited_network<B: Body>(&self, peer: IpAddr, request: &Request<B>) -> Option<Network> {
         let Client { address, .. } = self.client(peer, request.headers());
-        let is_question =
+        let is_forward_auth =
             self.contains(peer) && OF_PROXIES.contains(&request.uri().path()) && request.body().is_end_stream();
-        (!is_question && !self.contains(address)).then(|| address.into())
+        (!is_forward_auth && !self.contains(address)).then(|| address.into())
     }
 }
 
@@ -204,7 +203,7 @@ mod tests {
             let mut request = Request::new(axum::body::Body::from(body));
             *request.uri_mut() = path.parse().expect("a path");
             request.headers_mut().extend(forwarded.map(|entry| (FORWARDED_FOR, HeaderValue::from_static(entry))));
-            proxies.limited(peer.parse().expect("an address"), &request).map(|network| network.to_string())
+            proxies.limited_network(peer.parse().expect("an address"), &request).map(|network| network.to_string())
         };
         let limited = |peer: &str, forwarded| limited_at("/", "", peer, forwarded);
         assert_eq!(limited("203.0.113.9", None).as_deref(), Some("203.0.113.9"));

@@ -1,36 +1,28 @@
-//! The byte stream of a connection, with time limits for receiving a header, for sending a response and for idling.
+//! A stream wrapper that enforces the header, idle and write timeouts, and implements a lingering close.
 
 use std::io::{self, ErrorKind, IoSlice};
 use std::pin::Pin;
 use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 
-use axum::body::Bytes;
 use tokio::io::{AsyncRead, AsyncWrite, ReadBuf};
 use tokio::time::{Instant, Sleep, sleep_until};
 
-use super::accept::Exchange;
-use super::activity::{Activity, Overdue};
-use super::early;
+use super::activity::{Activity, CloseReason};
+use crate::config::ConnectionLimits;
 
-/// The number of bytes of a response that a peer must receive within `ConnectionLimits::write`. With the 30 seconds that it
-/// has, this is 17 KiB a second.
-pub(super) const PROGRESS: usize = 512 * 1024;
+/// The number of bytes that a peer must receive per write timeout: 17 KiB/s at 30 seconds.
+pub(super) const MIN_WRITE_PROGRESS: usize = 512 * 1024;
+const MAX_LINGER_BYTES: usize = 256 * 1024;
 
-/// The maximum number of bytes that are read and discarded so that a peer that is still sending receives its response.
-const LINGER: usize = 256 * 1024;
-
-/// The stream of a connection as the HTTP library sees it.
-pub(super) struct GuardedStream<S> {
+pub(super) struct TimeoutStream<S> {
     inner: S,
     activity: Arc<Activity>,
-    exchange: Exchange,
-    read_limit: Option<Pin<Box<Sleep>>>,
-    write_limit: Option<Pin<Box<Sleep>>>,
-    /// Bytes sent since the write limit was set.
-    taken: usize,
-    /// The unsent rest of a response that replaces the library's own.
-    replacement: Bytes,
+    limits: ConnectionLimits,
+    read_timer: Option<Pin<Box<Sleep>>>,
+    write_timer: Option<Pin<Box<Sleep>>>,
+    /// Bytes sent since the write timer started.
+    sent: usize,
     linger: Option<Linger>,
 }
 
@@ -39,96 +31,41 @@ struct Linger {
     read: usize,
 }
 
-impl<S: AsyncRead + AsyncWrite + Unpin> GuardedStream<S> {
-    pub fn new(inner: S, activity: Arc<Activity>, exchange: Exchange) -> Self {
-        Self {
-            inner,
-            activity,
-            exchange,
-            read_limit: None,
-            write_limit: None,
-            taken: 0,
-            replacement: Bytes::new(),
-            linger: None,
-        }
+impl<S: AsyncRead + AsyncWrite + Unpin> TimeoutStream<S> {
+    pub fn new(inner: S, activity: Arc<Activity>, limits: ConnectionLimits) -> Self {
+        Self { inner, activity, limits, read_timer: None, write_timer: None, sent: 0, linger: None }
     }
 
-    /// Pending until the peer misses its deadline, then returns an error.
-    fn poll_read_limit(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
-        let Some((deadline, overdue)) = self.activity.deadline(&self.exchange.limits) else { return Poll::Pending };
-        ready!(poll_until(&mut self.read_limit, deadline, cx));
-        let counters = &self.exchange.counters;
-        match overdue {
-            Overdue::Header => counters.header_timeout.increment(1),
-            Overdue::Idle => counters.idle_timeout.increment(1),
-            Overdue::Write => counters.write_timeout.increment(1),
-        }
+    /// Is pending until the peer misses its deadline, then fails.
+    fn poll_read_timeout(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
+        let Some((deadline, reason)) = self.activity.deadline(&self.limits) else { return Poll::Pending };
+        ready!(poll_until(&mut self.read_timer, deadline, cx));
+        self.activity.count_close(reason);
         Poll::Ready(Err(ErrorKind::TimedOut.into()))
     }
 
-    /// Pending until the peer has received too little for too long, then returns an error.
-    fn poll_write_limit<T>(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<T>> {
-        let deadline = self.write_limit.as_ref().map(|limit| limit.deadline());
-        let deadline = deadline.unwrap_or_else(|| Instant::now() + self.exchange.limits.write);
-        ready!(poll_until(&mut self.write_limit, deadline, cx));
-        self.exchange.counters.write_timeout.increment(1);
+    /// Polls a write operation, and fails if it stays pending beyond the write timeout.
+    fn poll_with_write_timeout<T>(
+        &mut self,
+        cx: &mut Context<'_>,
+        operation: impl FnOnce(Pin<&mut S>, &mut Context<'_>) -> Poll<io::Result<T>>,
+    ) -> Poll<io::Result<T>> {
+        if let Poll::Ready(result) = operation(Pin::new(&mut self.inner), cx) {
+            return Poll::Ready(result);
+        }
+        let timer = self.write_timer.get_or_insert_with(|| Box::pin(sleep_until(Instant::now() + self.limits.write)));
+        ready!(timer.as_mut().poll(cx));
+        self.activity.count_close(CloseReason::WriteTimeout);
         Poll::Ready(Err(ErrorKind::TimedOut.into()))
-    }
-
-    /// Records that the peer received `taken` of the offered bytes. Resets the write limit after enough progress.
-    fn record_progress(&mut self, taken: usize, offered: usize) {
-        self.taken += taken;
-        if taken >= offered || self.taken >= PROGRESS {
-            self.taken = 0;
-            self.write_limit = None;
-        }
-    }
-
-    fn poll_send(&mut self, cx: &mut Context<'_>, slices: &[IoSlice<'_>]) -> Poll<io::Result<usize>> {
-        ready!(self.poll_replacement(cx))?;
-        let offered = slices.iter().map(|slice| slice.len()).sum();
-        if self.activity.is_between_requests()
-            && let Some(first) = slices.iter().find(|slice| !slice.is_empty())
-            && let Some(answer) = early::answer(first, &self.exchange)
-        {
-            self.activity.leave_unread();
-            self.replacement = answer;
-            return Poll::Ready(Ok(offered));
-        }
-        match Pin::new(&mut self.inner).poll_write_vectored(cx, slices) {
-            Poll::Ready(Ok(taken)) => {
-                self.record_progress(taken, offered);
-                Poll::Ready(Ok(taken))
-            }
-            Poll::Ready(Err(error)) => Poll::Ready(Err(error)),
-            Poll::Pending => self.poll_write_limit(cx),
-        }
-    }
-
-    fn poll_replacement(&mut self, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
-        while !self.replacement.is_empty() {
-            match Pin::new(&mut self.inner).poll_write(cx, &self.replacement) {
-                Poll::Ready(taken) => {
-                    let taken = taken?;
-                    if taken == 0 {
-                        return Poll::Ready(Err(ErrorKind::WriteZero.into()));
-                    }
-                    self.record_progress(taken, self.replacement.len());
-                    drop(self.replacement.split_to(taken));
-                }
-                Poll::Pending => return self.poll_write_limit(cx),
-            }
-        }
-        Poll::Ready(Ok(()))
     }
 
     /// Discards what the peer is still sending, up to a limit. Closing a connection with unread bytes resets it, and
     /// the peer loses the response (RFC 9112 §9.6).
     fn poll_linger(&mut self, cx: &mut Context<'_>) -> Poll<()> {
-        let until = Instant::now() + self.exchange.limits.linger;
+        let until = Instant::now() + self.limits.linger;
         let linger = self.linger.get_or_insert_with(|| Linger { until: Box::pin(sleep_until(until)), read: 0 });
         let mut scratch = [0; 8 * 1024];
-        while linger.read < LINGER && linger.until.as_mut().poll(cx).is_pending() {
+        while linger.read < MAX_LINGER_BYTES && linger.until.as_mut().poll(cx).is_pending() {
             let mut buffer = ReadBuf::new(&mut scratch);
             match ready!(Pin::new(&mut self.inner).poll_read(cx, &mut buffer)) {
                 Ok(()) if !buffer.filled().is_empty() => linger.read += buffer.filled().len(),
@@ -148,15 +85,15 @@ fn poll_until(timer: &mut Option<Pin<Box<Sleep>>>, deadline: Instant, cx: &mut C
     timer.as_mut().poll(cx)
 }
 
-impl<S: AsyncRead + AsyncWrite + Unpin> AsyncRead for GuardedStream<S> {
+impl<S: AsyncRead + AsyncWrite + Unpin> AsyncRead for TimeoutStream<S> {
     fn poll_read(self: Pin<&mut Self>, cx: &mut Context<'_>, buffer: &mut ReadBuf<'_>) -> Poll<io::Result<()>> {
         let this = self.get_mut();
         let before = buffer.filled().len();
         match Pin::new(&mut this.inner).poll_read(cx, buffer) {
-            Poll::Pending => this.poll_read_limit(cx),
+            Poll::Pending => this.poll_read_timeout(cx),
             Poll::Ready(read) => {
                 if buffer.filled().len() > before {
-                    this.activity.receive();
+                    this.activity.on_read();
                 }
                 Poll::Ready(read)
             }
@@ -164,9 +101,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> AsyncRead for GuardedStream<S> {
     }
 }
 
-impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for GuardedStream<S> {
+impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for TimeoutStream<S> {
     fn poll_write(self: Pin<&mut Self>, cx: &mut Context<'_>, bytes: &[u8]) -> Poll<io::Result<usize>> {
-        self.get_mut().poll_send(cx, &[IoSlice::new(bytes)])
+        self.poll_write_vectored(cx, &[IoSlice::new(bytes)])
     }
 
     fn poll_write_vectored(
@@ -174,7 +111,15 @@ impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for GuardedStream<S> {
         cx: &mut Context<'_>,
         slices: &[IoSlice<'_>],
     ) -> Poll<io::Result<usize>> {
-        self.get_mut().poll_send(cx, slices)
+        let this = self.get_mut();
+        this.activity.on_write();
+        let written = ready!(this.poll_with_write_timeout(cx, |inner, cx| inner.poll_write_vectored(cx, slices)))?;
+        this.sent += written;
+        if this.sent >= MIN_WRITE_PROGRESS || written >= slices.iter().map(|slice| slice.len()).sum::<usize>() {
+            this.sent = 0;
+            this.write_timer = None;
+        }
+        Poll::Ready(Ok(written))
     }
 
     fn is_write_vectored(&self) -> bool {
@@ -183,32 +128,24 @@ impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for GuardedStream<S> {
 
     fn poll_flush(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
         let this = self.get_mut();
-        ready!(this.poll_replacement(cx))?;
-        match Pin::new(&mut this.inner).poll_flush(cx) {
-            Poll::Ready(flushed) => flushed?,
-            // TLS has a buffer of its own, which the peer does not empty.
-            Poll::Pending => return this.poll_write_limit(cx),
-        }
-        this.write_limit = None;
+        // TLS has its own buffer, so flushing can stall too.
+        ready!(this.poll_with_write_timeout(cx, S::poll_flush))?;
+        this.write_timer = None;
         this.activity.flush();
         // The connection may not be polled again until something wakes it. This timer does, and the next read checks
         // the limit.
-        if let Some((deadline, _)) = this.activity.deadline(&this.exchange.limits) {
-            let _ = poll_until(&mut this.read_limit, deadline, cx);
+        if let Some((deadline, _)) = this.activity.deadline(&this.limits) {
+            let _ = poll_until(&mut this.read_timer, deadline, cx);
         }
         Poll::Ready(Ok(()))
     }
 
     fn poll_shutdown(self: Pin<&mut Self>, cx: &mut Context<'_>) -> Poll<io::Result<()>> {
         let this = self.get_mut();
-        ready!(this.poll_replacement(cx))?;
         if this.linger.is_none() {
-            match Pin::new(&mut this.inner).poll_shutdown(cx) {
-                Poll::Ready(closed) => closed?,
-                Poll::Pending => return this.poll_write_limit(cx),
-            }
+            ready!(this.poll_with_write_timeout(cx, S::poll_shutdown))?;
         }
-        if this.activity.has_unread() {
+        if this.activity.needs_linger() {
             ready!(this.poll_linger(cx));
         }
         Poll::Ready(Ok(()))
@@ -219,14 +156,9 @@ impl<S: AsyncRead + AsyncWrite + Unpin> AsyncWrite for GuardedStream<S> {
 mod tests {
     use std::time::Duration;
 
-    use postern_core::model::Network;
     use tokio::io::AsyncWriteExt as _;
 
-    use super::super::proxies::TrustedProxies;
-    use super::super::requests::RequestQuota;
     use super::*;
-    use crate::config::ConnectionLimits;
-    use crate::figures::ConnectionCounters;
 
     /// Takes all bytes into a buffer that the peer never empties, as TLS does.
     struct Buffer;
@@ -254,10 +186,7 @@ mod tests {
     #[tokio::test]
     async fn peer_that_does_not_empty_the_buffer_of_tls_has_a_time_limit_too() {
         let limits = ConnectionLimits { write: Duration::from_millis(1), ..ConnectionLimits::default() };
-        let counters = ConnectionCounters::default();
-        let (headers, proxies, requests) = (Arc::default(), TrustedProxies::new(&[]), RequestQuota::new(1));
-        let exchange = Exchange { limits, counters, network: Network::LOCAL, headers, proxies, requests };
-        let mut stream = GuardedStream::new(Buffer, Arc::new(Activity::new()), exchange);
+        let mut stream = TimeoutStream::new(Buffer, Arc::new(Activity::new()), limits);
         stream.write_all(b"an answer").await.expect("it is taken");
         assert_eq!(stream.flush().await.expect_err("too slow").kind(), ErrorKind::TimedOut);
         assert_eq!(stream.shutdown().await.expect_err("too slow").kind(), ErrorKind::TimedOut);

@@ -1,242 +1,201 @@
-//! TLS with a certificate from files, which are read again when they change, or with an ordered one.
+//! TLS termination: certificates, hot reloading of their files, and the handshake.
 
-use std::fmt;
 use std::io::{self, ErrorKind};
 use std::path::Path;
 use std::sync::{Arc, PoisonError, RwLock};
-use std::time::{Duration, SystemTime};
+use std::time::Duration;
 
+use anyhow::{Context as _, Result, anyhow, ensure};
+use async_trait::async_trait;
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
 use rustls::client::verify_server_name;
-use rustls::crypto::CryptoProvider;
 use rustls::crypto::ring::default_provider;
 use rustls::pki_types::pem::PemObject as _;
 use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
-use rustls::server::{ClientHello, ParsedCertificate, ResolvesServerCert, WantsServerCert};
+use rustls::server::{Acceptor, ClientHello, ParsedCertificate, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
-use rustls::{ALL_VERSIONS, ConfigBuilder, ServerConfig};
+use rustls::{ALL_VERSIONS, ServerConfig};
+use tokio::io::AsyncWriteExt as _;
+use tokio::net::TcpStream;
+use tokio_rustls::LazyConfigAcceptor;
+use tokio_rustls::server::TlsStream;
 use x509_parser::parse_x509_certificate;
 
-use super::acceptor::{Acceptor, ChallengeSource, PROTOCOLS};
-use crate::config::{CertificateFiles, CertificateSource};
-use crate::figures::PortalMetrics;
+use super::connection::Protocol;
+use crate::config::CertificateFiles;
 use crate::platform::SystemClock;
+use crate::telemetry::metrics;
 
-/// How often the files are checked for changes.
-const LOOK: Duration = Duration::from_mins(1);
+const RELOAD_INTERVAL: Duration = Duration::from_mins(1);
+/// Short, because some certificates are valid for only six days.
+const EXPIRY_WARNING: Duration = Duration::from_hours(24);
+const ALPN_HTTP2: &[u8] = b"h2";
+/// RFC 8737 §6.2.
+pub(super) const ALPN_ACME: &[u8] = b"acme-tls/1";
 
-/// The remaining validity from which on an expiring certificate is logged. Some are valid for six days only.
-const SOON: Duration = Duration::from_hours(24);
-
-/// Error returned when the certificate cannot be used.
-#[derive(Debug, thiserror::Error)]
-pub enum TlsError {
-    #[error("{0} (tls.certificate_file) cannot be used: {1}")]
-    Certificate(String, String),
-    #[error("{0} (tls.key_file) cannot be used: {1}")]
-    Key(String, String),
-    #[error("the key in {1} (tls.key_file) does not belong to the first certificate in {0} (tls.certificate_file)")]
-    OtherKey(String, String),
-    #[error("{0} (tls.certificate_file) is not for {1} (public_origin)")]
-    OtherHost(String, String),
-    #[error("TLS cannot be set up: {0}")]
-    SetUp(#[from] rustls::Error),
-}
-
-/// A certificate with its key, and when it is valid.
+/// A certificate chain with its private key and validity period.
 #[derive(Clone, Debug)]
 pub struct Certificate {
-    key: Arc<CertifiedKey>,
-    pub begins: Timestamp,
-    pub expires: Timestamp,
+    pub(super) key: Arc<CertifiedKey>,
+    pub not_before: Timestamp,
+    pub not_after: Timestamp,
 }
 
 impl Certificate {
-    /// Reads the files, and checks that they belong together and are for this host.
-    pub fn read(files: &CertificateFiles, host: &str) -> Result<Self, TlsError> {
-        let [of_certificate, of_key] = [&files.certificate, &files.key].map(|path| path.display().to_string());
-        let chain = std::fs::read(&files.certificate);
-        let chain = chain.map_err(|why| TlsError::Certificate(of_certificate.clone(), unreadable(&why)))?;
-        let key = std::fs::read(&files.key).map_err(|why| TlsError::Key(of_key.clone(), unreadable(&why)))?;
-        let certificate = Self::parse(&chain, &key, [of_certificate.clone(), of_key])?;
-        if certificate.is_for(host) {
-            Ok(certificate)
-        } else {
-            Err(TlsError::OtherHost(of_certificate, host.to_owned()))
-        }
+    /// Reads the files, and checks that they match each other and `host`.
+    pub fn read(files: &CertificateFiles, host: &str) -> Result<Self> {
+        let chain_name = format!("{} (tls.certificate_file)", files.certificate.display());
+        let key_name = format!("{} (tls.key_file)", files.key.display());
+        let certificate = Self::parse(&read_file(&files.certificate, &chain_name)?, &read_file(&files.key, &key_name)?)
+            .with_context(|| format!("cannot use {chain_name} with {key_name}"))?;
+        let leaf = ParsedCertificate::try_from(certificate.key.end_entity_cert()?)?;
+        let is_for_host = verify_server_name(&leaf, &ServerName::try_from(host)?).is_ok();
+        ensure!(is_for_host, "{chain_name} is not valid for {host} (public_origin)");
+        Ok(certificate)
     }
 
-    /// Returns the certificate, followed by those that it was issued with.
-    pub fn chain(&self) -> &[CertificateDer<'static>] {
-        &self.key.cert
-    }
-
-    fn is_for(&self, host: &str) -> bool {
-        let parsed = self.key.end_entity_cert().and_then(ParsedCertificate::try_from);
-        let (Ok(parsed), Ok(host)) = (parsed, ServerName::try_from(host)) else { return false };
-        verify_server_name(&parsed, &host).is_ok()
-    }
-
-    /// Parses a certificate with its chain, and its key, both as PEM. `names` are those of their sources in errors.
-    pub fn parse(chain: &[u8], key: &[u8], names: [String; 2]) -> Result<Self, TlsError> {
-        let [of_certificate, of_key] = names;
-        let refused = |why: &dyn fmt::Display| TlsError::Certificate(of_certificate.clone(), why.to_string());
-        let chain =
-            CertificateDer::pem_slice_iter(chain).collect::<Result<Vec<_>, _>>().map_err(|why| refused(&why))?;
-        let first = chain.first().ok_or_else(|| refused(&"there is no certificate in it"))?;
-        let (_, parsed) = parse_x509_certificate(first).map_err(|why| refused(&why))?;
-        let [begins, expires] = [parsed.validity().not_before, parsed.validity().not_after];
-        let [begins, expires] = [begins, expires].map(|time| Timestamp::from_secs(time.timestamp()));
-        let key = PrivateKeyDer::from_pem_slice(key).map_err(|why| TlsError::Key(of_key.clone(), why.to_string()))?;
-        let key = CertifiedKey::from_der(chain, key, &default_provider()).map_err(|why| match why {
-            rustls::Error::InconsistentKeys(_) => TlsError::OtherKey(of_certificate, of_key),
-            why => TlsError::Key(of_key, why.to_string()),
+    /// Parses a chain and its private key from PEM.
+    pub(super) fn parse(chain: &[u8], key: &[u8]) -> Result<Self> {
+        let chain = CertificateDer::pem_slice_iter(chain).collect::<Result<Vec<_>, _>>()?;
+        let (_, leaf) = parse_x509_certificate(chain.first().context("no certificate found")?)?;
+        let [not_before, not_after] =
+            [leaf.validity().not_before, leaf.validity().not_after].map(|time| Timestamp::from_secs(time.timestamp()));
+        let key = PrivateKeyDer::from_pem_slice(key).context("invalid private key")?;
+        let key = CertifiedKey::from_der(chain, key, &default_provider()).map_err(|error| match error {
+            rustls::Error::InconsistentKeys(_) => anyhow!("the key does not match the first certificate"),
+            error => error.into(),
         })?;
-        Ok(Self { key: Arc::new(key), begins, expires })
+        Ok(Self { key: Arc::new(key), not_before, not_after })
     }
 }
 
-/// Returns why a file cannot be read. Those of certbot belong to root, and the service has another user.
-fn unreadable(why: &io::Error) -> String {
-    if why.kind() == ErrorKind::PermissionDenied {
-        format!("{why}. This user has to be able to read it; systemd hands files over with LoadCredential=")
-    } else {
-        why.to_string()
-    }
+fn read_file(path: &Path, name: &str) -> Result<Vec<u8>> {
+    std::fs::read(path).map_err(|error| {
+        // certbot's files belong to root.
+        let hint = if error.kind() == ErrorKind::PermissionDenied { "; with systemd, use LoadCredential=" } else { "" };
+        anyhow!("cannot read {name}: {error}{hint}")
+    })
 }
 
-/// The certificate of the portal, for its own hosts only. While there is none, nobody can connect.
+/// Serves the current certificate for the portal's host names. Handshakes fail while there is none.
 #[derive(Debug)]
-pub struct CurrentCertificate {
-    host: String,
-    /// Further names by which services connect.
+pub struct CertificateResolver {
+    pub(super) host: String,
     client_hosts: Vec<String>,
-    certificate: RwLock<Option<Certificate>>,
-}
-
-impl CurrentCertificate {
-    pub fn host(&self) -> &str {
-        &self.host
-    }
-
-    /// Returns when the certificate expires; `None` while there is none.
-    pub fn expires(&self) -> Option<Timestamp> {
-        self.certificate.read().unwrap_or_else(PoisonError::into_inner).as_ref().map(|certificate| certificate.expires)
-    }
-
-    pub fn replace(&self, certificate: Certificate) {
-        tracing::info!(expires = %certificate.expires, "new certificate");
-        *self.certificate.write().unwrap_or_else(PoisonError::into_inner) = Some(certificate);
-    }
-}
-
-impl ResolvesServerCert for CurrentCertificate {
-    /// Clients that name no host, such as health checks by address, get the certificate too.
-    fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
-        let mut hosts = std::iter::once(&self.host).chain(&self.client_hosts);
-        let is_ours = hello.server_name().is_none_or(|name| hosts.any(|host| host.eq_ignore_ascii_case(name)));
-        let certificate = self.certificate.read().unwrap_or_else(PoisonError::into_inner);
-        certificate.as_ref().filter(|_| is_ours).map(|certificate| Arc::clone(&certificate.key))
-    }
-}
-
-/// Returns what all configurations of TLS begin with: version 1.2 and 1.3, and clients without certificates.
-pub fn server_config_builder() -> Result<ConfigBuilder<ServerConfig, WantsServerCert>, rustls::Error> {
-    let provider: Arc<CryptoProvider> = Arc::new(default_provider());
-    let config = ServerConfig::builder_with_provider(provider).with_protocol_versions(ALL_VERSIONS)?;
-    Ok(config.with_no_client_auth())
-}
-
-/// TLS of a listener.
-pub struct Tls {
-    /// `None`: the certificate is ordered.
+    /// `None` with ACME.
     files: Option<CertificateFiles>,
-    modified: [Option<SystemTime>; 2],
-    current: Arc<CurrentCertificate>,
-    config: Arc<ServerConfig>,
+    current: RwLock<Option<Certificate>>,
 }
 
-impl Tls {
-    /// Reads the certificate for `host`. Services can connect by `client_hosts` too, if it has these names.
-    pub fn load(source: &CertificateSource, host: &str, client_hosts: &[String]) -> Result<Self, TlsError> {
-        let (files, modified, certificate) = match source {
-            CertificateSource::Files(files) => {
-                let modified = modified(files);
-                (Some(files.clone()), modified, Some(Certificate::read(files, host)?))
-            }
-            CertificateSource::Acme(_) => (None, [None; 2], None),
-        };
-        let (host, client_hosts) = (host.to_owned(), client_hosts.to_vec());
-        let current = Arc::new(CurrentCertificate { host, client_hosts, certificate: RwLock::new(certificate) });
-        let mut config = server_config_builder()?.with_cert_resolver(Arc::clone(&current) as _);
-        config.alpn_protocols = PROTOCOLS.map(<[u8]>::to_vec).to_vec();
-        Ok(Self { files, modified, current, config: Arc::new(config) })
+impl CertificateResolver {
+    pub fn load(files: Option<&CertificateFiles>, host: &str, client_hosts: &[String]) -> Result<Arc<Self>> {
+        let current = RwLock::new(files.map(|files| Certificate::read(files, host)).transpose()?);
+        Ok(Arc::new(Self {
+            host: host.to_owned(),
+            client_hosts: client_hosts.to_vec(),
+            files: files.cloned(),
+            current,
+        }))
     }
 
-    pub fn acceptor(&self, challenges: Option<Arc<dyn ChallengeSource>>) -> Acceptor {
-        Acceptor { config: Arc::clone(&self.config), challenges }
+    fn current(&self) -> Option<Certificate> {
+        self.current.read().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    pub fn current(&self) -> Arc<CurrentCertificate> {
-        Arc::clone(&self.current)
-    }
-
-    /// Reads the files again when they change, and reports when the certificate expires, until `stop`. If new files cannot be
-    /// used, the certificate stays.
-    pub async fn watch(mut self, figures: Option<PortalMetrics>, stop: impl Future<Output = ()>) {
-        let watching = async {
-            loop {
-                self.report(figures.as_ref());
-                tokio::time::sleep(LOOK).await;
-                self.reload();
-            }
-        };
-        tokio::select! {
-            () = watching => {}
-            () = stop => {}
+    /// Switches to `certificate`, unless it is already in use.
+    pub(super) fn update(&self, certificate: Certificate) {
+        if self.current().is_none_or(|current| current.key.cert != certificate.key.cert) {
+            tracing::info!(expires = %certificate.not_after, "new certificate");
+            *self.current.write().unwrap_or_else(PoisonError::into_inner) = Some(certificate);
         }
     }
 
-    fn reload(&mut self) {
+    /// Periodically reloads the files and reports the expiry time.
+    pub async fn watch(self: Arc<Self>) {
+        loop {
+            self.report_expiry();
+            tokio::time::sleep(RELOAD_INTERVAL).await;
+            self.reload();
+        }
+    }
+
+    fn reload(&self) {
         let Some(files) = &self.files else { return };
-        let found = modified(files);
-        if found == self.modified {
-            return;
-        }
-        match Certificate::read(files, &self.current.host) {
-            Ok(certificate) => {
-                self.current.replace(certificate);
-                self.modified = found;
+        match Certificate::read(files, &self.host) {
+            Ok(certificate) => self.update(certificate),
+            // One file may have been replaced before the other.
+            Err(error) => {
+                tracing::error!(error = format!("{error:#}"), "cannot reload certificate; keeping the old one")
             }
-            // One of the files may be replaced before the other, so this is tried again.
-            Err(error) => tracing::error!(%error, "the new certificate cannot be used: the old one stays"),
         }
     }
 
-    fn report(&self, figures: Option<&PortalMetrics>) {
-        let Some(expires) = self.current.expires() else { return };
-        if let Some(figures) = figures {
-            figures.record_certificate(expires);
-        }
+    fn report_expiry(&self) {
+        let Some(Certificate { not_after: expires, .. }) = self.current() else { return };
+        metrics::set(metrics::CERTIFICATE_EXPIRY, expires.unix_secs());
         let now = SystemClock.now();
         if now >= expires {
             tracing::error!(%expires, "the certificate has expired");
-        } else if now + SOON > expires {
+        } else if now + EXPIRY_WARNING > expires {
             tracing::warn!(%expires, "the certificate expires soon");
         }
     }
 }
 
-/// Returns when the files were changed last.
-fn modified(files: &CertificateFiles) -> [Option<SystemTime>; 2] {
-    let of = |path: &Path| std::fs::metadata(path).and_then(|file| file.modified()).ok();
-    [of(&files.certificate), of(&files.key)]
+impl ResolvesServerCert for CertificateResolver {
+    /// Clients without SNI, such as health checks by IP address, get the certificate too.
+    fn resolve(&self, hello: ClientHello<'_>) -> Option<Arc<CertifiedKey>> {
+        let mut hosts = std::iter::once(&self.host).chain(&self.client_hosts);
+        let is_known = hello.server_name().is_none_or(|name| hosts.any(|host| host.eq_ignore_ascii_case(name)));
+        self.current().filter(|_| is_known).map(|certificate| certificate.key)
+    }
+}
+
+/// Returns a configuration for TLS 1.2 and 1.3 without client authentication.
+pub(super) fn server_config(resolver: Arc<dyn ResolvesServerCert>, alpn: &[&[u8]]) -> Result<Arc<ServerConfig>> {
+    let builder =
+        ServerConfig::builder_with_provider(default_provider().into()).with_protocol_versions(ALL_VERSIONS)?;
+    let mut config = builder.with_no_client_auth().with_cert_resolver(resolver);
+    config.alpn_protocols = alpn.iter().map(|protocol| protocol.to_vec()).collect();
+    Ok(Arc::new(config))
+}
+
+/// Responds to TLS-ALPN-01 challenges (RFC 8737).
+#[async_trait]
+pub trait ChallengeResponder: Send + Sync {
+    /// Returns a configuration with the validation certificate, or `None` if no challenge is pending.
+    async fn challenge_config(&self) -> Option<Arc<ServerConfig>>;
+}
+
+#[derive(Clone)]
+pub struct TlsAcceptor {
+    config: Arc<ServerConfig>,
+    acme: Option<Arc<dyn ChallengeResponder>>,
+}
+
+impl TlsAcceptor {
+    pub fn new(resolver: Arc<CertificateResolver>, acme: Option<Arc<dyn ChallengeResponder>>) -> Result<Self> {
+        Ok(Self { config: server_config(resolver, &[ALPN_HTTP2, b"http/1.1"])?, acme })
+    }
+
+    /// Performs the handshake. Returns `None` after an ACME challenge, which ends with the handshake.
+    pub(super) async fn accept(&self, stream: TcpStream) -> io::Result<Option<(Box<TlsStream<TcpStream>>, Protocol)>> {
+        let handshake = LazyConfigAcceptor::new(Acceptor::default(), stream).await?;
+        let is_challenge = handshake.client_hello().alpn().is_some_and(|protocols| protocols.eq([ALPN_ACME]));
+        if is_challenge && let Some(acme) = &self.acme {
+            let config = acme.challenge_config().await.ok_or(ErrorKind::NotFound)?;
+            handshake.into_stream(config).await?.shutdown().await?;
+            return Ok(None);
+        }
+        let stream = handshake.into_stream(Arc::clone(&self.config)).await?;
+        let is_http2 = stream.get_ref().1.alpn_protocol() == Some(ALPN_HTTP2);
+        Ok(Some((Box::new(stream), if is_http2 { Protocol::Http2 } else { Protocol::Http1 })))
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use std::fs::File;
 
     use rcgen::{CertifiedKey, generate_simple_self_signed};
 
@@ -252,28 +211,21 @@ mod tests {
                 generate_simple_self_signed(["a.example".to_owned()]).expect("one");
             (cert.pem(), signing_key.serialize_pem())
         };
-        // Changes within one tick of the file system's clock would not be noticed.
-        let write = |path: &Path, text: &str, hour: u64| {
-            std::fs::write(path, text).expect("a file");
-            let time = SystemTime::UNIX_EPOCH + Duration::from_hours(hour);
-            File::options().write(true).open(path).and_then(|file| file.set_modified(time)).expect("a time");
-        };
+        let write = |path: &Path, text: &str| std::fs::write(path, text).expect("a file");
+        let error = |host| format!("{:#}", Certificate::read(&files, host).expect_err("an error"));
         let (first, second) = (make(), make());
-        write(&certificate, &first.0, 1);
-        write(&key, &first.1, 1);
-        let mut tls = Tls::load(&CertificateSource::Files(files.clone()), "a.example", &[]).expect("a certificate");
-        let current = |tls: &Tls| {
-            let current = tls.current.certificate.read().expect("nobody panics");
-            current.as_ref().expect("a certificate").key.cert.clone()
-        };
-        let before = current(&tls);
-        write(&certificate, &second.0, 2);
-        assert!(matches!(Certificate::read(&files, "a.example"), Err(TlsError::OtherKey(..))));
+        write(&certificate, &first.0);
+        write(&key, &first.1);
+        let tls = CertificateResolver::load(Some(&files), "a.example", &[]).expect("a certificate");
+        let current = || tls.current().expect("a certificate").key.cert.clone();
+        let before = current();
+        write(&certificate, &second.0);
+        assert!(error("a.example").contains("does not match"));
         tls.reload();
-        assert_eq!(current(&tls), before, "the old pair stays");
-        write(&key, &second.1, 2);
+        assert_eq!(current(), before, "the old pair stays");
+        write(&key, &second.1);
         tls.reload();
-        assert_ne!(current(&tls), before);
-        assert!(matches!(Certificate::read(&files, "b.example"), Err(TlsError::OtherHost(..))));
+        assert_ne!(current(), before);
+        assert!(error("b.example").contains("is not valid for b.example"));
     }
 }

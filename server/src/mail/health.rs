@@ -12,7 +12,7 @@ pub struct MailHealth(Mutex<MailState>);
 pub struct MailState {
     /// When the mail server last accepted an email or a connection.
     pub last_success: Option<Timestamp>,
-    /// When it last failed, and why.
+    /// When it last failed, and error.
     pub last_failure: Option<(Timestamp, String)>,
     /// What ends the failure; `None` if mail works.
     down_until: Option<Recovery>,
@@ -22,10 +22,10 @@ pub struct MailState {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Recovery {
     /// The mail server accepts connections.
-    Reached,
+    Probe,
     /// An email was delivered. Needed after the server refused the sender address, since it accepts connections all the
     /// time.
-    Delivered,
+    Delivery,
 }
 
 impl MailState {
@@ -44,7 +44,7 @@ impl MailHealth {
         self.lock().is_up()
     }
 
-    pub(super) fn succeeded(&self, now: Timestamp) {
+    pub(super) fn record_success(&self, now: Timestamp) {
         let mut state = self.lock();
         state.last_success = Some(now);
         if state.down_until.take().is_some() {
@@ -53,16 +53,16 @@ impl MailHealth {
     }
 
     /// Whether a connection without an email is enough to show that mail works again.
-    pub(super) fn returns_when_reached(&self) -> bool {
-        self.lock().down_until == Some(Recovery::Reached)
+    pub(super) fn needs_probe(&self) -> bool {
+        self.lock().down_until == Some(Recovery::Probe)
     }
 
-    pub(super) fn failed(&self, now: Timestamp, why: String, until: Recovery) {
+    pub(super) fn record_failure(&self, now: Timestamp, error: String, until: Recovery) {
         let mut state = self.lock();
         if state.down_until.replace(until).is_none() {
-            tracing::warn!(%why, "mail delivery fails; emails are retried until they expire");
+            tracing::warn!(%error, "mail delivery fails; emails are retried until they expire");
         }
-        state.last_failure = Some((now, why));
+        state.last_failure = Some((now, error));
     }
 
     fn lock(&self) -> MutexGuard<'_, MailState> {

@@ -1,30 +1,14 @@
-//! Outgoing mail. Each email is stored encrypted in the queue until the worker of [`Queue`] passes it to a [`Carrier`]:
-//! a mail server ([`Smtp`]) or, in the demo, the [`Outbox`].
+//! Email delivery. Each email is stored encrypted until the [`Queue`] worker passes it to a [`Transport`]: an SMTP server
+//! or the demo [`Outbox`].
 
-mod connection;
 mod health;
-mod message;
-mod outbox;
 mod queue;
-mod replaceable;
+mod reply;
 mod smtp;
-mod source;
-mod trial;
-mod verdict;
-
-use async_trait::async_trait;
-use postern_core::port::{DeliveryError, Mailer};
+mod transport;
 
 pub use health::{MailHealth, MailState};
-pub use outbox::Outbox;
-pub use queue::{Pace, Queue};
-pub use replaceable::ReplaceableCarrier;
-pub use smtp::{Smtp, SmtpError};
-pub use source::{LetterError, LetterSource, PortalLetters};
-pub use trial::{MailError, reach, send_test_email};
-
-/// A [`Mailer`] whose availability can be checked without sending an email.
-#[async_trait]
-pub trait Carrier: Mailer {
-    async fn reach(&self) -> Result<(), DeliveryError>;
-}
+pub use queue::{EmailSource, OpenEmailError, Queue, QueueOptions};
+pub use smtp::{Smtp, probe, send_test_email};
+pub(crate) use transport::ReloadableTransport;
+pub use transport::{Outbox, Transport};

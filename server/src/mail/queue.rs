@@ -11,74 +11,131 @@ use std::pin::pin;
 use std::sync::Arc;
 use std::time::Duration;
 
+use async_trait::async_trait;
 use data_encoding::HEXLOWER;
+use metrics::{Counter, counter};
+use postern_app::email::EmailQueue;
+use postern_core::engine::InternalError;
 use postern_core::model::{Letter, Timestamp};
 use postern_core::port::{Clock, DeliveryError, JobId, Lane, LeasedJob, Store, StoreFault};
 use sha2::{Digest, Sha256};
 use tokio::sync::{Notify, OwnedSemaphorePermit, Semaphore};
 use tokio::task::JoinSet;
 use tokio::time::{Instant, sleep, timeout};
+use tokio_util::sync::CancellationToken;
 
-use super::health::Recovery;
-use super::source::LetterError;
-use super::{Carrier, LetterSource, MailHealth};
-use crate::figures::Letters;
+use super::health::{MailHealth, Recovery};
+use super::transport::Transport;
+use crate::telemetry::metrics::EMAILS;
 
-/// Intervals and limits of the worker.
-#[derive(Clone, Copy, Debug)]
-pub struct Pace {
-    /// How often the queue is checked for emails of other instances and for retries.
-    pub poll: Duration,
-    /// The wait after the first failure. It doubles with each further one.
-    pub first_retry: Duration,
-    /// The maximum wait of urgent emails. Short, since most of them expire after 5 minutes.
-    pub longest_retry: Duration,
-    /// The maximum wait of bulk emails.
-    pub longest_retry_in_bulk: Duration,
-    /// The duration of a lease. Leases are renewed during a delivery, so this is how long an email waits if its process
-    /// dies.
-    pub lease: Duration,
-    /// How often a lease is renewed.
-    pub renew: Duration,
-    /// The maximum number of parallel deliveries.
-    pub at_once: usize,
-    /// The maximum number of bulk emails among them.
-    pub bulk_at_once: usize,
-    /// How long the result of a delivery is retried while the store fails.
-    pub settle: Duration,
-    /// How long a stopping worker waits for deliveries in progress.
-    pub grace: Duration,
-    /// How often an unavailable mail server is checked while no email is being delivered.
-    pub probe: Duration,
+/// Decrypts queued emails.
+#[async_trait]
+pub trait EmailSource: Send + Sync + 'static {
+    /// Returns the email of a job, or `None` if it is obsolete.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the job is corrupt or has to wait.
+    async fn open(&self, job: &LeasedJob) -> Result<Option<Letter>, OpenEmailError>;
+
+    /// Called after each delivery.
+    async fn sent(&self, job: &LeasedJob);
 }
 
-impl Default for Pace {
-    fn default() -> Self {
-        Self {
-            poll: Duration::from_secs(1),
-            first_retry: Duration::from_secs(1),
-            longest_retry: Duration::from_secs(15),
-            longest_retry_in_bulk: Duration::from_mins(10),
-            lease: Duration::from_secs(10),
-            renew: Duration::from_secs(3),
-            at_once: 4,
-            bulk_at_once: 2,
-            settle: Duration::from_secs(30),
-            grace: Duration::from_secs(10),
-            probe: Duration::from_secs(15),
+/// Why a job has no email that can be sent now.
+#[derive(Debug)]
+pub enum OpenEmailError {
+    Transient(String),
+    /// The hourly limit is exhausted until this time.
+    RateLimited(Timestamp),
+    /// The job is corrupt or was encrypted with another key.
+    Unreadable(String),
+}
+
+impl From<InternalError> for OpenEmailError {
+    fn from(error: InternalError) -> Self {
+        match error {
+            InternalError::Unreadable { .. } => Self::Unreadable(error.to_string()),
+            error => Self::Transient(error.to_string()),
         }
     }
 }
 
-impl Pace {
+#[async_trait]
+impl EmailSource for EmailQueue {
+    async fn open(&self, job: &LeasedJob) -> Result<Option<Letter>, OpenEmailError> {
+        if job.id.lane == Lane::Bulk
+            && let Some(until) = self.next_bulk_email_at().await?
+        {
+            return Err(OpenEmailError::RateLimited(until));
+        }
+        Ok(self.open_job(job).await?)
+    }
+
+    async fn sent(&self, job: &LeasedJob) {
+        if job.id.lane == Lane::Bulk
+            && let Err(error) = self.count_bulk().await
+        {
+            tracing::warn!(%error, "a delivered email could not be counted");
+        }
+    }
+}
+
+/// Intervals and limits of the worker.
+#[derive(Clone, Copy, Debug)]
+pub struct QueueOptions {
+    /// How often the queue is checked for emails of other instances and for retries.
+    pub poll_interval: Duration,
+    /// The wait after the first failure. It doubles with each further one.
+    pub initial_backoff: Duration,
+    /// The maximum wait of urgent emails. Short, since most of them expire after 5 minutes.
+    pub max_backoff: Duration,
+    /// The maximum wait of bulk emails.
+    pub max_bulk_backoff: Duration,
+    /// The duration of a lease. Leases are renewed during a delivery, so this is how long an email waits if its process
+    /// dies.
+    pub lease: Duration,
+    /// How often a lease is renewed.
+    pub renew_interval: Duration,
+    /// The maximum number of parallel deliveries.
+    pub concurrency: usize,
+    /// The maximum number of bulk emails among them.
+    pub bulk_concurrency: usize,
+    /// How long the result of a delivery is retried while the store fails.
+    pub ack_timeout: Duration,
+    /// How long a stopping worker waits for deliveries in progress.
+    pub grace: Duration,
+    /// How often an unavailable mail server is checked while no email is being delivered.
+    pub probe_interval: Duration,
+}
+
+impl Default for QueueOptions {
+    fn default() -> Self {
+        Self {
+            poll_interval: Duration::from_secs(1),
+            initial_backoff: Duration::from_secs(1),
+            max_backoff: Duration::from_secs(15),
+            max_bulk_backoff: Duration::from_mins(10),
+            lease: Duration::from_secs(10),
+            renew_interval: Duration::from_secs(3),
+            concurrency: 4,
+            bulk_concurrency: 2,
+            ack_timeout: Duration::from_secs(30),
+            grace: Duration::from_secs(10),
+            probe_interval: Duration::from_secs(15),
+        }
+    }
+}
+
+impl QueueOptions {
     /// Returns the wait before the next attempt. It doubles with each lease of the job.
     fn retry_after(&self, job: &LeasedJob) -> Duration {
-        let longest = match job.id.lane {
-            Lane::Urgent => self.longest_retry,
-            Lane::Bulk => self.longest_retry_in_bulk,
+        let max = match job.id.lane {
+            Lane::Urgent => self.max_backoff,
+            Lane::Bulk => self.max_bulk_backoff,
         };
-        let times = 1_u32.checked_shl(job.lease.saturating_sub(1)).unwrap_or(u32::MAX);
-        self.first_retry.saturating_mul(times).min(longest)
+        let factor = 1_u32.checked_shl(job.lease.saturating_sub(1)).unwrap_or(u32::MAX);
+        self.initial_backoff.saturating_mul(factor).min(max)
     }
 }
 
@@ -86,164 +143,144 @@ impl Pace {
 #[derive(Clone)]
 pub struct Queue {
     store: Arc<dyn Store>,
-    carrier: Arc<dyn Carrier>,
+    transport: Arc<dyn Transport>,
     clock: Arc<dyn Clock>,
-    source: Arc<dyn LetterSource>,
-    poke: Arc<Notify>,
+    source: Arc<dyn EmailSource>,
+    wake: Arc<Notify>,
     health: Arc<MailHealth>,
-    letters: Letters,
-    pace: Pace,
-    /// A permit for each bulk email that is being delivered.
-    bulk: Arc<Semaphore>,
+    options: QueueOptions,
+    bulk_permits: Arc<Semaphore>,
 }
 
 impl Queue {
+    /// Creates a worker. Notify `wake` after queueing an email, so that it does not wait for the next poll.
     pub fn new(
         store: Arc<dyn Store>,
-        carrier: Arc<dyn Carrier>,
+        transport: Arc<dyn Transport>,
         clock: Arc<dyn Clock>,
-        source: impl LetterSource,
+        source: impl EmailSource,
+        wake: Arc<Notify>,
+        options: QueueOptions,
     ) -> Self {
-        let (poke, health, letters, pace) = (Arc::default(), Arc::default(), Letters::default(), Pace::default());
-        let bulk = Arc::new(Semaphore::new(pace.bulk_at_once));
-        Self { store, carrier, clock, source: Arc::new(source), poke, health, letters, pace, bulk }
-    }
-
-    #[must_use]
-    pub fn paced(mut self, pace: Pace) -> Self {
-        self.bulk = Arc::new(Semaphore::new(pace.bulk_at_once));
-        self.pace = pace;
-        self
-    }
-
-    /// Wakes the worker after an email was queued, so that it does not wait for the next poll.
-    #[must_use]
-    pub fn woken_by(mut self, poke: Arc<Notify>) -> Self {
-        self.poke = poke;
-        self
-    }
-
-    /// Counts the results of deliveries.
-    #[must_use]
-    pub fn counted_by(mut self, letters: Letters) -> Self {
-        self.letters = letters;
-        self
+        // Exports every series from zero, so that Prometheus sees its first increase.
+        drop(["delivered", "deferred", "rejected", "expired", "corrupt"].map(result_counter));
+        let bulk_permits = Arc::new(Semaphore::new(options.bulk_concurrency));
+        Self { store, transport, clock, source: Arc::new(source), wake, health: Arc::default(), options, bulk_permits }
     }
 
     pub fn health(&self) -> Arc<MailHealth> {
         self.health.clone()
     }
 
-    /// Delivers emails until `stop`, then leases no more and waits a limited time for deliveries in progress.
+    /// Delivers emails until `shutdown`, then leases no more and waits a limited time for deliveries in progress.
     /// Unfinished emails are sent again after their leases have expired.
-    pub async fn run(self, stop: impl Future<Output = ()>) {
-        let mut stop = pin!(stop);
-        let mut in_hand = JoinSet::new();
+    pub async fn run(self, shutdown: CancellationToken) {
+        let mut deliveries = JoinSet::new();
         let mut store_is_up = true;
-        let mut tried = Instant::now();
+        let mut last_attempt = Instant::now();
         loop {
-            match self.fill(&mut in_hand).await {
+            match self.start_due_deliveries(&mut deliveries).await {
                 Ok(()) => store_is_up = true,
                 // The store logs its own failures; this line reports the effect on emails.
-                Err(fault) if std::mem::replace(&mut store_is_up, false) => {
-                    tracing::warn!(%fault, "emails are waiting, since the store is unavailable");
+                Err(error) if std::mem::replace(&mut store_is_up, false) => {
+                    tracing::warn!(%error, "emails are waiting, since the store is unavailable");
                 }
                 Err(_) => {}
             }
-            if !in_hand.is_empty() {
-                tried = Instant::now();
-            } else if self.health.returns_when_reached() && tried.elapsed() >= self.pace.probe {
-                in_hand.spawn(self.clone().probe());
+            if !deliveries.is_empty() {
+                last_attempt = Instant::now();
+            } else if self.health.needs_probe() && last_attempt.elapsed() >= self.options.probe_interval {
+                deliveries.spawn(self.clone().probe());
             }
             tokio::select! {
-                () = &mut stop => break,
-                Some(_) = in_hand.join_next() => {}
-                () = self.poke.notified() => {}
-                () = sleep(self.pace.poll) => {}
+                () = shutdown.cancelled() => break,
+                Some(_) = deliveries.join_next() => {}
+                () = self.wake.notified() => {}
+                () = sleep(self.options.poll_interval) => {}
             }
         }
-        let rest = async { while in_hand.join_next().await.is_some() {} };
-        if timeout(self.pace.grace, rest).await.is_err() {
+        let rest = async { while deliveries.join_next().await.is_some() {} };
+        if timeout(self.options.grace, rest).await.is_err() {
             tracing::warn!("stopping during deliveries; unfinished emails are sent again when their leases expire");
         }
     }
 
     /// Starts the delivery of due emails, up to the limits.
-    async fn fill(&self, in_hand: &mut JoinSet<()>) -> Result<(), StoreFault> {
-        while in_hand.len() < self.pace.at_once {
-            let Some((job, place)) = self.next().await? else { break };
+    async fn start_due_deliveries(&self, deliveries: &mut JoinSet<()>) -> Result<(), StoreFault> {
+        while deliveries.len() < self.options.concurrency {
+            let Some((job, permit)) = self.lease_next().await? else { break };
             let worker = self.clone();
-            in_hand.spawn(async move {
-                worker.carry(job).await;
-                drop(place);
+            deliveries.spawn(async move {
+                worker.process(job).await;
+                drop(permit);
             });
         }
         Ok(())
     }
 
     /// Leases the next email, with a permit if it is a bulk email.
-    async fn next(&self) -> Result<Option<(LeasedJob, Option<OwnedSemaphorePermit>)>, StoreFault> {
+    async fn lease_next(&self) -> Result<Option<(LeasedJob, Option<OwnedSemaphorePermit>)>, StoreFault> {
         if let Some(job) = self.lease(Lane::Urgent).await? {
             return Ok(Some((job, None)));
         }
-        let Ok(place) = Arc::clone(&self.bulk).try_acquire_owned() else { return Ok(None) };
-        Ok(self.lease(Lane::Bulk).await?.map(|job| (job, Some(place))))
+        let Ok(permit) = Arc::clone(&self.bulk_permits).try_acquire_owned() else { return Ok(None) };
+        Ok(self.lease(Lane::Bulk).await?.map(|job| (job, Some(permit))))
     }
 
     async fn lease(&self, lane: Lane) -> Result<Option<LeasedJob>, StoreFault> {
         let now = self.clock.now();
-        self.store.lease(lane, now + self.pace.lease, now).await
+        self.store.lease(lane, now + self.options.lease, now).await
     }
 
-    async fn carry(&self, job: LeasedJob) {
-        let letter = match self.source.open(&job).await {
-            Ok(Some(letter)) => letter,
+    async fn process(&self, job: LeasedJob) {
+        let email = match self.source.open(&job).await {
+            Ok(Some(email)) => email,
             Ok(None) => return self.finish(job.id).await,
-            Err(LetterError::NotNow(why)) => {
-                tracing::warn!(%why, "a queued email cannot be opened now; it will be retried");
-                let due = self.clock.now() + self.pace.retry_after(&job);
-                return self.settle(|| self.store.postpone(job.id, due)).await;
+            Err(OpenEmailError::Transient(error)) => {
+                tracing::warn!(%error, "a queued email cannot be opened now; it will be retried");
+                let due = self.clock.now() + self.options.retry_after(&job);
+                return self.retry_store_call(|| self.store.postpone(job.id, due)).await;
             }
-            Err(LetterError::NotBefore(until)) => {
+            Err(OpenEmailError::RateLimited(until)) => {
                 tracing::debug!(job = job.id.number, "an email is waiting, since the hourly limit is reached");
-                return self.settle(|| self.store.postpone(job.id, until)).await;
+                return self.retry_store_call(|| self.store.postpone(job.id, until)).await;
             }
-            Err(LetterError::Unreadable(why)) => {
-                tracing::error!(job = job.id.number, %why, "a queued email cannot be opened and was dropped");
-                self.letters.unreadable.increment(1);
+            Err(OpenEmailError::Unreadable(error)) => {
+                tracing::error!(job = job.id.number, %error, "a queued email cannot be opened and was dropped");
+                result_counter("corrupt").increment(1);
                 return self.finish(job.id).await;
             }
         };
-        let ends = letter.ends.min(job.ends);
+        let ends = email.ends.min(job.ends);
         if ends <= self.clock.now() {
-            tracing::warn!(to = ?letter.to, "an email expired before it was sent");
-            self.letters.expired.increment(1);
+            tracing::warn!(to = ?email.to, "an email expired before it was sent");
+            result_counter("expired").increment(1);
             return self.finish(job.id).await;
         }
-        let delivered = self.while_leased(&job, self.carrier.deliver(&letter, &message_id(&job))).await;
+        let delivered = self.while_leased(&job, self.transport.deliver(&email, &message_id(&job))).await;
         // Read once, so that the reported failure and the next attempt are based on the same time.
         let now = self.clock.now();
         match delivered {
             Ok(()) => {
-                self.health.succeeded(now);
-                self.letters.delivered.increment(1);
+                self.health.record_success(now);
+                result_counter("delivered").increment(1);
                 self.source.sent(&job).await;
-                tracing::info!(to = ?letter.to, tries = job.lease, "email delivered");
+                tracing::info!(to = ?email.to, attempts = job.lease, "email delivered");
                 self.finish(job.id).await;
             }
-            Err(DeliveryError::Permanent(why)) => {
-                self.letters.refused.increment(1);
-                tracing::warn!(to = ?letter.to, %why, "email refused permanently");
+            Err(DeliveryError::Permanent(error)) => {
+                result_counter("rejected").increment(1);
+                tracing::warn!(to = ?email.to, %error, "email rejected permanently");
                 self.finish(job.id).await;
             }
-            Err(DeliveryError::ReaderDeferred(why)) => self.try_later(&job, &letter, ends, &why, now).await,
-            Err(DeliveryError::Transient(why)) => {
-                self.health.failed(now, why.clone(), Recovery::Reached);
-                self.try_later(&job, &letter, ends, &why, now).await;
+            Err(DeliveryError::ReaderDeferred(error)) => self.retry_later(&job, &email, ends, &error, now).await,
+            Err(DeliveryError::Transient(error)) => {
+                self.health.record_failure(now, error.clone(), Recovery::Probe);
+                self.retry_later(&job, &email, ends, &error, now).await;
             }
-            Err(DeliveryError::SenderRefused(why)) => {
-                self.health.failed(now, why.clone(), Recovery::Delivered);
-                self.try_later(&job, &letter, ends, &why, now).await;
+            Err(DeliveryError::SenderRefused(error)) => {
+                self.health.record_failure(now, error.clone(), Recovery::Delivery);
+                self.retry_later(&job, &email, ends, &error, now).await;
             }
         }
     }
@@ -255,50 +292,54 @@ impl Queue {
         loop {
             tokio::select! {
                 done = &mut work => return done,
-                () = sleep(self.pace.renew) => {}
+                () = sleep(self.options.renew_interval) => {}
             }
-            if let Err(fault) = self.store.postpone(job.id, self.clock.now() + self.pace.lease).await {
-                tracing::debug!(%fault, "the lease of an email could not be renewed");
+            if let Err(error) = self.store.postpone(job.id, self.clock.now() + self.options.lease).await {
+                tracing::debug!(%error, "the lease of an email could not be renewed");
             }
         }
     }
 
-    async fn try_later(&self, job: &LeasedJob, letter: &Letter, ends: Timestamp, why: &str, now: Timestamp) {
-        tracing::debug!(to = ?letter.to, %why, tries = job.lease, "email not delivered yet");
-        let due = now + self.pace.retry_after(job);
+    async fn retry_later(&self, job: &LeasedJob, email: &Letter, ends: Timestamp, error: &str, now: Timestamp) {
+        tracing::debug!(to = ?email.to, %error, attempts = job.lease, "email deferred");
+        let due = now + self.options.retry_after(job);
         if due < ends {
-            self.letters.deferred.increment(1);
-            self.settle(|| self.store.postpone(job.id, due)).await;
+            result_counter("deferred").increment(1);
+            self.retry_store_call(|| self.store.postpone(job.id, due)).await;
         } else {
-            self.letters.expired.increment(1);
-            tracing::warn!(to = ?letter.to, tries = job.lease, "email dropped: it expires before its next attempt");
+            result_counter("expired").increment(1);
+            tracing::warn!(to = ?email.to, attempts = job.lease, "email dropped: it expires before its next attempt");
             self.finish(job.id).await;
         }
     }
 
     async fn finish(&self, job: JobId) {
-        self.settle(|| self.store.finish(job)).await;
+        self.retry_store_call(|| self.store.finish(job)).await;
     }
 
     /// Reports the result to the store, and retries for a limited time: without the result, the email would be sent
     /// again.
-    async fn settle<F: Future<Output = Result<(), StoreFault>>>(&self, say: impl Fn() -> F) {
-        let until_told = async {
-            while say().await.is_err() {
-                sleep(self.pace.poll).await;
+    async fn retry_store_call<F: Future<Output = Result<(), StoreFault>>>(&self, call: impl Fn() -> F) {
+        let retries = async {
+            while call().await.is_err() {
+                sleep(self.options.poll_interval).await;
             }
         };
-        if timeout(self.pace.settle, until_told).await.is_err() {
+        if timeout(self.options.ack_timeout, retries).await.is_err() {
             tracing::warn!("the store was unavailable for too long: an email may be sent twice");
         }
     }
 
     async fn probe(self) {
-        match self.carrier.reach().await {
-            Ok(()) => self.health.succeeded(self.clock.now()),
-            Err(fault) => self.health.failed(self.clock.now(), fault.to_string(), Recovery::Reached),
+        match self.transport.probe().await {
+            Ok(()) => self.health.record_success(self.clock.now()),
+            Err(error) => self.health.record_failure(self.clock.now(), error.to_string(), Recovery::Probe),
         }
     }
+}
+
+fn result_counter(result: &'static str) -> Counter {
+    counter!(EMAILS, "result" => result)
 }
 
 /// Returns the left side of the Message-ID (RFC 5322 §3.6.4). It is a hash of the encrypted job, which begins with a
@@ -314,10 +355,10 @@ mod tests {
 
     #[test]
     fn pauses_double_up_to_the_longest_of_their_lane() {
-        let pace = Pace::default();
+        let options = QueueOptions::default();
         let pause = |lane, lease| {
             let id = JobId { lane, number: 1 };
-            pace.retry_after(&LeasedJob { id, value: Vec::new(), lease, ends: Timestamp::from_secs(0) }).as_secs()
+            options.retry_after(&LeasedJob { id, value: Vec::new(), lease, ends: Timestamp::from_secs(0) }).as_secs()
         };
         assert_eq!([1, 2, 3, 4, 5, 40].map(|lease| pause(Lane::Urgent, lease)), [1, 2, 4, 8, 15, 15]);
         assert_eq!([1, 5, 10, 11, 40].map(|lease| pause(Lane::Bulk, lease)), [1, 16, 512, 600, 600]);

@@ -1,112 +1,200 @@
-//! Sends emails to a mail server, with limits of time and connections.
+//! The SMTP client. It sends commands one by one instead of using lettre's transport, so that an error can be attributed
+//! to the connection, the sender, the recipient or the content.
 
-use std::time::Duration;
+use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::{Duration, SystemTime};
 
+use anyhow::bail;
 use async_trait::async_trait;
-use lettre::message::Mailbox;
+use data_encoding::HEXLOWER;
+use lettre::Message;
+use lettre::message::header::{HeaderName, HeaderValue};
+use lettre::message::{Mailbox, MultiPart};
 use lettre::transport::smtp::Error;
-use lettre::transport::smtp::authentication::Credentials;
-use lettre::transport::smtp::client::{Certificate, Tls, TlsParameters};
-use lettre::transport::smtp::extension::ClientId;
-use postern_core::model::Letter;
-use postern_core::port::{DeliveryError, Mailer};
+use lettre::transport::smtp::authentication::{Credentials, DEFAULT_MECHANISMS};
+use lettre::transport::smtp::client::{AsyncSmtpConnection, Certificate, TlsParameters};
+use lettre::transport::smtp::commands::{self, Data, Rcpt};
+use lettre::transport::smtp::extension::{ClientId, Extension, MailBodyParameter, MailParameter};
+use postern_app::email::{self, Sender};
+use postern_app::i18n;
+use postern_core::model::{Language, Letter, MailAddress, Timestamp};
+use postern_core::port::{DeliveryError, Entropy, Mailer};
 use tokio::sync::Semaphore;
-use tokio::time::timeout;
+use tokio::time::{Instant, timeout};
 
-use super::connection::{Connections, FailedStep};
-use super::verdict::undelivered;
-use super::{Carrier, message};
-use crate::config::{Sender, SmtpEncryption, SmtpServer, SmtpSettings};
+use super::reply::{FailedStep, Step, delivery_error};
+use super::transport::Transport;
+use crate::config::{Config, Mail, SmtpEncryption, SmtpServer, SmtpSettings};
 
-/// The maximum number of connections.
-const AT_ONCE: usize = 4;
+const MAX_CONNECTIONS: usize = 4;
+const MAX_IDLE_CONNECTIONS: usize = 2;
+const IDLE_TIMEOUT: Duration = Duration::from_secs(30);
+/// For one email, including the wait for a connection.
+const SEND_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// The time limit for one email, including the wait for a free connection.
-const PATIENCE: Duration = Duration::from_secs(20);
-
-/// A mail server.
+/// A pool of connections to an SMTP server.
 pub struct Smtp {
-    connections: Connections,
-    from: Mailbox,
-    /// The name of the mail server in errors: its address, and the setting that it comes from.
-    name: String,
-    free: Semaphore,
-    patience: Duration,
-}
-
-/// Error returned for unusable settings.
-#[derive(Debug, thiserror::Error)]
-pub enum SmtpError {
-    #[error("mail server: {0}")]
-    Tls(#[from] Error),
-    #[error("sender: {0}")]
-    Sender(#[from] lettre::address::AddressError),
+    settings: SmtpSettings,
+    tls: Option<TlsParameters>,
+    timeout: Duration,
+    permits: Semaphore,
+    idle: Mutex<Vec<(AsyncSmtpConnection, Instant)>>,
 }
 
 impl Smtp {
-    /// Prepares the connections. None is opened yet.
-    pub fn new(settings: &SmtpSettings) -> Result<Self, SmtpError> {
-        let SmtpServer { host, port, login, .. } = &settings.server;
-        let credentials =
-            login.as_ref().map(|login| Credentials::new(login.user.clone(), login.password.expose().clone()));
-        let hello = ClientId::Domain(settings.hello.clone());
-        let connections = Connections::new((host.clone(), *port), tls(settings)?, hello, credentials, PATIENCE);
-        let Sender { name, address } = &settings.from;
-        let from = Mailbox::new(name.clone(), address.wire_form().parse()?);
-        let name = format!("mail server {host}:{port} (smtp.url)");
-        Ok(Self { connections, from, name, free: Semaphore::new(AT_ONCE), patience: PATIENCE })
+    /// Creates a pool without connecting.
+    ///
+    /// # Errors
+    ///
+    /// Fails if TLS cannot be set up for the host name or with the additional CA certificates.
+    pub fn new(settings: &SmtpSettings) -> Result<Self, Error> {
+        let mut tls = TlsParameters::builder(settings.server.host.clone());
+        if let Some(pem) = &settings.extra_roots {
+            tls = tls.add_root_certificate(Certificate::from_pem(pem)?);
+        }
+        let tls = (settings.server.encryption != SmtpEncryption::None).then(|| tls.build()).transpose()?;
+        let permits = Semaphore::new(MAX_CONNECTIONS);
+        Ok(Self { settings: settings.clone(), tls, timeout: SEND_TIMEOUT, permits, idle: Mutex::default() })
     }
 
-    /// Replaces the time limit of 20 seconds for one email.
+    fn from_config(config: &Config) -> anyhow::Result<Self> {
+        match &config.mail {
+            Mail::Demo => bail!("smtp.url is not set; the demo shows its emails at /outbox"),
+            Mail::Smtp(settings) => Ok(Self::new(settings)?),
+        }
+    }
+
     #[must_use]
-    pub const fn patient_for(mut self, patience: Duration) -> Self {
-        self.patience = patience;
-        self
+    pub fn with_timeout(self, timeout: Duration) -> Self {
+        Self { timeout, ..self }
     }
 
-    /// Runs an exchange with a time limit. The library has one for connecting only, so a server that stops responding
-    /// would block the exchange for ever.
-    async fn bounded<T>(&self, exchange: impl Future<Output = Result<T, FailedStep>>) -> Result<T, DeliveryError> {
-        let free_and_done = async {
-            let _free = self.free.acquire().await;
-            exchange.await
+    /// Runs an SMTP transaction within the connection limit and the timeout. lettre's timeout only covers connecting.
+    async fn run(&self, transaction: impl Future<Output = Result<(), FailedStep>>) -> Result<(), DeliveryError> {
+        let limited = async {
+            let _permit = self.permits.acquire().await;
+            transaction.await
         };
-        let Self { name, patience, .. } = self;
-        let silent =
-            |_| DeliveryError::Transient(format!("{name} gives no answer within {} s", patience.as_secs_f32()));
-        let done = timeout(*patience, free_and_done).await.map_err(silent)?;
-        done.map_err(|failed| undelivered(failed, name))
+        let server = format!("mail server {}:{} (smtp.url)", self.settings.server.host, self.settings.server.port);
+        match timeout(self.timeout, limited).await {
+            Ok(result) => result.map_err(|failure| delivery_error(failure, &server)),
+            Err(_) => {
+                Err(DeliveryError::Transient(format!("{server} timed out after {} s", self.timeout.as_secs_f32())))
+            }
+        }
+    }
+
+    /// Sends one email. After an error the connection is dropped without `QUIT`, to which the server may not reply.
+    async fn send(&self, message: Message) -> Result<(), FailedStep> {
+        let content = message.formatted();
+        let mut connection = self.begin_transaction(!content.is_ascii()).await?;
+        for to in message.envelope().to() {
+            connection.command(Rcpt::new(to.clone(), vec![])).await.map_err(|error| (Step::Recipient, error))?;
+        }
+        connection.command(Data).await.map_err(|error| (Step::Content, error))?;
+        connection.message(&content).await.map_err(|error| (Step::Content, error))?;
+        let mut idle = self.idle();
+        if idle.len() < MAX_IDLE_CONNECTIONS {
+            idle.push((connection, Instant::now()));
+        }
+        Ok(())
+    }
+
+    /// Returns a connection on which `MAIL FROM` was accepted.
+    async fn begin_transaction(&self, is_8bit: bool) -> Result<AsyncSmtpConnection, FailedStep> {
+        let mut connection = self.connection().await.map_err(|error| (Step::Greeting, error))?;
+        let use_8bit = is_8bit && connection.server_info().supports_feature(Extension::EightBitMime);
+        let parameters = Vec::from_iter(use_8bit.then_some(MailParameter::Body(MailBodyParameter::EightBitMime)));
+        let command = commands::Mail::new(Some(self.settings.from.email.clone()), parameters);
+        connection.command(command).await.map_err(|error| (Step::Sender, error))?;
+        Ok(connection)
+    }
+
+    /// Reuses an idle connection or opens a new one.
+    async fn connection(&self) -> Result<AsyncSmtpConnection, Error> {
+        let pop_idle = || self.idle().pop();
+        while let Some((mut connection, since)) = pop_idle() {
+            if since.elapsed() < IDLE_TIMEOUT && connection.test_connected().await {
+                return Ok(connection);
+            }
+        }
+        let SmtpServer { host, port, encryption, credentials } = &self.settings.server;
+        let (implicit_tls, starttls) =
+            if *encryption == SmtpEncryption::StartTls { (None, self.tls.clone()) } else { (self.tls.clone(), None) };
+        let (server, ehlo) = ((host.as_str(), *port), ClientId::Domain(self.settings.ehlo_name.clone()));
+        let mut connection =
+            AsyncSmtpConnection::connect_tokio1(server, Some(SEND_TIMEOUT), &ehlo, implicit_tls, None).await?;
+        if let Some(parameters) = starttls {
+            connection.starttls(parameters, &ehlo).await?;
+        }
+        if let Some((user, password)) = credentials {
+            connection.auth(DEFAULT_MECHANISMS, &Credentials::new(user.clone(), password.expose().clone())).await?;
+        }
+        Ok(connection)
+    }
+
+    fn idle(&self) -> MutexGuard<'_, Vec<(AsyncSmtpConnection, Instant)>> {
+        self.idle.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 #[async_trait]
 impl Mailer for Smtp {
-    async fn deliver(&self, letter: &Letter, id: &str) -> Result<(), DeliveryError> {
-        let message = message::compose(letter, &self.from, id)
-            .map_err(|error| DeliveryError::Permanent(format!("it cannot be written as mail: {error}")))?;
-        self.bounded(self.connections.send(message.envelope(), &message.formatted())).await
+    async fn deliver(&self, email: &Letter, id: &str) -> Result<(), DeliveryError> {
+        let message = compose(email, &self.settings.from, id)
+            .map_err(|error| DeliveryError::Permanent(format!("cannot build the message: {error}")))?;
+        self.run(self.send(message)).await
     }
 }
 
 #[async_trait]
-impl Carrier for Smtp {
-    async fn reach(&self) -> Result<(), DeliveryError> {
-        self.bounded(self.connections.try_sender(&self.from.email)).await
+impl Transport for Smtp {
+    async fn probe(&self) -> Result<(), DeliveryError> {
+        self.run(async { self.begin_transaction(false).await.map(drop) }).await
     }
 }
 
-/// Returns the TLS parameters. The configuration allows unencrypted connections only to this machine.
-fn tls(settings: &SmtpSettings) -> Result<Tls, Error> {
-    let parameters = || {
-        let mut builder = TlsParameters::builder(settings.server.host.clone());
-        if let Some(pem) = &settings.extra_roots {
-            builder = builder.add_root_certificate(Certificate::from_pem(pem)?);
-        }
-        builder.build()
-    };
-    Ok(match settings.server.privacy {
-        SmtpEncryption::Tls => Tls::Wrapper(parameters()?),
-        SmtpEncryption::StartTls => Tls::Required(parameters()?),
-        SmtpEncryption::None => Tls::None,
-    })
+/// Returns a message with text and HTML. `id` must be unique; the message id is `id` at the sender's domain.
+fn compose(email: &Letter, from: &Mailbox, id: &str) -> anyhow::Result<Message> {
+    let to = Mailbox::new(None, email.to.wire_form().parse()?);
+    // Asks recipients' systems not to send automatic replies (RFC 3834 §5).
+    let auto = HeaderName::new_from_ascii_str("Auto-Submitted");
+    let body = MultiPart::alternative_plain_html(email.text.expose().clone(), email.html.expose().clone());
+    let message = Message::builder()
+        .from(from.clone())
+        .to(to)
+        .date(SystemTime::UNIX_EPOCH + Duration::from_secs(email.written_at.unix_secs()))
+        .message_id(Some(format!("<{id}@{}>", from.email.domain())))
+        .raw_header(HeaderValue::new(auto, "auto-generated".to_owned()))
+        .subject(email.subject.expose().as_str())
+        .multipart(body)?;
+    Ok(message)
+}
+
+/// Connects to the configured SMTP server without sending an email.
+///
+/// # Errors
+///
+/// Fails if no server is configured, or if it is unreachable or rejects the credentials or the sender.
+pub async fn probe(config: &Config) -> anyhow::Result<()> {
+    Ok(Smtp::from_config(config)?.probe().await?)
+}
+
+/// Sends a test email, bypassing the queue.
+///
+/// # Errors
+///
+/// Fails like [`probe`], and if the server rejects the recipient or the content.
+pub async fn send_test_email(
+    config: &Config,
+    to: MailAddress,
+    language: Language,
+    now: Timestamp,
+    entropy: &dyn Entropy,
+) -> anyhow::Result<()> {
+    let sender = Sender { portal: &config.portal_name, origin: config.public_origin.as_str() };
+    let email = i18n::write_in(language, || email::test(sender, to, now));
+    let mut id = [0; 16];
+    entropy.fill(&mut id);
+    Ok(Smtp::from_config(config)?.deliver(&email, &HEXLOWER.encode(&id)).await?)
 }

@@ -3,7 +3,7 @@
 //!
 //! | layer | does | needs |
 //! |---|---|---|
-//! | `figures` | counts and times it, where somebody wants to know | |
+//! | `metrics` | counts and times it, where somebody wants to know | |
 //! | `unread` | reads what is left of a body, or says that the connection ends | |
 //! | `headers` | what every answer carries | |
 //! | `network` | who asks, by address | |
@@ -23,12 +23,12 @@ pub mod arrival;
 pub mod audience;
 pub mod body;
 pub mod compression;
-pub mod figures;
 pub mod guard;
 pub mod headers;
 pub mod host;
 pub mod language;
 pub mod large;
+pub mod metrics;
 pub mod network;
 pub mod origin;
 pub mod outcome;

@@ -13,9 +13,9 @@ use metrics::counter;
 use postern_core::model::Network;
 
 use crate::connections::{Client, FORWARDED_FOR, TrustedProxies};
-use crate::figures::UNKNOWN_CLIENTS;
 use crate::health;
 use crate::telemetry::RateLimit;
+use crate::telemetry::metrics::UNKNOWN_CLIENTS;
 
 const REAL_IP: HeaderName = HeaderName::from_static("x-real-ip");
 

@@ -18,8 +18,8 @@ use postern_core::model::Network;
 use tracing::Instrument as _;
 
 use super::audience::Audience;
-use super::figures::{known, route_of};
 use super::headers;
+use super::metrics::{known, route_of};
 use crate::telemetry::request_id::{self, RequestId};
 
 pub async fn layer(

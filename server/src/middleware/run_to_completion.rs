@@ -9,20 +9,11 @@ use axum::response::{IntoResponse, Response};
 use http::{Method, StatusCode};
 use tracing::Instrument as _;
 
-use crate::figures::PortalMetrics;
-
 pub async fn layer(request: Request, next: Next) -> Response {
     if matches!(*request.method(), Method::GET | Method::HEAD | Method::OPTIONS) {
         return next.run(request).await;
     }
-    let figures = request.extensions().get::<PortalMetrics>().cloned();
-    let running = async move {
-        match figures {
-            Some(figures) => figures.within(next.run(request)).await,
-            None => next.run(request).await,
-        }
-    };
-    match tokio::spawn(running.in_current_span()).await {
+    match tokio::spawn(next.run(request).in_current_span()).await {
         Ok(response) => response,
         Err(failed) => match failed.try_into_panic() {
             Ok(panic) => resume_unwind(panic),

@@ -46,7 +46,7 @@ pub async fn layer(request: Request, next: Next) -> Response {
     if !is_over {
         response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
         if let Some(activity) = activity {
-            activity.leave_unread();
+            activity.request_linger();
         }
     }
     response

@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use postern_core::port::{Key, StoreFault};
 
-use crate::figures::DAMAGED_VALUES;
+use crate::telemetry::metrics::DAMAGED_VALUES;
 
 pub(super) type Result<T, E = StoreFault> = std::result::Result<T, E>;
 

@@ -13,7 +13,7 @@ use postern_core::port::{Expect, Key, LoadedRecord, Revision, Store, StoreDecora
 use postern_core::rules::throttle::{Attempt, Policy};
 
 use super::error::Result;
-use crate::figures::LOST_WRITES;
+use crate::telemetry::metrics::LOST_WRITES;
 
 /// How long a write is remembered: longer than a fail-over takes, and than any code, challenge or pending sign-in is
 /// valid.

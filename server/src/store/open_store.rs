@@ -15,7 +15,6 @@ use super::sessions::RedisSessions;
 use super::timed::TimedSessions;
 use super::{ChangeLog, EmbeddedStore, FailOverStore, OpenError, RedisStore, TimedStore};
 use crate::config::{Config, RedisSettings};
-use crate::figures::PortalMetrics;
 
 /// How often the embedded store removes expired rows.
 const SWEEP: Duration = Duration::from_mins(1);
@@ -35,7 +34,6 @@ pub struct OpenStore {
     adapter: Adapter,
     /// The same store behind its port, with its decorators.
     store: Arc<dyn Store>,
-    figures: Option<PortalMetrics>,
 }
 
 #[derive(Clone)]
@@ -69,7 +67,7 @@ async fn open_by(config: &Config, redis: RedisSettings) -> Result<OpenStore, Ope
         Some(url) => Adapter::Redis(Arc::new(RedisStore::open(url.expose(), redis).await?)),
         None => Adapter::Embedded(Arc::new(EmbeddedStore::open(&config.data_dir)?)),
     };
-    Ok(OpenStore { store: adapter.store(), adapter, figures: None })
+    Ok(OpenStore { store: adapter.store(), adapter })
 }
 
 /// Whether several processes can use the store at the same time.
@@ -109,9 +107,9 @@ impl Adapter {
 impl OpenStore {
     /// Returns the same store, which measures the duration of every operation.
     #[must_use]
-    pub fn measured(self, figures: &PortalMetrics) -> Self {
-        let store = Arc::new(TimedStore::new(self.store, figures));
-        Self { adapter: self.adapter, store, figures: Some(figures.clone()) }
+    pub fn measured(self) -> Self {
+        let store = Arc::new(TimedStore::new(self.store));
+        Self { adapter: self.adapter, store }
     }
 
     pub fn store(&self) -> Arc<dyn Store> {
@@ -156,10 +154,7 @@ impl OpenStore {
     pub fn sessions(&self, backend: Arc<Backend>, clock: &Arc<dyn Clock>) -> EncryptedSessionStore {
         let Adapter::Redis(redis) = &self.adapter else { return EncryptedSessionStore::new(backend) };
         let records = RedisSessions::new(redis, Arc::clone(clock));
-        match &self.figures {
-            Some(figures) => EncryptedSessionStore::with_records(TimedSessions::new(records, figures), backend),
-            None => EncryptedSessionStore::with_records(records, backend),
-        }
+        EncryptedSessionStore::with_records(TimedSessions::new(records), backend)
     }
 
     /// Waits until the store is lost and only a restart helps, and returns the reason. Never returns for Redis, which

@@ -6,11 +6,11 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use postern_app::session::SessionRecords;
 use postern_core::model::Timestamp;
-use postern_core::port::{Lane, LeasedJob, STORE_OPERATIONS, Store, StoreDecorator, StoreFault};
+use postern_core::port::{STORE_OPERATIONS, Store, StoreDecorator, StoreFault};
 use tower_sessions::session::{Id, Record};
 use tower_sessions::session_store;
 
-use crate::figures::{Operation, PortalMetrics};
+use crate::telemetry::metrics::Operation;
 
 type Result<T> = std::result::Result<T, StoreFault>;
 
@@ -18,13 +18,12 @@ type Result<T> = std::result::Result<T, StoreFault>;
 pub struct TimedStore {
     inner: Arc<dyn Store>,
     operations: HashMap<&'static str, Operation>,
-    figures: PortalMetrics,
 }
 
 impl TimedStore {
-    pub fn new(inner: Arc<dyn Store>, figures: &PortalMetrics) -> Self {
-        let operations = STORE_OPERATIONS.iter().map(|name| (*name, figures.operation(name))).collect();
-        Self { inner, operations, figures: figures.clone() }
+    pub fn new(inner: Arc<dyn Store>) -> Self {
+        let operations = STORE_OPERATIONS.iter().map(|name| (*name, Operation::new(name))).collect();
+        Self { inner, operations }
     }
 }
 
@@ -39,16 +38,9 @@ impl StoreDecorator for TimedStore {
         call: impl Future<Output = Result<T>> + Send,
     ) -> Result<T> {
         match self.operations.get(operation) {
-            // Every error of the store port is a failure of the store.
-            Some(operation) => operation.timed(call, |_| true).await,
+            Some(operation) => operation.timed(call).await,
             None => call.await,
         }
-    }
-
-    /// Also counts metrics that the store itself records, since no other layer does so for the worker of the mail
-    /// queue.
-    async fn lease(&self, lane: Lane, until: Timestamp, now: Timestamp) -> Result<Option<LeasedJob>> {
-        self.around("lease", self.figures.within(self.inner.lease(lane, until, now))).await
     }
 }
 
@@ -62,9 +54,9 @@ pub struct TimedSessions<S> {
 }
 
 impl<S> TimedSessions<S> {
-    pub fn new(inner: S, figures: &PortalMetrics) -> Self {
-        let of = |name| figures.operation(name);
-        let [create, save, load, delete] = ["session_create", "session_save", "session_load", "session_delete"].map(of);
+    pub fn new(inner: S) -> Self {
+        let [create, save, load, delete] =
+            ["session_create", "session_save", "session_load", "session_delete"].map(Operation::new);
         Self { inner, create, save, load, delete }
     }
 }
@@ -72,18 +64,18 @@ impl<S> TimedSessions<S> {
 #[async_trait]
 impl<S: SessionRecords> SessionRecords for TimedSessions<S> {
     async fn insert(&self, record: Record, expires_at: Timestamp) -> session_store::Result<bool> {
-        self.create.timed(self.inner.insert(record, expires_at), |_| true).await
+        self.create.timed(self.inner.insert(record, expires_at)).await
     }
 
     async fn update(&self, record: Record, expires_at: Timestamp) -> session_store::Result<()> {
-        self.save.timed(self.inner.update(record, expires_at), |_| true).await
+        self.save.timed(self.inner.update(record, expires_at)).await
     }
 
     async fn get(&self, id: &Id) -> session_store::Result<Option<Record>> {
-        self.load.timed(self.inner.get(id), |_| true).await
+        self.load.timed(self.inner.get(id)).await
     }
 
     async fn remove(&self, id: &Id) -> session_store::Result<bool> {
-        self.delete.timed(self.inner.remove(id), |_| true).await
+        self.delete.timed(self.inner.remove(id)).await
     }
 }

@@ -4,7 +4,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 /// The minimum time between two lines of one kind.
-const PAUSE: Duration = Duration::from_mins(1);
+const INTERVAL: Duration = Duration::from_mins(1);
 
 /// Permits one line a minute.
 #[derive(Debug, Default)]
@@ -28,7 +28,7 @@ impl RateLimit {
             state.suppressed += 1;
             return None;
         }
-        state.next = Some(now + PAUSE);
+        state.next = Some(now + INTERVAL);
         Some(std::mem::take(&mut state.suppressed))
     }
 }
@@ -44,7 +44,7 @@ mod tests {
         for second in 1..60 {
             assert_eq!(limit.permit_at(start + Duration::from_secs(second)), None);
         }
-        assert_eq!(limit.permit_at(start + PAUSE), Some(59));
-        assert_eq!(limit.permit_at(start + 2 * PAUSE), Some(0));
+        assert_eq!(limit.permit_at(start + INTERVAL), Some(59));
+        assert_eq!(limit.permit_at(start + 2 * INTERVAL), Some(0));
     }
 }

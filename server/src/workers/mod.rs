@@ -6,20 +6,20 @@ mod fair_queue;
 use std::num::NonZero;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
-use std::{fmt, io, thread};
+use std::{io, thread};
 
 use async_trait::async_trait;
 use metrics::counter;
 use postern_core::port::{BlockingPool, Work, WorkError, WorkOrder, WorkSlot};
 use tokio::sync::oneshot;
 
-use crate::figures::WORK_REFUSED;
+use crate::telemetry::metrics::JOBS_REJECTED;
 
 use fair_queue::{Bounds, FairQueue, Ticket};
 
 /// Returns the limits of the queue for a number of workers. A core verifies about 20 secrets a second, or creates two
 /// sets of recovery codes, so the last work in a full queue waits about 16 seconds. A single network can never use all
-/// places for creation.
+/// slots for creation.
 const fn bounds(workers: usize) -> Bounds {
     let per_network = if workers == 1 { 16 } else { 32 };
     Bounds { total: 64 * workers, creation: 32 * workers, per_network, per_subject: 4 }
@@ -30,7 +30,7 @@ pub struct Workers(Arc<Pool>);
 
 struct Pool {
     state: Mutex<State>,
-    work_waits: Condvar,
+    job_available: Condvar,
 }
 
 struct State {
@@ -45,21 +45,30 @@ struct Job {
 }
 
 impl Workers {
+    /// Starts one worker per core.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a thread cannot be spawned.
+    pub fn per_core() -> io::Result<Self> {
+        Self::start(thread::available_parallelism().unwrap_or(NonZero::<usize>::MIN))
+    }
+
+    /// Starts the given number of workers.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a thread cannot be spawned.
     pub fn start(workers: NonZero<usize>) -> io::Result<Self> {
         Self::bounded(workers, bounds(workers.get()))
     }
 
-    /// Starts a worker for each core.
-    pub fn of_machine() -> io::Result<Self> {
-        Self::start(thread::available_parallelism().unwrap_or(NonZero::<usize>::MIN))
-    }
-
     fn bounded(workers: NonZero<usize>, bounds: Bounds) -> io::Result<Self> {
         let state = State { queue: FairQueue::new(bounds), stopping: false };
-        let pool = Self(Arc::new(Pool { state: Mutex::new(state), work_waits: Condvar::new() }));
+        let pool = Self(Arc::new(Pool { state: Mutex::new(state), job_available: Condvar::new() }));
         for _ in 0..workers.get() {
             let pool = Arc::clone(&pool.0);
-            thread::Builder::new().name("heavy-work".to_owned()).spawn(move || pool.work())?;
+            thread::Builder::new().name("worker".to_owned()).spawn(move || pool.work())?;
         }
         Ok(pool)
     }
@@ -68,13 +77,7 @@ impl Workers {
 impl Drop for Workers {
     fn drop(&mut self) {
         self.0.lock().stopping = true;
-        self.0.work_waits.notify_all();
-    }
-}
-
-impl fmt::Debug for Workers {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("Workers")
+        self.0.job_available.notify_all();
     }
 }
 
@@ -106,7 +109,7 @@ impl Pool {
             if let Some(next) = state.queue.pop() {
                 return Some(next);
             }
-            state = self.work_waits.wait(state).unwrap_or_else(PoisonError::into_inner);
+            state = self.job_available.wait(state).unwrap_or_else(PoisonError::into_inner);
         }
     }
 }
@@ -115,15 +118,15 @@ impl BlockingPool for Workers {
     fn reserve(&self, order: WorkOrder) -> Result<Box<dyn WorkSlot>, WorkError> {
         let reserved = self.0.lock().queue.reserve(&order);
         if let Err(error) = reserved {
-            let reason = if error == WorkError::ShareExceeded { "share" } else { "queue" };
-            counter!(WORK_REFUSED, "reason" => reason).increment(1);
+            let reason = if error == WorkError::ShareExceeded { "quota_exceeded" } else { "queue_full" };
+            counter!(JOBS_REJECTED, "reason" => reason).increment(1);
             return Err(error);
         }
         Ok(Box::new(Slot { pool: Arc::clone(&self.0), order: Some(order) }))
     }
 }
 
-/// A reserved place in the queue. `order` is `None` once the work was added to the queue.
+/// A reserved slot in the queue. `order` is `None` once the work was added to the queue.
 struct Slot {
     pool: Arc<Pool>,
     order: Option<WorkOrder>,
@@ -150,7 +153,7 @@ impl WorkSlot for Slot {
             }
             state.queue.push(order, Job { work, done })
         };
-        self.pool.work_waits.notify_one();
+        self.pool.job_available.notify_one();
         // If the caller stops waiting, its work is cancelled, unless it has begun.
         let _cancelled = CancelOnDrop { pool: &self.pool, ticket };
         // The sender is dropped when the work is completed or cancelled, so an error is expected.
@@ -194,7 +197,7 @@ mod tests {
     fn forty_renewals_fit_on_two_cores_and_no_network_takes_all_room_for_creation() {
         let mut queue = FairQueue::<()>::new(bounds(2));
         for network in 0..40 {
-            queue.reserve(&order(network)).expect("a place");
+            queue.reserve(&order(network)).expect("a slot");
         }
         for workers in 1..=64 {
             let mut queue = FairQueue::<()>::new(bounds(workers));
@@ -226,7 +229,7 @@ mod tests {
         let mut waiting = std::pin::pin!(workers.answer(order(1), || ()));
         assert!(poll!(&mut waiting).is_pending());
         assert_eq!(workers.answer(order(1), || ()).await, Err(WorkError::ShareExceeded));
-        let reserved = workers.reserve(order(2)).expect("the last place");
+        let reserved = workers.reserve(order(2)).expect("the last slot");
         assert_eq!(workers.answer(order(3), || ()).await, Err(WorkError::QueueFull));
         drop(reserved);
         release.send(()).expect("it waits");
@@ -252,7 +255,7 @@ mod tests {
             assert!(poll!(&mut waiting).is_pending());
             has_begun.recv().expect("it begins");
         }
-        // The waiting work released its place; the running work did not.
+        // The waiting work released its slot; the running work did not.
         drop(workers.reserve(order(1)).expect("room for one"));
         let _one = workers.reserve(order(1)).expect("room for one");
         assert_eq!(workers.reserve(order(1)).err(), Some(WorkError::ShareExceeded));
@@ -274,7 +277,7 @@ mod tests {
     #[tokio::test]
     async fn stopped_pool_cancels_work_that_waits() {
         let workers = one_worker();
-        let slot = workers.reserve(order(1)).expect("a place");
+        let slot = workers.reserve(order(1)).expect("a slot");
         drop(workers);
         assert_eq!(slot.answer(|| 1).await, Err(WorkError::Cancelled));
     }

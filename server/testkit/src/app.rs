@@ -13,8 +13,8 @@ use postern_core::port::Clock as _;
 use postern_core::testing::StoppedClock;
 use tempfile::TempDir;
 use tokio::net::TcpListener;
-use tokio::sync::watch;
 use tokio::task::JoinHandle;
+use tokio_util::sync::CancellationToken;
 
 use crate::browser::Browser;
 use crate::process::{MASTER_KEY, Process};
@@ -90,7 +90,7 @@ pub struct TestApp {
 
 struct Running {
     router: Arc<Router>,
-    stop: watch::Sender<bool>,
+    stop: CancellationToken,
     task: JoinHandle<()>,
 }
 
@@ -195,12 +195,12 @@ impl TestApp {
         let machine =
             Platform { clock: self.clock.clone(), more_factors: self.more_factors.clone(), ..Platform::default() };
         let app = App::open(&config, machine).await.expect("the portal opens");
-        self.metrics = app.metrics_address();
+        self.metrics = app.metrics_address;
         let listener = TcpListener::bind(config.address).await.expect("a free port");
         let address = listener.local_addr().expect("bound");
-        let (stop, stopping) = watch::channel(false);
-        let router = Arc::new(app.router());
-        let task = tokio::spawn(async move { app.run(listener, stopping).await.expect("it runs") });
+        let stop = app.shutdown_token();
+        let router = Arc::new(app.router.clone());
+        let task = tokio::spawn(async move { app.run(listener).await.expect("it runs") });
         self.running.push(Running { router, stop, task });
         address
     }
@@ -208,7 +208,7 @@ impl TestApp {
     /// Stops every in-process instance and starts a new one with the same data.
     pub async fn restart(&mut self) {
         for Running { stop, task, .. } in self.running.drain(..) {
-            stop.send(true).expect("it runs");
+            stop.cancel();
             task.await.expect("it ends");
         }
         self.address = self.start_instance().await;

@@ -23,6 +23,33 @@ fn binary() -> PathBuf {
     test.ancestors().nth(2).expect("the folder of the build profile").join("postern")
 }
 
+/// Gives the current test a process of its own. Tests that assert exact metrics begin with this, because the recorder is
+/// global and `cargo test` runs all tests in one process.
+#[macro_export]
+macro_rules! own_process {
+    () => {
+        if $crate::process::ran_in_child_process() {
+            return;
+        }
+    };
+}
+
+/// Runs the current test in a child process and returns true, unless it already has its own process.
+#[doc(hidden)]
+pub fn ran_in_child_process() -> bool {
+    const MARKER: &str = "TEST_HAS_OWN_PROCESS";
+    if ["NEXTEST", MARKER].iter().any(|name| std::env::var_os(name).is_some()) {
+        return false;
+    }
+    let thread = std::thread::current();
+    let mut command = Command::new(std::env::current_exe().expect("the path of this test"));
+    command.args(["--exact", thread.name().expect("libtest names the thread after the test")]).env(MARKER, "1");
+    let output = command.output().expect("the test starts");
+    let report = String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success() && report.contains(" 1 passed"), "{report}");
+    true
+}
+
 pub struct Process {
     pub address: SocketAddr,
     settings: Vec<(String, String)>,
@@ -123,7 +150,7 @@ impl Process {
 
     /// Returns the address of the metrics, which the process must have been configured to serve.
     pub fn metrics(&self) -> SocketAddr {
-        let line = self.seen().iter().find(|line| line.contains("metrics can be read")).expect("it tells");
+        let line = self.seen().iter().find(|line| line.contains("serving metrics")).expect("it tells");
         let line: serde_json::Value = serde_json::from_str(line).expect("JSON");
         line["address"].as_str().expect("an address").parse().expect("an address")
     }

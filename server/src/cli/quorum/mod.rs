@@ -16,7 +16,7 @@ use std::path::PathBuf;
 use postern_app::quorum::{QuorumRefusal, ShareFlaw};
 use serde_json::{Value, json};
 
-use crate::config::{Config, ConfigSources, ConfigErrors, PublicOrigin};
+use crate::config::{Config, ConfigErrors, ConfigSources, PublicOrigin};
 pub use args::QuorumArgs;
 use args::QuorumCommand;
 use portal::PortalClient;
@@ -105,7 +105,7 @@ fn act(args: &QuorumArgs, given: &ConfigSources) -> Result<Report, CustodianErro
 fn origin(named: Option<&str>, given: &ConfigSources) -> Result<PublicOrigin, CustodianError> {
     let address = given.flags.iter().find(|(name, value)| *name == "address" && value.contains("://"));
     match named.or(address.map(|(_, url)| url.as_str())) {
-        Some(url) => PublicOrigin::parse(url).map_err(|wrong| CustodianError::InvalidPortal(wrong.what)),
+        Some(url) => PublicOrigin::parse(url).map_err(CustodianError::InvalidPortal),
         None => Ok(Config::public_origin(given)?),
     }
 }

@@ -23,7 +23,10 @@ fn variables_of_neighbours_never_stop_the_start_and_are_named() {
     ])
     .expect("those are not meant for us");
     let effective = config.effective();
-    assert!(effective.contains("ignored service link") && effective.contains("POSTERN_REDIS_MASTER_PORT"), "{effective}");
+    assert!(
+        effective.contains("ignored service link") && effective.contains("POSTERN_REDIS_MASTER_PORT"),
+        "{effective}"
+    );
     for (name, value) in [
         ("POSTERN_REDIS_MASTER_HOST", "10.0.0.2"),
         ("POSTERN_METRICS_PORT", "nine"),

@@ -11,7 +11,7 @@ use std::process::{Command, Output};
 use std::sync::atomic::{AtomicU8, AtomicU32, Ordering};
 
 use postern::cli;
-use postern::config::{Config, ConfigSources, FrontPage, ConfigErrors, SETTINGS, Secrecy};
+use postern::config::{Config, ConfigErrors, ConfigSources, FrontPage, SETTINGS, Secrecy};
 use postern_core::port::Entropy;
 use postern_core::rules::sign_up::SignUp;
 
@@ -371,7 +371,11 @@ fn every_setting_has_a_flag_but_the_secret_one() {
             assert_eq!(setting.secrecy, Secrecy::Secret);
             continue;
         };
-        for args in [["postern", "check-config", &flag, "x"], ["postern", "serve", &flag, "x"], ["postern", &flag, "x", "serve"]] {
+        for args in [
+            ["postern", "check-config", &flag, "x"],
+            ["postern", "serve", &flag, "x"],
+            ["postern", &flag, "x", "serve"],
+        ] {
             let invocation = cli::parse(args).unwrap_or_else(|error| panic!("{args:?}: {error}"));
             assert_eq!(invocation.sources.flags, [(setting.name.as_str(), "x".to_owned())], "{args:?}");
         }
@@ -396,7 +400,10 @@ fn check_config_prints_what_is_in_effect_and_ends_with_0_or_every_mistake_and_1(
     let wrong = postern(&["check-config"], &[("POSTERN_TOTP_SKEW", "9"), ("POSTERN_LOG_FORMAT", "xml")]);
     let said = String::from_utf8_lossy(&wrong.stderr);
     assert_eq!(wrong.status.code(), Some(1));
-    assert!(said.contains("2 configuration errors") && said.contains("totp.skew") && said.contains("log_format"), "{said}");
+    assert!(
+        said.contains("2 configuration errors") && said.contains("totp.skew") && said.contains("log_format"),
+        "{said}"
+    );
 }
 
 #[test]
@@ -439,25 +446,25 @@ fn the_documents_have_the_table_of_settings() {
     }
 }
 
-    #[test]
-    fn authority_gets_an_email_address_and_is_not_named_without_one() {
-        let common = [
-            ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
-            ("POSTERN_MASTER_KEY", "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVphYmNkZWY="),
-            ("POSTERN_SMTP_URL", "smtps://mail.example.org"),
-            ("POSTERN_MAIL_FROM", "mfa@example.org"),
-        ];
-        let load = |more: (&str, &str)| {
-            let pairs = common.into_iter().chain([more]);
-            let variables = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
-            Config::load(&ConfigSources { variables, ..ConfigSources::default() })
-        };
-        assert!(load(("POSTERN_TLS_ACME_CONTACT", "ops@example.org")).is_ok_and(|config| config.tls.is_some()));
-        for (name, value, what) in [
-            ("POSTERN_TLS_ACME_CONTACT", "mailto:ops@example.org", "expected an email address"),
-            ("POSTERN_TLS_ACME_DIRECTORY", "https://acme.example.org/directory", "required for TLS"),
-        ] {
-            let mistakes = load((name, value)).expect_err(value).to_string();
-            assert!(mistakes.contains(what), "{mistakes}");
-        }
+#[test]
+fn authority_gets_an_email_address_and_is_not_named_without_one() {
+    let common = [
+        ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
+        ("POSTERN_MASTER_KEY", "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVphYmNkZWY="),
+        ("POSTERN_SMTP_URL", "smtps://mail.example.org"),
+        ("POSTERN_MAIL_FROM", "mfa@example.org"),
+    ];
+    let load = |more: (&str, &str)| {
+        let pairs = common.into_iter().chain([more]);
+        let variables = pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect();
+        Config::load(&ConfigSources { variables, ..ConfigSources::default() })
+    };
+    assert!(load(("POSTERN_TLS_ACME_CONTACT", "ops@example.org")).is_ok_and(|config| config.tls.is_some()));
+    for (name, value, what) in [
+        ("POSTERN_TLS_ACME_CONTACT", "mailto:ops@example.org", "expected an email address"),
+        ("POSTERN_TLS_ACME_DIRECTORY", "https://acme.example.org/directory", "required for TLS"),
+    ] {
+        let mistakes = load((name, value)).expect_err(value).to_string();
+        assert!(mistakes.contains(what), "{mistakes}");
     }
+}

@@ -21,6 +21,6 @@ fn systemd_unit_restarts_for_ever_and_leaves_time_to_stop() {
     is("LimitCORE", "0");
     let number = |name: &str| unit[name].parse::<u64>().expect("a number");
     assert!(number("RestartSec") >= 1 && number("LimitNOFILE") >= 65_536);
-    let stop = postern::app::GRACE + postern::mail::Pace::default().grace;
+    let stop = postern::app::GRACE + postern::mail::QueueOptions::default().grace;
     assert!(number("TimeoutStopSec") > stop.as_secs(), "requests and letters in hand, one after the other");
 }

@@ -65,6 +65,7 @@ pub async fn store_calls_of<T>(app: &TestApp, act: impl Future<Output = T>) -> (
 
 on_each_store! {
     async fn known_and_unknown_addresses_get_one_answer_after_equal_store_calls(backend: Backend) {
+        testkit::own_process!();
         let app = measured(backend).await;
         Owner::of(&app, ADA).await;
         let mut calls_of_pairs = Vec::new();

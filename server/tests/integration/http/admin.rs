@@ -100,6 +100,7 @@ on_each_store! {
     }
 
     async fn whoever_does_not_know_the_password_sees_nothing_and_waits_after_five_tries(backend: Backend) {
+        testkit::own_process!();
         let app = run(backend).await;
         let mut stranger = Operator::of(&app).with("battery staple");
         for (method, path) in ROUTES {

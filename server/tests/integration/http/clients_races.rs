@@ -84,6 +84,7 @@ on_each_store! {
     }
 
     async fn foreign_user_id_returns_404_after_equal_store_calls(backend: Backend) {
+        testkit::own_process!();
         let app = measured(backend).await;
         let (mut owner, mut other) = (service(&app).await, service_of(&app, "bob@example.org").await);
         let (user, _) = totp_user(&app, &mut owner).await;

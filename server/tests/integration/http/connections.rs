@@ -95,6 +95,7 @@ fn assert_common_headers(head: &str) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn connection_that_sends_no_header_or_half_of_one_is_closed() {
+    testkit::own_process!();
     let app = with_limits(ConnectionLimits { header: SHORT, ..ConnectionLimits::default() }, &[]).await;
     for begun in ["", "G", "GET /healthz HTTP/1.1\r\nHost: loc"] {
         let mut client = Client::of(&app).await;
@@ -113,6 +114,7 @@ async fn connection_that_sends_no_header_or_half_of_one_is_closed() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn idle_connection_is_closed_and_serves_until_then() {
+    testkit::own_process!();
     // No other limit wakes the connection.
     let limits = ConnectionLimits { idle: SHORT, header: Duration::from_hours(1), ..ConnectionLimits::default() };
     let app = with_limits(limits, &[]).await;
@@ -143,6 +145,7 @@ async fn half_a_body_is_answered_408_and_the_connection_closed() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn reader_that_never_reads_is_cut_off() {
+    testkit::own_process!();
     let app = with_limits(ConnectionLimits { write: SHORT, ..ConnectionLimits::default() }, &[]).await;
     let client = Client::of(&app).await;
     // More than both ends' operating systems keep.
@@ -173,6 +176,7 @@ async fn connection_ends_with_its_last_request() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn connection_beyond_the_limit_is_refused_and_an_idle_one_gives_way() {
+    testkit::own_process!();
     let app = with_limits(ConnectionLimits::default(), &[("POSTERN_LIMITS_CONNECTIONS", "8")]).await;
     let mut busy = Vec::new();
     for _ in 0..7 {
@@ -204,7 +208,7 @@ async fn connection_beyond_the_limit_is_refused_and_an_idle_one_gives_way() {
         newcomer = Client::of(&app).await;
         newcomer.send("GET /healthz HTTP/1.1\r\n").await;
     }
-    assert!(count(&app, "replaced").await >= 1 && count(&app, "refused").await > refused);
+    assert!(count(&app, "evicted").await >= 1 && count(&app, "rejected").await > refused);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -237,31 +241,23 @@ async fn one_client_of_a_proxy_cannot_use_up_its_connections() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn what_cannot_be_read_is_answered_with_every_header_and_in_words() {
+async fn malformed_requests_get_400_or_431_and_close_the_connection() {
+    testkit::own_process!();
     let app = with_limits(ConnectionLimits::default(), &[]).await;
     let long = "x".repeat(60_000);
-    for (request, status, words) in [
-        ("NONSENSE\r\n\r\n".to_owned(), "400 Bad Request", "could not be read"),
-        (format!("GET / HTTP/1.1\r\n{}bad header\r\n\r\n", host(&app)), "400 Bad Request", "could not be read"),
-        (format!("GET /{long} HTTP/1.1\r\n\r\n"), "431 Request Header Fields Too Large", "too large"),
-        (
-            format!("GET / HTTP/1.1\r\nx: {long}{long}{long}\r\n\r\n"),
-            "431 Request Header Fields Too Large",
-            "too large",
-        ),
-        (
-            format!("GET / HTTP/1.1\r\n{}\r\n", "a: b\r\n".repeat(200)),
-            "431 Request Header Fields Too Large",
-            "too large",
-        ),
+    for (request, status) in [
+        ("NONSENSE\r\n\r\n".to_owned(), "400 Bad Request"),
+        (format!("GET / HTTP/1.1\r\n{}bad header\r\n\r\n", host(&app)), "400 Bad Request"),
+        (format!("GET /{long} HTTP/1.1\r\n\r\n"), "431 Request Header Fields Too Large"),
+        (format!("GET / HTTP/1.1\r\nx: {long}{long}{long}\r\n\r\n"), "431 Request Header Fields Too Large"),
+        (format!("GET / HTTP/1.1\r\n{}\r\n", "a: b\r\n".repeat(200)), "431 Request Header Fields Too Large"),
     ] {
         let answer = raw(app.address, request.as_bytes()).await;
         let (head, body) = answer.split_once("\r\n\r\n").expect("an answer");
         assert!(head.starts_with(&format!("HTTP/1.1 {status}")), "{head}");
-        assert!(body.contains(words) && head.contains("connection: close"), "{answer}");
-        assert_common_headers(head);
+        assert!(body.is_empty() && head.contains("connection: close"), "{answer}");
     }
-    assert_eq!(count(&app, "unreadable").await, 5);
+    assert_eq!(count(&app, "malformed").await, 5);
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -133,6 +133,7 @@ async fn gate_answers_nothing_under_the_name_of_the_portal() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn response_that_is_not_taken_ends_the_connection_though_others_are() {
+    testkit::own_process!();
     let write = Duration::from_millis(200);
     let portal = Portal::open(ConnectionLimits { write, ..ConnectionLimits::default() }).await;
     let mut client = portal.connect(1024).await;
@@ -147,6 +148,7 @@ async fn response_that_is_not_taken_ends_the_connection_though_others_are() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn idle_connection_is_closed_though_its_client_confirmed_the_last_response() {
+    testkit::own_process!();
     let (idle, header) = (Duration::from_millis(200), Duration::from_hours(1));
     let portal = Portal::open(ConnectionLimits { idle, header, requests: 2, ..ConnectionLimits::default() }).await;
     let mut client = portal.connect(WINDOW).await;
@@ -168,6 +170,7 @@ async fn idle_connection_is_closed_though_its_client_confirmed_the_last_response
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cancelled_request_does_not_keep_its_connection_open() {
+    testkit::own_process!();
     let (idle, header) = (Duration::from_millis(200), Duration::from_hours(1));
     let portal = Portal::open(ConnectionLimits { idle, header, body: header, ..ConnectionLimits::default() }).await;
     let mut client = portal.connect(WINDOW).await;

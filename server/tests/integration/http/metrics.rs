@@ -16,7 +16,7 @@ use crate::http::journey::{ADDRESS, begin_totp, forms, prove_address, verify_tot
 const REQUESTS: &str = "postern_http_requests_total";
 const TIMES: &str = "postern_http_request_duration_seconds_count";
 const ATTEMPTS: &str = "postern_attempts_total";
-const LETTERS: &str = "postern_letters_total";
+const LETTERS: &str = "postern_emails_total";
 const STORE: &str = "postern_store_duration_seconds_count";
 
 async fn measured(backend: Backend) -> TestApp {
@@ -29,6 +29,7 @@ fn address(app: &TestApp) -> SocketAddr {
 
 on_each_store! {
     async fn figures_rise_by_what_was_done_and_no_more(backend: Backend) {
+        testkit::own_process!();
         let app = measured(backend).await;
         let mut ada = app.program();
         ada.api_get("/session").await.expect(200);
@@ -65,13 +66,13 @@ on_each_store! {
         assert_eq!((attempts("totp", "wrong"), attempts("totp", "replayed")), (1, 1));
         assert_eq!(sum(ATTEMPTS, &[]), 4, "asking for a code is no attempt");
         assert_eq!((sum(LETTERS, &[("result", "delivered")]), sum(LETTERS, &[])), (1, 1));
-        for told in ["postern_sessions_begun_total", "postern_sessions_ended_total"] {
+        for told in ["postern_sessions_created_total", "postern_sessions_ended_total"] {
             assert_eq!((sum(told, &[("kind", "visitor")]), sum(told, &[])), (1, 1), "{told}");
         }
         assert!(sum(STORE, &[("operation", "attempt")]) >= 4);
         let session_loads = if matches!(app.backend, Backend::Redis(_)) { "session_load" } else { "load" };
         assert!(sum(STORE, &[("operation", session_loads)]) >= 6);
-        assert_eq!(sum("postern_store_faults_total", &[]), 0);
+        assert_eq!(sum("postern_store_errors_total", &[]), 0);
         assert_eq!(sum("postern_mail_up", &[]), 1);
         assert_eq!(sum("postern_build_info", &[("version", env!("CARGO_PKG_VERSION"))]), 1);
         assert_eq!(sum("process_start_time_seconds", &[]), 1_000_000_000);
@@ -79,6 +80,7 @@ on_each_store! {
     }
 
     async fn what_a_page_does_is_counted_as_what_a_program_does(backend: Backend) {
+        testkit::own_process!();
         let app = measured(backend).await;
         let mut ada = visitor(&app).await;
         let page = ada.open("/email-code").await;
@@ -87,22 +89,13 @@ on_each_store! {
         ada.submit(&page, forms::CHECK, &[("code", &code)]).await.page(200, "Email address confirmed");
         let scrape = Scrape::of(address(&app)).await;
         assert_eq!(scrape.sum(ATTEMPTS, &[("factor", "email"), ("result", "passed")]), 1);
-        assert_eq!(scrape.sum("postern_sessions_begun_total", &[("kind", "visitor")]), 1);
+        assert_eq!(scrape.sum("postern_sessions_created_total", &[("kind", "visitor")]), 1);
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn two_portals_in_one_process_count_each_their_own() {
-    let mut app = measured(Backend::redis()).await;
-    let first = address(&app);
-    app.start_instance().await;
-    app.browser().get("/healthz").await;
-    let count = async |address| Scrape::of(address).await.sum(REQUESTS, &[]);
-    assert_eq!((count(first).await, count(address(&app)).await), (1, 0));
-}
-
-#[tokio::test(flavor = "multi_thread")]
 async fn whoever_makes_up_paths_methods_and_names_makes_no_new_series() {
+    testkit::own_process!();
     let app = measured(Backend::Embedded).await;
     let mut stranger = app.program();
     let strange = |n: u32| {
@@ -151,8 +144,9 @@ async fn the_public_address_serves_no_metrics_and_the_other_nothing_else() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_store_that_is_away_shows() {
+    testkit::own_process!();
     let mut app = measured(Backend::redis()).await;
-    let faults = async |address| Scrape::of(address).await.sum("postern_store_faults_total", &[]);
+    let faults = async |address| Scrape::of(address).await.sum("postern_store_errors_total", &[]);
     let metrics = address(&app);
     assert_eq!(faults(metrics).await, 0);
     app.redis().stop();
@@ -164,6 +158,7 @@ async fn a_store_that_is_away_shows() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_mail_server_that_is_away_shows() {
+    testkit::own_process!();
     let app = TestApp::with(
         Backend::Embedded,
         &[
@@ -200,7 +195,7 @@ fn documents_alerts_and_dashboard_name_the_registered_metrics() {
             && !word.ends_with('_')
     };
     let sources =
-        [include_str!("../../../src/telemetry/metrics/mod.rs"), include_str!("../../../../app/core/src/figures.rs")]
+        [include_str!("../../../src/telemetry/metrics.rs"), include_str!("../../../../app/core/src/figures.rs")]
             .concat();
     let registered: BTreeSet<&str> = sources.split('"').filter(is_metric).collect();
     let operations = include_str!("../../../../docs/operations.md");

@@ -78,6 +78,7 @@ on_each_store! {
     }
 
     async fn totp_code_sent_concurrently_by_form_and_api_is_accepted_once(backend: Backend) {
+        testkit::own_process!();
         let app = TestApp::with(backend, &[("POSTERN_METRICS_ADDRESS", "127.0.0.1:0")]).await;
         let mut browser = visitor(&app).await;
         let phone = enrol_totp(&app, &mut browser).await;

@@ -33,7 +33,7 @@ async fn hang_up_reads_the_configuration_again_and_user_signals_end_nothing() {
     process.line_with("SIGUSR2");
     std::fs::write(&file, "log = \"info,postern=debug\"\nportal.name = \"Other\"\n").expect("a file");
     send("-HUP", process.pid());
-    let line = process.line_with("configuration read again");
+    let line = process.line_with("configuration reloaded");
     assert!(line.contains("info,postern=debug") && line.contains("portal.name"), "{line}");
     std::fs::write(&file, "log = \"inof\"\n").expect("a file");
     send("-HUP", process.pid());
@@ -57,7 +57,7 @@ async fn letters_go_by_the_mail_server_that_the_configuration_names_after_a_hang
     assert_eq!(before.wait_for(1).await.len(), 1);
     std::fs::write(&file, naming(&after)).expect("a file");
     send("-HUP", process.pid());
-    assert!(process.line_with("configuration read again").contains("\"restart_for\":\"\""));
+    assert!(process.line_with("configuration reloaded").contains("\"needs_restart\":\"\""));
     let mut other = Browser::new(process.address, &process.origin());
     let page = other.open("/email-code").await;
     other.submit(&page, forms::SEND, &[("address", "bob@example.org")]).await;
@@ -86,7 +86,7 @@ async fn sighup_replaces_gate_rules_and_keeps_them_if_the_new_ones_are_invalid()
         request.header("x-original-url", "https://a.example.org/").send().await.expect("a response").status()
     };
     assert_eq!(status().await, 200);
-    for (rule, logged) in [("level = 2", "read again"), ("allow = 'public'\npaths = '/*'", "looks like a pattern")] {
+    for (rule, logged) in [("level = 2", "reloaded"), ("allow = 'public'\npaths = '/*'", "looks like a pattern")] {
         write(rule);
         send("-HUP", process.pid());
         process.line_with(logged);
@@ -104,7 +104,7 @@ fn start_that_waits_for_redis_ends_in_good_order_when_it_is_told_to() {
     ];
     let mut process = Process::start_until(&settings, "Redis is not available");
     let said = process.stop();
-    assert!(said.iter().any(|line| line.contains("stopping before the start was complete")), "{said:?}");
+    assert!(said.iter().any(|line| line.contains("stopping during startup")), "{said:?}");
 }
 
 #[tokio::test]

@@ -14,7 +14,6 @@ use postern::mail::MailHealth;
 use postern::platform::SystemEntropy;
 use postern::quorum::Streams;
 use postern::router::{self, RouterConfig};
-use postern::signals::Draining;
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
@@ -29,6 +28,7 @@ use postern_core::testing::{InlinePool, MemoryStore, StoppedClock};
 use reqwest::Method;
 use testkit::browser::Browser;
 use tokio::net::TcpListener;
+use tokio_util::sync::CancellationToken;
 
 pub struct Wired {
     pub router: Router,
@@ -87,9 +87,9 @@ impl Wired {
             client_hosts: Arc::default(),
             proxies: Proxies::new(&[]),
             health: Health {
-                store: Arc::new(StoreHealth::new(Arc::clone(&inside))),
+                store: Arc::new(StoreHealth::new(inside.maintenance.clone())),
                 mail: Arc::new(MailHealth::default()),
-                draining: Draining::default(),
+                draining: CancellationToken::new(),
             },
             streams: Streams::new(64),
             operators: None,

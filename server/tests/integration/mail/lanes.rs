@@ -4,7 +4,7 @@ use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use postern::mail::{Carrier, Pace};
+use postern::mail::{QueueOptions, Transport};
 use postern_core::model::Letter;
 use postern_core::port::{Clock, DeliveryError, Lane, Mailer, Store};
 use postern_core::testing::{MemoryStore, StoppedClock};
@@ -12,7 +12,7 @@ use testkit::wait::until;
 use tokio::sync::Semaphore;
 
 use crate::mail::letter;
-use crate::mail::queue::{PACE, Worker, enqueue, enqueue_in, is_empty, look_again};
+use crate::mail::queue::{OPTIONS, Worker, enqueue, enqueue_in, is_empty, look_again};
 
 /// Takes a letter in hand, and keeps it there until it is let go.
 #[derive(Clone)]
@@ -47,8 +47,8 @@ impl Mailer for Gate {
 }
 
 #[async_trait]
-impl Carrier for Gate {
-    async fn reach(&self) -> Result<(), DeliveryError> {
+impl Transport for Gate {
+    async fn probe(&self) -> Result<(), DeliveryError> {
         Ok(())
     }
 }
@@ -72,7 +72,7 @@ async fn code_goes_before_all_news_that_are_not_in_hand_yet() {
     for _ in 0..2 {
         enqueue(&*store, &about("code", &clock), &clock).await;
     }
-    worker.poke.notify_one();
+    worker.wake.notify_one();
     gate.until_taken(4).await;
     assert_eq!(gate.subjects(), ["news", "news", "code", "code"]);
     // Every place that becomes free goes to a code, as long as one waits.
@@ -90,7 +90,7 @@ async fn code_goes_before_all_news_that_are_not_in_hand_yet() {
 
 #[tokio::test]
 async fn letter_in_hand_stays_leased_and_is_tried_again_ten_seconds_after_a_crash() {
-    assert_eq!(Pace::default().lease, Duration::from_secs(10));
+    assert_eq!(QueueOptions::default().lease, Duration::from_secs(10));
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let gate = Gate::shut();
     let worker = Worker::start(&store, gate.clone(), &clock);
@@ -98,14 +98,14 @@ async fn letter_in_hand_stays_leased_and_is_tried_again_ten_seconds_after_a_cras
     gate.until_taken(1).await;
     let is_due = async || store.lease(Lane::Urgent, clock.now(), clock.now()).await.expect("it is up").is_some();
     for _ in 0..6 {
-        clock.advance(PACE.lease.saturating_sub(Duration::from_secs(1)));
+        clock.advance(OPTIONS.lease.saturating_sub(Duration::from_secs(1)));
         look_again(&store).await;
         look_again(&store).await;
         assert!(!is_due().await, "it is renewed for as long as it is in hand");
     }
     worker.running.abort();
     let _ = worker.running.await;
-    clock.advance(PACE.lease.saturating_sub(Duration::from_millis(1)));
+    clock.advance(OPTIONS.lease.saturating_sub(Duration::from_millis(1)));
     assert!(!is_due().await);
     clock.advance(Duration::from_millis(1));
     let other = Worker::start(&store, gate.clone(), &clock);

@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use postern::config::{Config, ConfigSources, Mail};
-use postern::mail::{self, Carrier, Outbox, Smtp};
+use postern::mail::{self, Outbox, Smtp, Transport};
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
@@ -54,7 +54,7 @@ fn connect(server: &SmtpServer, url: &str) -> Option<Smtp> {
     Some(Smtp::new(&settings).expect("usable"))
 }
 
-fn carrier(server: &SmtpServer) -> Smtp {
+fn transport(server: &SmtpServer) -> Smtp {
     connect(server, &server.url()).expect("right settings")
 }
 
@@ -80,9 +80,9 @@ async fn a_letter_arrives_with_both_parts_by_every_way_that_is_allowed() {
         (SmtpEncryption::Tls, true),
     ] {
         let server = SmtpServer::start_with(privacy, login).await;
-        let carrier = carrier(&server);
-        carrier.reach().await.expect("it answers");
-        carrier.deliver(&letter(&clock), "a-letter").await.unwrap_or_else(|e| panic!("{privacy:?} {login}: {e}"));
+        let transport = transport(&server);
+        transport.probe().await.expect("it answers");
+        transport.deliver(&letter(&clock), "a-letter").await.unwrap_or_else(|e| panic!("{privacy:?} {login}: {e}"));
         let received = server.received();
         assert_eq!(received.len(), 1);
         assert_arrived(&received[0]);
@@ -105,8 +105,8 @@ async fn nothing_is_sent_where_starttls_is_not_offered_or_the_certificate_is_not
     let wants_tls = connect(&plain, &format!("smtp://localhost:{}?tls=required", plain.address.port())).expect("right");
     let trusts_another =
         connect(&plain, &SmtpServer::start_with(SmtpEncryption::Tls, false).await.url()).expect("right");
-    for carrier in [wants_tls, trusts_another] {
-        let refused = carrier.deliver(&letter(&clock), "a-letter").await.expect_err("not in the clear");
+    for transport in [wants_tls, trusts_another] {
+        let refused = transport.deliver(&letter(&clock), "a-letter").await.expect_err("not in the clear");
         assert!(matches!(refused, DeliveryError::Transient(_)), "{refused}");
     }
     let tls = SmtpServer::start_with(SmtpEncryption::StartTls, false).await;
@@ -126,7 +126,7 @@ async fn wrong_credentials_are_an_operators_matter_and_refusals_quote_no_address
 
     for (code, for_good) in [(451, false), (550, true)] {
         server.set_behavior(SmtpBehavior::Answers(code));
-        let refused = carrier(&server).deliver(&letter(&clock), "a-letter").await.expect_err("refused");
+        let refused = transport(&server).deliver(&letter(&clock), "a-letter").await.expect_err("refused");
         assert_eq!(matches!(refused, DeliveryError::Permanent(_)), for_good);
         assert_eq!(matches!(refused, DeliveryError::ReaderDeferred(_)), !for_good);
         let said = refused.to_string();
@@ -139,7 +139,7 @@ async fn wrong_credentials_are_an_operators_matter_and_refusals_quote_no_address
 async fn refusal_of_our_sender_is_no_refusal_of_the_letter_and_names_the_setting() {
     let clock = StoppedClock::default();
     let server = SmtpServer::start().await;
-    let carrier = carrier(&server);
+    let transport = transport(&server);
     for (mood, is_seen_without_a_letter) in [
         (
             SmtpBehavior::RefusesSender(550, "5.7.60 SMTP; Client does not have permissions to send as this sender"),
@@ -153,19 +153,19 @@ async fn refusal_of_our_sender_is_no_refusal_of_the_letter_and_names_the_setting
         ),
     ] {
         server.set_behavior(mood);
-        let refused = carrier.deliver(&letter(&clock), "a-letter").await.expect_err("refused");
+        let refused = transport.deliver(&letter(&clock), "a-letter").await.expect_err("refused");
         assert!(matches!(refused, DeliveryError::SenderRefused(_)), "{mood:?}: {refused:?}");
         let port = server.address.port();
         for part in [&format!("127.0.0.1:{port}"), "smtp.url", "mail.from"] {
             assert!(refused.to_string().contains(part), "{part} in {refused}");
         }
-        assert_eq!(carrier.reach().await.is_err(), is_seen_without_a_letter, "{mood:?}");
+        assert_eq!(transport.probe().await.is_err(), is_seen_without_a_letter, "{mood:?}");
     }
     server.set_behavior(SmtpBehavior::RefusesContent(554, "5.7.1 spam"));
-    let refused = carrier.deliver(&letter(&clock), "a-letter").await.expect_err("refused");
+    let refused = transport.deliver(&letter(&clock), "a-letter").await.expect_err("refused");
     assert!(matches!(refused, DeliveryError::Permanent(_)), "{refused:?}");
     server.set_behavior(SmtpBehavior::Takes);
-    carrier.deliver(&letter(&clock), "a-letter").await.expect("the connection is a new one");
+    transport.deliver(&letter(&clock), "a-letter").await.expect("the connection is a new one");
 }
 
 #[tokio::test]
@@ -173,7 +173,7 @@ async fn connection_that_is_refused_names_host_port_and_setting() {
     let clock = StoppedClock::default();
     let mut server = SmtpServer::start().await;
     server.stop().await;
-    let refused = carrier(&server).deliver(&letter(&clock), "a-letter").await.expect_err("nobody listens");
+    let refused = transport(&server).deliver(&letter(&clock), "a-letter").await.expect_err("nobody listens");
     assert!(matches!(refused, DeliveryError::Transient(_)), "{refused:?}");
     let port = server.address.port();
     for part in [&format!("127.0.0.1:{port}"), "smtp.url", "refused"] {
@@ -185,9 +185,9 @@ async fn connection_that_is_refused_names_host_port_and_setting() {
 async fn letters_one_after_the_other_go_through_one_connection() {
     let clock = StoppedClock::default();
     let server = SmtpServer::start_with(SmtpEncryption::StartTls, true).await;
-    let carrier = carrier(&server);
+    let transport = transport(&server);
     for n in 1..=3 {
-        carrier.deliver(&letter(&clock), &format!("letter-{n}")).await.expect("it goes");
+        transport.deliver(&letter(&clock), &format!("letter-{n}")).await.expect("it goes");
     }
     assert_eq!(server.visits(), 1);
     for (n, received) in server.received().iter().enumerate() {
@@ -200,9 +200,9 @@ async fn a_silent_server_holds_a_letter_no_longer_than_is_bearable() {
     let clock = StoppedClock::default();
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Silent);
-    let carrier = carrier(&server).patient_for(Duration::from_millis(300));
+    let transport = transport(&server).with_timeout(Duration::from_millis(300));
     let refused =
-        testkit::wait::within("a delivery without an answer", carrier.deliver(&letter(&clock), "a-letter")).await;
+        testkit::wait::within("a delivery without an answer", transport.deliver(&letter(&clock), "a-letter")).await;
     assert!(matches!(refused, Err(DeliveryError::Transient(_))), "{refused:?}");
 }
 
@@ -212,7 +212,7 @@ async fn an_operator_sends_a_test_email_in_either_language() {
     let server = SmtpServer::start_with(SmtpEncryption::StartTls, true).await;
     let config = configure(&server, &server.url()).expect("right");
     let to: MailAddress = "ada@example.org".parse().expect("an address");
-    mail::reach(&config).await.expect("it answers");
+    mail::probe(&config).await.expect("it answers");
     for language in Language::ALL {
         mail::send_test_email(&config, to.clone(), language, clock.now(), &entropy).await.expect("it goes");
     }
@@ -243,7 +243,7 @@ async fn the_demos_outbox_shows_a_session_its_own_letters_newest_first_for_an_ho
         .await
         .expect("an empty store");
     let portal = Arc::new(portal);
-    let outbox = Outbox::new(Arc::clone(&portal));
+    let outbox = Outbox(portal.demo.clone());
     let mut letter = letter(&clock);
     for subject in ["first", "second"] {
         letter.subject = Secret::new(subject.to_owned());

@@ -1,29 +1,28 @@
 //! The worker behind the letter queue.
 
 use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use async_trait::async_trait;
-use metrics::Counter;
-use postern::figures::Letters;
-use postern::mail::{Carrier, LetterError, LetterSource, MailHealth, Pace, Queue};
+use metrics_exporter_prometheus::PrometheusBuilder;
+use postern::mail::{EmailSource, MailHealth, OpenEmailError, Queue, QueueOptions, Transport};
 use postern::store::EmbeddedStore;
 use postern_core::model::Letter;
 use postern_core::port::{Clock, Lane, LeasedJob, NewJob, Store};
 use postern_core::testing::{MemoryStore, StoppedClock};
 use testkit::smtp::{SmtpBehavior, SmtpServer};
 use testkit::wait::{until, within};
-use tokio::sync::{Notify, oneshot};
+use tokio::sync::Notify;
 use tokio::task::JoinHandle;
+use tokio_util::sync::CancellationToken;
 
-use crate::mail::{assert_arrived, carrier, letter};
+use crate::mail::{assert_arrived, letter, transport};
 
-/// A worker at a test's pace. Its clock stands; retries are due when the test says so.
+/// A worker at a test's options. Its clock stands; retries are due when the test says so.
 pub struct Worker {
-    pub poke: Arc<Notify>,
+    pub wake: Arc<Notify>,
     pub health: Arc<MailHealth>,
-    stop: oneshot::Sender<()>,
+    stop: CancellationToken,
     pub running: JoinHandle<()>,
 }
 
@@ -31,54 +30,46 @@ pub struct Worker {
 pub struct PlainLetters;
 
 #[async_trait]
-impl LetterSource for PlainLetters {
-    async fn open(&self, job: &LeasedJob) -> Result<Option<Letter>, LetterError> {
-        serde_json::from_slice(&job.value).map(Some).map_err(|error| LetterError::Unreadable(error.to_string()))
+impl EmailSource for PlainLetters {
+    async fn open(&self, job: &LeasedJob) -> Result<Option<Letter>, OpenEmailError> {
+        serde_json::from_slice(&job.value).map(Some).map_err(|error| OpenEmailError::Unreadable(error.to_string()))
     }
 
     async fn sent(&self, _job: &LeasedJob) {}
 }
 
-pub const PACE: Pace = Pace {
-    poll: Duration::from_millis(20),
-    first_retry: Duration::from_secs(1),
-    longest_retry: Duration::from_secs(15),
-    longest_retry_in_bulk: Duration::from_mins(10),
+pub const OPTIONS: QueueOptions = QueueOptions {
+    poll_interval: Duration::from_millis(20),
+    initial_backoff: Duration::from_secs(1),
+    max_backoff: Duration::from_secs(15),
+    max_bulk_backoff: Duration::from_mins(10),
     lease: Duration::from_secs(10),
-    renew: Duration::from_millis(20),
-    at_once: 4,
-    bulk_at_once: 2,
-    settle: Duration::from_secs(30),
+    renew_interval: Duration::from_millis(20),
+    concurrency: 4,
+    bulk_concurrency: 2,
+    ack_timeout: Duration::from_secs(30),
     grace: Duration::from_secs(1),
-    probe: Duration::from_millis(100),
+    probe_interval: Duration::from_millis(100),
 };
 
 impl Worker {
-    pub fn start<S: Store>(store: &Arc<S>, carrier: impl Carrier, clock: &Arc<StoppedClock>) -> Self {
-        Self::counting(store, carrier, clock, Letters::default())
+    pub fn start<S: Store>(store: &Arc<S>, transport: impl Transport, clock: &Arc<StoppedClock>) -> Self {
+        Self::with_options(store, transport, clock, OPTIONS)
     }
 
-    pub fn counting<S: Store>(
+    fn with_options<S: Store>(
         store: &Arc<S>,
-        carrier: impl Carrier,
+        transport: impl Transport,
         clock: &Arc<StoppedClock>,
-        letters: Letters,
+        options: QueueOptions,
     ) -> Self {
-        let queue = Queue::new(store.clone(), Arc::new(carrier), clock.clone(), PlainLetters).paced(PACE);
-        Self::run(queue.counted_by(letters))
-    }
-
-    fn run(queue: Queue) -> Self {
-        let poke = Arc::new(Notify::new());
-        let queue = queue.woken_by(Arc::clone(&poke));
-        let health = queue.health();
-        let (stop, stopped) = oneshot::channel::<()>();
-        let running = tokio::spawn(queue.run(async move { drop(stopped.await) }));
-        Self { poke, health, stop, running }
+        let (wake, stop) = (Arc::new(Notify::new()), CancellationToken::new());
+        let queue = Queue::new(store.clone(), Arc::new(transport), clock.clone(), PlainLetters, wake.clone(), options);
+        Self { wake, health: queue.health(), running: tokio::spawn(queue.run(stop.clone())), stop }
     }
 
     pub async fn stop(self) {
-        self.stop.send(()).expect("it runs");
+        self.stop.cancel();
         within("a worker that is told to stop", self.running).await.expect("no panic");
     }
 }
@@ -108,10 +99,10 @@ pub async fn is_empty(store: &dyn Store, clock: &StoppedClock) -> bool {
 async fn a_letter_goes_at_once_and_once_with_two_workers_on_one_queue() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let server = SmtpServer::start().await;
-    let workers = [(); 2].map(|()| Worker::start(&store, carrier(&server), &clock));
+    let workers = [(); 2].map(|()| Worker::start(&store, transport(&server), &clock));
     for _ in 0..20 {
         enqueue(&*store, &letter(&clock), &clock).await;
-        workers[0].poke.notify_one();
+        workers[0].wake.notify_one();
     }
     server.wait_for(20).await;
     for worker in workers {
@@ -127,7 +118,7 @@ async fn a_letter_waits_for_a_mail_server_that_is_away_and_arrives_when_it_is_ba
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let mut server = SmtpServer::start().await;
     server.stop().await;
-    let worker = Worker::start(&store, carrier(&server), &clock);
+    let worker = Worker::start(&store, transport(&server), &clock);
     enqueue(&*store, &letter(&clock), &clock).await;
     until("mail is known to be down", async || !worker.health.is_up()).await;
     assert!(worker.health.state().last_failure.is_some());
@@ -135,7 +126,7 @@ async fn a_letter_waits_for_a_mail_server_that_is_away_and_arrives_when_it_is_ba
     // Restarted in between: the queue is the store's, not the worker's.
     worker.stop().await;
     server.start_again().await;
-    let worker = Worker::start(&store, carrier(&server), &clock);
+    let worker = Worker::start(&store, transport(&server), &clock);
     assert_eq!(server.visits(), 0, "not before its pause is over");
     clock.advance(Duration::from_secs(1));
     assert_arrived(&server.wait_for(1).await[0]);
@@ -156,9 +147,8 @@ async fn retry_delay_doubles_up_to_its_limit_until_the_email_expires() {
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::RefusesSender(451, "4.3.0 in trouble"));
     // Probes run in real time, and a failed one would look like a retry.
-    let pace = Pace { probe: Duration::MAX, ..PACE };
-    let worker =
-        Worker::run(Queue::new(store.clone(), Arc::new(carrier(&server)), clock.clone(), PlainLetters).paced(pace));
+    let options = QueueOptions { probe_interval: Duration::MAX, ..OPTIONS };
+    let worker = Worker::with_options(&store, transport(&server), &clock, options);
     let letter = letter(&clock);
     enqueue(&*store, &letter, &clock).await;
     let tried_now = || worker.health.state().last_failure.is_some_and(|(at, _)| at == clock.now());
@@ -187,14 +177,15 @@ async fn a_letter_whose_time_was_over_while_nobody_worked_is_dropped_unsent() {
     let job = NewJob { lane: Lane::Urgent, value, due: clock.now(), ends };
     store.enqueue(job, clock.now()).await.expect("it is up");
     clock.set(old.ends);
-    let expired = Arc::new(AtomicU64::new(0));
-    let letters = Letters { expired: Counter::from_arc(Arc::clone(&expired)), ..Letters::default() };
-    let worker = Worker::counting(&store, carrier(&server), &clock, letters);
+    // The runtime has one thread, so the worker sees this thread's recorder.
+    let recorder = PrometheusBuilder::new().build_recorder();
+    let _guard = metrics::set_default_local_recorder(&recorder);
+    let worker = Worker::start(&store, transport(&server), &clock);
     look_again(&store).await;
     worker.stop().await;
     assert!(is_empty(&*store, &clock).await);
     assert_eq!((server.visits(), server.received().len()), (0, 0));
-    assert_eq!(expired.load(Ordering::Relaxed), 1);
+    assert!(recorder.handle().render().contains("postern_emails_total{result=\"expired\"} 1\n"));
 }
 
 #[tokio::test]
@@ -205,7 +196,7 @@ async fn what_is_refused_for_good_or_cannot_be_opened_is_given_up_at_once() {
     let job = NewJob { lane: Lane::Urgent, value: b"not ours".to_vec(), due: clock.now(), ends: letter(&clock).ends };
     store.enqueue(job, clock.now()).await.expect("it is up");
     enqueue(&*store, &letter(&clock), &clock).await;
-    let worker = Worker::start(&store, carrier(&server), &clock);
+    let worker = Worker::start(&store, transport(&server), &clock);
     server.wait_for_visits(1).await;
     look_again(&store).await;
     assert!(worker.health.is_up(), "a refusal is an answer");
@@ -220,16 +211,16 @@ async fn a_stopping_worker_finishes_what_it_has_in_hand_but_does_not_wait_for_ev
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Silent);
     enqueue(&*store, &letter(&clock), &clock).await;
-    let worker = Worker::start(&store, carrier(&server), &clock);
+    let worker = Worker::start(&store, transport(&server), &clock);
     server.wait_for_visits(1).await;
     within("a worker with a letter in hand", worker.stop()).await;
 
     // The lease runs out, and another worker sends what the first could not.
     server.set_behavior(SmtpBehavior::Takes);
-    let worker = Worker::start(&store, carrier(&server), &clock);
+    let worker = Worker::start(&store, transport(&server), &clock);
     look_again(&store).await;
     assert!(server.received().is_empty(), "leased");
-    clock.advance(PACE.lease);
+    clock.advance(OPTIONS.lease);
     assert_arrived(&server.wait_for(1).await[0]);
     worker.stop().await;
 }
@@ -240,7 +231,7 @@ async fn a_letter_outlives_a_store_that_is_away_for_a_while() {
     let server = SmtpServer::start().await;
     enqueue(&*store, &letter(&clock), &clock).await;
     store.set_down(true);
-    let worker = Worker::start(&store, carrier(&server), &clock);
+    let worker = Worker::start(&store, transport(&server), &clock);
     look_again(&store).await;
     assert_eq!(server.visits(), 0);
     store.set_down(false);
@@ -254,7 +245,7 @@ async fn mail_that_was_away_is_known_to_be_back_without_a_letter() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let mut server = SmtpServer::start().await;
     server.stop().await;
-    let worker = Worker::start(&store, carrier(&server), &clock);
+    let worker = Worker::start(&store, transport(&server), &clock);
     enqueue(&*store, &letter(&clock), &clock).await;
     until("mail is known to be down", async || !worker.health.is_up()).await;
     clock.set(letter(&clock).ends);
@@ -272,15 +263,15 @@ async fn a_letter_in_the_embedded_store_outlives_the_process() {
     server.stop().await;
     let store = Arc::new(EmbeddedStore::open(folder.path()).expect("a new store"));
     enqueue(&*store, &letter(&clock), &clock).await;
-    let worker = Worker::start(&store, carrier(&server), &clock);
+    let worker = Worker::start(&store, transport(&server), &clock);
     until("mail is known to be down", async || !worker.health.is_up()).await;
     worker.stop().await;
     drop(store);
 
     server.start_again().await;
-    clock.advance(PACE.lease);
+    clock.advance(OPTIONS.lease);
     let store = Arc::new(EmbeddedStore::open(folder.path()).expect("the same store"));
-    let worker = Worker::start(&store, carrier(&server), &clock);
+    let worker = Worker::start(&store, transport(&server), &clock);
     assert_arrived(&server.wait_for(1).await[0]);
     worker.stop().await;
     assert!(is_empty(&*store, &clock).await);
@@ -296,7 +287,7 @@ async fn refused_sender_turns_health_until_a_letter_goes_and_loses_none() {
         let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
         let server = SmtpServer::start().await;
         server.set_behavior(mood);
-        let worker = Worker::start(&store, carrier(&server), &clock);
+        let worker = Worker::start(&store, transport(&server), &clock);
         enqueue(&*store, &letter(&clock), &clock).await;
         until("mail is known to be down", async || !worker.health.is_up()).await;
         let visits = server.visits();
@@ -306,7 +297,7 @@ async fn refused_sender_turns_health_until_a_letter_goes_and_loses_none() {
         }
         assert_eq!((worker.health.is_up(), server.visits()), (false, visits), "{mood:?}");
         server.set_behavior(SmtpBehavior::Takes);
-        clock.advance(PACE.first_retry);
+        clock.advance(OPTIONS.initial_backoff);
         assert_arrived(&server.wait_for(1).await[0]);
         until("mail is known to be up", async || worker.health.is_up()).await;
         worker.stop().await;
@@ -319,13 +310,13 @@ async fn reader_whose_server_says_450_is_tried_again_and_turns_no_health() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Answers(450));
-    let worker = Worker::start(&store, carrier(&server), &clock);
+    let worker = Worker::start(&store, transport(&server), &clock);
     enqueue(&*store, &letter(&clock), &clock).await;
     server.wait_for_visits(1).await;
     look_again(&store).await;
     assert!(worker.health.is_up() && worker.health.state().last_failure.is_none());
     server.set_behavior(SmtpBehavior::Takes);
-    clock.advance(PACE.first_retry);
+    clock.advance(OPTIONS.initial_backoff);
     assert_arrived(&server.wait_for(1).await[0]);
     worker.stop().await;
 }

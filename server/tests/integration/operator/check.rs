@@ -17,7 +17,7 @@ async fn check_on_a_fresh_machine_passes_and_makes_nothing() {
         let data_dir = data_dir.to_string_lossy().into_owned();
         let (status, said) = postern.run(CHECK, &[("POSTERN_DATA_DIR", &data_dir)], &["POSTERN_MASTER_KEY"]);
         assert_eq!(status, 0, "{said}");
-        assert!(said.contains("store: there is none in") && said.contains("mail: none: this is the demo"), "{said}");
+        assert!(said.contains("store: not created yet") && said.contains("mail: none: this is the demo"), "{said}");
         assert!(postern.files().is_empty(), "{:?}", postern.files());
     }
 }
@@ -26,14 +26,14 @@ async fn check_on_a_fresh_machine_passes_and_makes_nothing() {
 async fn check_notices_that_the_data_folder_cannot_be_made() {
     let postern = Postern::nowhere();
     let (status, said) = postern.run(CHECK, &[("POSTERN_DATA_DIR", "/etc/passwd/data")], &[]);
-    assert!(status == 1 && said.contains("store: FAILED: data_dir /etc/passwd/data cannot be made"), "{said}");
+    assert!(status == 1 && said.contains("store: FAILED: cannot create data_dir /etc/passwd/data"), "{said}");
 }
 
 #[tokio::test]
 async fn check_beside_a_running_portal_asks_it_and_compares_the_master_key() {
     let mut postern = Postern::embedded().await.running();
     let (status, said) = postern.run(CHECK, &[], &[]);
-    assert!(status == 0 && said.contains("has it open, answers, and has the same master key"), "{said}");
+    assert!(status == 0 && said.contains("responds and has the same master key"), "{said}");
     for (set, unset) in [(&[("POSTERN_MASTER_KEY", OTHER_KEY)][..], &[][..]), (&[], &["POSTERN_MASTER_KEY"])] {
         let (status, said) = postern.run(CHECK, set, unset);
         assert!(status == 1 && said.contains("store: FAILED") && said.contains("another master key"), "{said}");
@@ -82,7 +82,7 @@ async fn check_names_the_mail_server_that_refuses_the_connection_and_still_tells
     let postern = Postern::nowhere();
     let mail = [("POSTERN_SMTP_URL", "smtp://127.0.0.1:1"), ("POSTERN_MAIL_FROM", "mfa@example.org")];
     let (status, said) = postern.run(CHECK, &mail, &[]);
-    assert!(status == 1 && said.contains("store: there is none"), "{said}");
+    assert!(status == 1 && said.contains("store: not created yet"), "{said}");
     assert!(said.contains("mail: FAILED") && said.contains("127.0.0.1:1 (smtp.url)"), "{said}");
 }
 

@@ -75,7 +75,7 @@ async fn request_to_the_public_origin_shows_how_it_arrives() {
     postern.process.stop();
     postern.process.set("POSTERN_PUBLIC_ORIGIN", "http://localhost:1");
     let (severity, text) = proxy(&postern.running(), &[("POSTERN_PUBLIC_ORIGIN", &origin)]);
-    assert!(severity == "problem" && text.contains("pass Host on"), "{text}");
+    assert!(severity == "problem" && text.contains("preserve Host"), "{text}");
 }
 
 /// Answers one question for the time (RFC 5905 7.3), as a server whose clock is some seconds ahead.

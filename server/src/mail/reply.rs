@@ -7,27 +7,42 @@
 use std::error::Error as _;
 
 use lettre::transport::smtp::Error;
-use lettre::transport::smtp::response::Severity;
 use postern_core::port::DeliveryError;
 
-use super::connection::{FailedStep, Step};
+/// A step of an SMTP session (RFC 5321 §3.3).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Step {
+    /// Connection, greeting, TLS and login.
+    Greeting,
+    /// `MAIL FROM`: the sender.
+    Sender,
+    /// `RCPT TO`: one recipient.
+    Recipient,
+    /// `DATA` and the email itself.
+    Content,
+}
 
-/// Returns the error for a failed delivery. `server` names the mail server and its setting.
-pub(super) fn undelivered((step, error): FailedStep, server: &str) -> DeliveryError {
+/// The step that failed, and its error.
+pub(super) type FailedStep = (Step, Error);
+
+/// Converts an SMTP error. `server` names the server and its setting.
+pub(super) fn delivery_error((step, error): FailedStep, server: &str) -> DeliveryError {
+    // The source has the text without lettre's generic prefix.
+    let detail = error.source().map(ToString::to_string);
     let Some(code) = error.status() else {
-        return DeliveryError::Transient(format!("{server}: {}", network_words(&error)));
+        return DeliveryError::Transient(format!("{server}: {}", detail.unwrap_or_else(|| error.to_string())));
     };
-    let reply = error.source().map(ToString::to_string).unwrap_or_default();
-    let about = about(step, &code.to_string(), code.severity, &reply);
-    let why = format!("{server} answers {code} {}", plain_words(&reply));
-    match about {
-        Scope::Server => DeliveryError::Transient(why),
-        Scope::Sender => DeliveryError::SenderRefused(format!("{why} (to mail.from or the login)")),
-        Scope::ReaderForNow => DeliveryError::ReaderDeferred(why),
-        Scope::Letter => DeliveryError::Permanent(why),
+    let reply = detail.unwrap_or_default();
+    let message = format!("{server} replied {code} {}", redact(&reply));
+    match classify(step, &code.to_string(), &reply) {
+        Scope::Server => DeliveryError::Transient(message),
+        Scope::Sender => DeliveryError::SenderRefused(format!("{message} (check mail.from and the credentials)")),
+        Scope::Recipient => DeliveryError::ReaderDeferred(message),
+        Scope::Email => DeliveryError::Permanent(message),
     }
 }
 
+/// What a negative reply applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Scope {
     /// The mail server or the connection to it.
@@ -35,52 +50,41 @@ enum Scope {
     /// This portal's sender address or credentials.
     Sender,
     /// This recipient, temporarily.
-    ReaderForNow,
+    Recipient,
     /// This email or its recipient, permanently.
-    Letter,
+    Email,
 }
 
-fn about(step: Step, code: &str, severity: Severity, reply: &str) -> Scope {
-    let is_final = severity == Severity::PermanentNegativeCompletion;
+fn classify(step: Step, code: &str, reply: &str) -> Scope {
+    let is_permanent = code.starts_with('5');
     let (subject, detail) = enhanced_status(reply).unwrap_or_default();
     match (step, code) {
         (_, "421" | "521") => Scope::Server,
-        (Step::Greeting, _) if !is_final => Scope::Server,
+        (Step::Greeting, _) if !is_permanent => Scope::Server,
         (Step::Greeting, _) | (_, "530" | "534" | "535" | "538") => Scope::Sender,
-        (Step::Sender, _) => {
-            if is_final {
-                Scope::Sender
-            } else {
-                Scope::Server
-            }
-        }
-        (Step::Recipient | Step::Content, _) if is_final => {
-            if names_sender(subject, detail, reply) {
-                Scope::Sender
-            } else {
-                Scope::Letter
-            }
-        }
-        // Postfix refuses for now what it does not relay.
+        (Step::Sender, _) if is_permanent => Scope::Sender,
+        _ if is_permanent && concerns_sender(subject, detail, reply) => Scope::Sender,
+        _ if is_permanent => Scope::Email,
+        // Postfix denies relaying with a 4xx reply.
         (Step::Recipient, _) if reply.to_ascii_lowercase().contains("relay access denied") => Scope::Sender,
-        (Step::Recipient, _) | (Step::Content, "450") => Scope::ReaderForNow,
+        (Step::Recipient, _) | (Step::Content, "450") => Scope::Recipient,
         // Address and mailbox status, and policies such as greylisting (RFC 3463 §3.2, §3.3, §3.8).
-        (Step::Content, _) if matches!(subject, 1 | 2 | 7) => Scope::ReaderForNow,
-        (Step::Content, _) => Scope::Server,
+        (Step::Content, _) if matches!(subject, 1 | 2 | 7) => Scope::Recipient,
+        (Step::Sender | Step::Content, _) => Scope::Server,
     }
 }
 
 /// Whether a final refusal concerns the sender, according to its status code (sender address: RFC 3463 §3.2;
 /// authentication and permission to send: RFC 3463 §3.8, RFC 7372; 5.7.60: Microsoft Exchange) or to phrases that mail
 /// services use.
-fn names_sender(subject: u16, detail: u16, reply: &str) -> bool {
+fn concerns_sender(subject: u16, detail: u16, reply: &str) -> bool {
     let by_status = match subject {
         1 => matches!(detail, 7 | 8),
         7 => matches!(detail, 8 | 9 | 20..=27 | 57 | 60 | 64),
         _ => false,
     };
     let reply = reply.to_ascii_lowercase();
-    let words = [
+    let phrases = [
         "sender",
         "send as",
         "not verified",
@@ -90,7 +94,7 @@ fn names_sender(subject: u16, detail: u16, reply: &str) -> bool {
         "not authorized",
         "not permitted to send",
     ];
-    by_status || words.iter().any(|words| reply.contains(words))
+    by_status || phrases.iter().any(|phrase| reply.contains(phrase))
 }
 
 /// Returns subject and detail of the enhanced status code (RFC 3463) at the beginning of a reply.
@@ -100,14 +104,9 @@ fn enhanced_status(reply: &str) -> Option<(u16, u16)> {
     Some((parts.next()?.parse().ok()?, parts.next()?.parse().ok()?))
 }
 
-/// Returns the library's error text without its generic prefix.
-fn network_words(error: &Error) -> String {
-    error.source().map_or_else(|| error.to_string(), ToString::to_string)
-}
-
 /// Returns the part of a reply that may be logged. Replies quote addresses and may quote more, so only plain words and
 /// an enhanced status code (RFC 3463) are kept.
-fn plain_words(reply: &str) -> String {
+fn redact(reply: &str) -> String {
     let plain = |word: &&str| {
         let letters = word.trim_matches(['.', ',', ':', ';', '(', ')', '\'', '"']);
         letters.len() <= 20 && letters.chars().all(|c| c.is_ascii_alphabetic() || c == '-')
@@ -132,7 +131,7 @@ mod tests {
             ("see https://example.org/x?token=abc ok", "see ok"),
             ("", ""),
         ] {
-            assert_eq!(plain_words(reply), logged);
+            assert_eq!(redact(reply), logged);
         }
     }
 
@@ -148,7 +147,7 @@ mod tests {
                 Step::Recipient,
                 "450",
                 "4.2.0 <ada@example.org>: Recipient address rejected: Greylisted",
-                Scope::ReaderForNow,
+                Scope::Recipient,
             ),
             (
                 Step::Content,
@@ -165,29 +164,24 @@ mod tests {
             (Step::Sender, "553", "5.7.1 not owned by user", Scope::Sender),
             (Step::Sender, "452", "4.3.1 insufficient storage", Scope::Server),
             (Step::Sender, "530", "5.7.0 Authentication required", Scope::Sender),
-            (Step::Recipient, "450", "4.2.0 greylisted", Scope::ReaderForNow),
-            (Step::Recipient, "452", "4.2.2 mailbox full", Scope::ReaderForNow),
-            (Step::Recipient, "451", "try later", Scope::ReaderForNow),
+            (Step::Recipient, "450", "4.2.0 greylisted", Scope::Recipient),
+            (Step::Recipient, "452", "4.2.2 mailbox full", Scope::Recipient),
+            (Step::Recipient, "451", "try later", Scope::Recipient),
             (Step::Recipient, "421", "too many connections", Scope::Server),
-            (Step::Recipient, "550", "5.1.1 no such user", Scope::Letter),
+            (Step::Recipient, "550", "5.1.1 no such user", Scope::Email),
             (Step::Recipient, "554", "5.7.1 Relay access denied", Scope::Sender),
             (Step::Recipient, "521", "5.3.2 takes no mail", Scope::Server),
             (Step::Content, "550", "5.7.60 not allowed to send as", Scope::Sender),
             (Step::Content, "554", "Message rejected: Email address is not verified.", Scope::Sender),
             (Step::Content, "550", "5.7.26 unauthenticated", Scope::Sender),
-            (Step::Content, "554", "5.7.1 looks like spam", Scope::Letter),
-            (Step::Content, "552", "5.3.4 too big", Scope::Letter),
-            (Step::Content, "450", "later", Scope::ReaderForNow),
-            (Step::Content, "451", "4.7.1 greylisted", Scope::ReaderForNow),
+            (Step::Content, "554", "5.7.1 looks like spam", Scope::Email),
+            (Step::Content, "552", "5.3.4 too big", Scope::Email),
+            (Step::Content, "450", "later", Scope::Recipient),
+            (Step::Content, "451", "4.7.1 greylisted", Scope::Recipient),
             (Step::Content, "451", "4.3.0 local error", Scope::Server),
             (Step::Content, "452", "out of room", Scope::Server),
         ] {
-            let severity = if code.starts_with('5') {
-                Severity::PermanentNegativeCompletion
-            } else {
-                Severity::TransientNegativeCompletion
-            };
-            assert_eq!(about(step, code, severity, reply), expected, "{step:?} {code} {reply}");
+            assert_eq!(classify(step, code, reply), expected, "{step:?} {code} {reply}");
         }
     }
 }

@@ -2,31 +2,24 @@
 
 use std::time::Instant;
 
-use axum::extract::{MatchedPath, Request, State};
+use axum::extract::{MatchedPath, Request};
 use axum::middleware::Next;
 use axum::response::Response;
 use http::Method;
 use metrics::{counter, histogram};
 
-use crate::figures::{PortalMetrics, REQUEST_TIMES, REQUESTS};
+use crate::telemetry::metrics::{REQUEST_DURATION, REQUESTS};
 
 /// The label of requests that match no route.
 const NO_ROUTE: &str = "none";
 
-pub async fn layer(State(figures): State<PortalMetrics>, mut request: Request, next: Next) -> Response {
-    let begun = Instant::now();
-    // For layers that continue the request in another task.
-    request.extensions_mut().insert(figures.clone());
-    let method = known(request.method());
-    let route = route_of(&request);
-    let measured = async {
-        let response = next.run(request).await;
-        let status = response.status().as_str().to_owned();
-        counter!(REQUESTS, "method" => method, "route" => route.clone(), "status" => status).increment(1);
-        histogram!(REQUEST_TIMES, "route" => route).record(begun.elapsed());
-        response
-    };
-    figures.within(measured).await
+pub async fn layer(request: Request, next: Next) -> Response {
+    let (start, method, route) = (Instant::now(), known(request.method()), route_of(&request));
+    let response = next.run(request).await;
+    let status = response.status().as_str().to_owned();
+    counter!(REQUESTS, "method" => method, "route" => route.clone(), "status" => status).increment(1);
+    histogram!(REQUEST_DURATION, "route" => route).record(start.elapsed());
+    response
 }
 
 /// Returns the template of the route that matches the request.

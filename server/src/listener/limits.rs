@@ -1,5 +1,7 @@
-//! Limits the number of connections, in all, for each network and for each IPv6 /48. At the limit the connection that has been idle
-//! longest, or whose header takes long, is closed for a new one; if there is none, the new one is refused.
+//! Limits open connections and requests in flight, per network and per IPv6 /48.
+//!
+//! At the connection limit, the connection that has been idle longest is evicted. If none is idle, the new one is
+//! rejected.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -8,20 +10,16 @@ use postern_core::model::Network;
 use postern_core::rules::quota::{Permit, Quota, QuotaExceeded};
 use tokio::time::Instant;
 
-use super::Activity;
+use super::activity::Activity;
 use crate::process;
+use crate::telemetry::RateLimit;
 
-/// The divisor that gives the share of all connections that one network may have.
-const SHARE: usize = 8;
-
-/// The minimum of that share, enough for a few browsers.
-const SMALLEST_SHARE: usize = 16;
-
-/// How many times the share of one network an IPv6 /48 has, which may be rented by one person and contains 65,536 networks.
-pub(super) const SITE_FACTOR: usize = 4;
-
-/// The percentage of the limit at which a warning is logged.
-const NEAR: usize = 90;
+/// One network may use an eighth of the connections, but at least enough for a few browsers.
+const NETWORK_DIVISOR: usize = 8;
+const MIN_PER_NETWORK: usize = 16;
+/// An IPv6 /48 contains 65,536 networks but may belong to one person, so it counts as only this many.
+const SITE_FACTOR: usize = 4;
+const WARNING_PERCENT: usize = 90;
 
 /// Limits of open connections.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -34,7 +32,7 @@ pub struct Bounds {
 impl Bounds {
     /// Returns the limits for a total number of connections.
     pub fn of(total: usize) -> Self {
-        Self { total, per_network: (total / SHARE).max(SMALLEST_SHARE).min(total) }
+        Self { total, per_network: (total / NETWORK_DIVISOR).max(MIN_PER_NETWORK).min(total) }
     }
 
     /// Returns the limits for `wanted` connections, or for fewer if the process cannot open enough file descriptors.
@@ -54,7 +52,6 @@ impl Bounds {
 }
 
 /// All connections of one listener.
-#[derive(Clone, Debug)]
 pub(super) struct Registry {
     bounds: Bounds,
     quota: Quota,
@@ -74,9 +71,9 @@ struct Entry {
     _permit: Permit,
 }
 
-/// The place of a connection in the registry. Dropping it releases the place.
+/// Removes its connection from the registry when dropped.
 #[derive(Debug)]
-pub(super) struct Place {
+pub(super) struct Registration {
     id: u64,
     table: Arc<Mutex<Table>>,
 }
@@ -84,10 +81,10 @@ pub(super) struct Place {
 /// The decision about a new connection.
 #[derive(Debug)]
 pub(super) enum Admission {
-    Admitted(Place),
+    Admitted(Registration),
     /// Admitted in place of an idle connection, which was asked to close.
-    Replaced(Place),
-    Refused,
+    Replaced(Registration),
+    Rejected,
 }
 
 impl Registry {
@@ -101,32 +98,28 @@ impl Registry {
     }
 
     pub fn count(&self) -> usize {
-        self.lock().open.len()
+        lock(&self.table).open.len()
     }
 
-    pub fn is_near_bound(&self) -> bool {
-        self.count() * 100 >= self.bounds.total * NEAR
+    pub fn is_near_limit(&self) -> bool {
+        self.count() * 100 >= self.bounds.total * WARNING_PERCENT
     }
 
     /// Admits or refuses a connection. It counts for `network`, which is `None` for trusted proxies.
     pub fn admit(&self, network: Option<Network>, activity: &Arc<Activity>) -> Admission {
-        let mut table = self.lock();
+        let mut table = lock(&self.table);
         let permit = self.quota.acquire(network);
         let is_full = permit.is_err();
         let permit = permit.or_else(|exceeded| {
-            table.close_idle(network, exceeded);
+            table.evict_idle(network, exceeded);
             self.quota.acquire(network)
         });
-        let Ok(permit) = permit else { return Admission::Refused };
+        let Ok(permit) = permit else { return Admission::Rejected };
         table.next += 1;
         let id = table.next;
         table.open.insert(id, Entry { network, activity: Arc::clone(activity), _permit: permit });
-        let place = Place { id, table: Arc::clone(&self.table) };
-        if is_full { Admission::Replaced(place) } else { Admission::Admitted(place) }
-    }
-
-    fn lock(&self) -> MutexGuard<'_, Table> {
-        lock(&self.table)
+        let registration = Registration { id, table: Arc::clone(&self.table) };
+        if is_full { Admission::Replaced(registration) } else { Admission::Admitted(registration) }
     }
 }
 
@@ -136,7 +129,7 @@ fn lock(table: &Mutex<Table>) -> MutexGuard<'_, Table> {
 
 impl Table {
     /// Closes the longest-idle connection among those that count against the limit which `network` has reached.
-    fn close_idle(&mut self, network: Option<Network>, exceeded: QuotaExceeded) {
+    fn evict_idle(&mut self, network: Option<Network>, exceeded: QuotaExceeded) {
         let site = network.and_then(|network| network.site());
         let belongs = |entry: &Entry| match exceeded {
             QuotaExceeded::Network => entry.network == network,
@@ -148,15 +141,42 @@ impl Table {
         let idle = candidates.filter_map(|(id, entry)| Some((entry.activity.idle_since(now)?, *id)));
         let Some((_, id)) = idle.min() else { return };
         if let Some(entry) = self.open.remove(&id) {
-            entry.activity.make_room();
+            entry.activity.evict();
         }
     }
 }
 
-impl Drop for Place {
+impl Drop for Registration {
     fn drop(&mut self) {
-        // The entry was removed already if the connection was closed to make room for another.
+        // An evicted connection was already removed.
         lock(&self.table).open.remove(&self.id);
+    }
+}
+
+/// Limits the requests in flight per network. Connection limits do not, because HTTP/2 multiplexes requests and the
+/// clients of a proxy share its connections.
+pub(super) struct RequestQuota {
+    quota: Quota,
+    log_limit: RateLimit,
+    per_network: usize,
+}
+
+impl RequestQuota {
+    pub fn new(per_network: usize) -> Self {
+        let quota = Quota::new(usize::MAX, per_network).with_site_factor(SITE_FACTOR);
+        Self { quota, log_limit: RateLimit::default(), per_network }
+    }
+
+    /// Returns a permit unless the network has reached its limit. Requests without a network are not limited.
+    pub fn begin(&self, network: Option<Network>) -> Option<Permit> {
+        let permit = self.quota.acquire(network).ok();
+        if let (None, Some(network)) = (&permit, network)
+            && let Some(suppressed) = self.log_limit.permit()
+        {
+            let limit = self.per_network;
+            tracing::warn!(%network, limit, suppressed, "request rejected: network has too many in flight");
+        }
+        permit
     }
 }
 
@@ -176,8 +196,8 @@ mod tests {
     }
 
     fn make_idle(activity: &Activity) {
-        activity.begin_answer();
-        activity.end_answer(1);
+        activity.begin_response();
+        activity.end_response(1);
         activity.flush();
     }
 
@@ -186,7 +206,7 @@ mod tests {
         let registry = Registry::new(Bounds { total: 5, per_network: 3 });
         let held: Vec<_> = (0..3).map(|_| admit(&registry, Some(network(1)))).collect();
         assert!(held.iter().all(|(admission, _)| matches!(admission, Admission::Admitted(_))));
-        assert!(matches!(admit(&registry, Some(network(1))).0, Admission::Refused));
+        assert!(matches!(admit(&registry, Some(network(1))).0, Admission::Rejected));
         let (other, _) = admit(&registry, Some(network(2)));
         assert!(matches!(other, Admission::Admitted(_)));
         drop(held);
@@ -200,7 +220,7 @@ mod tests {
         let network = |site: u16, number: u16| IpAddr::from([0x2001, 0xdb8, site, number, 0, 0, 0, 1]).into();
         let held: Vec<_> = (0..8).map(|number| admit(&registry, Some(network(1, number)))).collect();
         assert!(held.iter().all(|(admission, _)| matches!(admission, Admission::Admitted(_))));
-        assert!(matches!(admit(&registry, Some(network(1, 8))).0, Admission::Refused));
+        assert!(matches!(admit(&registry, Some(network(1, 8))).0, Admission::Rejected));
         assert!(matches!(admit(&registry, Some(network(2, 1))).0, Admission::Admitted(_)));
         drop(held);
         assert!(matches!(admit(&registry, Some(network(1, 8))).0, Admission::Admitted(_)));
@@ -211,7 +231,7 @@ mod tests {
         let registry = Registry::new(Bounds { total: 3, per_network: 1 });
         let held: Vec<_> = (0..3).map(|_| admit(&registry, None)).collect();
         assert!(held.iter().all(|(admission, _)| matches!(admission, Admission::Admitted(_))));
-        assert!(matches!(admit(&registry, None).0, Admission::Refused));
+        assert!(matches!(admit(&registry, None).0, Admission::Rejected));
     }
 
     #[test]
@@ -225,7 +245,7 @@ mod tests {
         let (newcomer, _) = admit(&registry, Some(network(1)));
         assert!(matches!(newcomer, Admission::Replaced(_)));
         assert_eq!(registry.count(), 3);
-        assert!(matches!(admit(&registry, Some(network(1))).0, Admission::Refused), "the other network's stays");
+        assert!(matches!(admit(&registry, Some(network(1))).0, Admission::Rejected), "the other network's stays");
         drop(idle);
         assert_eq!(registry.count(), 3, "its place was given away already");
     }
@@ -237,8 +257,30 @@ mod tests {
         assert_eq!(Bounds::of(8), Bounds { total: 8, per_network: 8 });
         let registry = Registry::new(Bounds::of(10));
         let mut held: Vec<_> = (0..8).map(|last| admit(&registry, Some(network(last)))).collect();
-        assert!(!registry.is_near_bound());
+        assert!(!registry.is_near_limit());
         held.push(admit(&registry, Some(network(9))));
-        assert!(registry.is_near_bound());
+        assert!(registry.is_near_limit());
+    }
+
+    #[test]
+    fn requests_of_a_network_have_a_limit_and_those_of_nobody_have_none() {
+        let quota = RequestQuota::new(2);
+        let begin = || quota.begin(Some(Network::LOCAL));
+        let held = [begin(), begin()];
+        assert!(held.iter().all(Option::is_some) && begin().is_none());
+        assert!(quota.begin(None).is_some());
+        drop(held);
+        assert!(begin().is_some());
+    }
+
+    #[test]
+    fn networks_of_one_ipv6_site_have_a_limit_together() {
+        let quota = RequestQuota::new(2);
+        let begin =
+            |site: u16, number: u16| quota.begin(Some(IpAddr::from([0x2001, 0xdb8, site, number, 0, 0, 0, 1]).into()));
+        let held: Vec<_> = (0..8).map(|number| begin(1, number)).collect();
+        assert!(held.iter().all(Option::is_some) && begin(1, 8).is_none() && begin(2, 1).is_some());
+        drop(held);
+        assert!(begin(1, 8).is_some());
     }
 }

@@ -1,0 +1,231 @@
+//! `postern doctor`: diagnoses an installation. It changes nothing, and can run next to a running portal.
+
+use std::time::Duration;
+
+use anyhow::{Result, ensure};
+use clap::Args;
+use data_encoding::BASE64URL_NOPAD;
+use http::StatusCode;
+use postern_app::maintenance::seal_canary;
+use postern_core::model::{Network, Timestamp};
+use postern_core::port::Clock as _;
+use reqwest::redirect::Policy;
+use rsntp::AsyncSntpClient;
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use super::{check, health};
+use crate::config::{CertificateFiles, Config, MasterKeys, PublicOrigin, VERSION};
+use crate::listener::{Certificate, read_hop};
+use crate::middleware::arrival::{Arrival, PATH, PROOF};
+use crate::platform::{SystemClock, SystemEntropy};
+use crate::telemetry::with_causes;
+use crate::{backup, store};
+
+use Severity::{Advice, Good, Problem};
+
+const MAX_CLOCK_SKEW_SECONDS: f64 = 2.0;
+/// A certificate should have been renewed before it has this little time left.
+const MIN_CERTIFICATE_VALIDITY: Duration = Duration::from_hours(7 * 24);
+const MAX_RELEASE_AGE_DAYS: u64 = 180;
+const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
+
+#[derive(Debug, Args)]
+pub struct DoctorArgs {
+    /// Also sends a request to the public origin, and shows how it arrives through the proxies
+    #[arg(long)]
+    from_proxy: bool,
+    /// Also compares the clock with this NTP server
+    #[arg(long, value_name = "HOST")]
+    ntp: Option<String>,
+    /// Prints JSON
+    #[arg(long)]
+    json: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+enum Severity {
+    #[serde(rename = "ok")]
+    Good,
+    /// Works, but should be changed.
+    Advice,
+    Problem,
+}
+
+type Finding = (Severity, String);
+
+/// Prints the findings, and fails if there is a problem.
+pub(super) async fn run(config: &Config, args: DoctorArgs) -> Result<()> {
+    let findings = diagnose(config, &args).await;
+    if args.json {
+        let objects = findings
+            .iter()
+            .map(|(subject, (severity, text))| json!({ "subject": subject, "severity": severity, "text": text }));
+        println!("{}", objects.collect::<Value>());
+    } else {
+        for (subject, (severity, text)) in &findings {
+            let label = match severity {
+                Good => "ok",
+                Advice => "ADVICE",
+                Problem => "PROBLEM",
+            };
+            println!("{label:<8} {subject}: {text}");
+        }
+    }
+    ensure!(findings.iter().all(|(_, (severity, _))| *severity != Problem), "some checks failed");
+    Ok(())
+}
+
+/// Returns the findings with their subjects.
+async fn diagnose(config: &Config, args: &DoctorArgs) -> Vec<(&'static str, Finding)> {
+    let problem = |error: anyhow::Error| (Problem, with_causes(&*error));
+    let mut findings = vec![
+        ("store", check::store(config).await.map_or_else(problem, |text| (Good, text))),
+        ("mail", check::mail(config).await.map_or_else(problem, |text| (Good, text))),
+    ];
+    // The store check has already reported any error.
+    if store::is_shared(config)
+        && let Ok(store) = store::open(config).await
+        && let Ok(advice) = store.advice(SystemClock.now()).await
+    {
+        findings.extend(advice.into_iter().map(|text| ("redis", (Advice, text))));
+    }
+    findings.push(("public_origin", check_origin(&config.public_origin)));
+    findings.push(("master_key", check_master_keys(&config.master_keys)));
+    findings.push(("backup", check_backups(config)));
+    findings.extend(check_version().map(|finding| ("version", finding)));
+    if let Some(files) = config.certificate_files() {
+        findings.push(("certificate", check_certificate(files, config.public_origin.host()).unwrap_or_else(problem)));
+    } else if config.tls.is_some() && health::awaits_certificate(config).await {
+        findings.push(("certificate", (Problem, "not issued yet; see the portal's log".into())));
+    }
+    if args.from_proxy {
+        findings.push(("proxy", check_proxy(config).await.unwrap_or_else(problem)));
+    }
+    if let Some(server) = &args.ntp {
+        findings.push(("clock", check_clock(server).await));
+    }
+    for path in config.exposed_secret_files() {
+        let text = format!("secret file {} is accessible to other users; chmod 600 it", path.display());
+        findings.push(("files", (Advice, text)));
+    }
+    findings
+}
+
+fn check_origin(origin: &PublicOrigin) -> Finding {
+    if origin.is_loopback() {
+        return (Advice, format!("{origin} is only reachable from this machine"));
+    }
+    (Good, format!("security keys are bound to {} and stop working if the host changes", origin.host()))
+}
+
+fn check_master_keys(keys: &MasterKeys) -> Finding {
+    match keys {
+        MasterKeys::Generated => (Advice, "stored next to the data that it protects; set it in production".into()),
+        MasterKeys::Configured(keys) if keys.len() > 1 => {
+            (Advice, format!("{} keys are set; run `postern rotate-keys` to retire the older ones", keys.len()))
+        }
+        MasterKeys::Configured(_) => (Good, "one key is set; store a copy separately from your backups".into()),
+    }
+}
+
+fn check_backups(config: &Config) -> Finding {
+    let Some(settings) = &config.backup else {
+        return (Advice, "not scheduled; set backup.dir, or run `postern backup` from cron".into());
+    };
+    let folder = settings.folder.display();
+    let Some((_, age)) = backup::newest_in(&settings.folder) else {
+        return (Advice, format!("none in {folder} yet; the portal makes the first at startup"));
+    };
+    let text = format!("the latest in {folder} is {} h old", age.as_secs() / 3_600);
+    if age <= 2 * settings.every { (Good, text) } else { (Problem, text + "; search the log for \"backup failed\"") }
+}
+
+async fn check_clock(server: &str) -> Finding {
+    match AsyncSntpClient::new().synchronize(server).await {
+        Ok(time) => {
+            let skew = time.clock_offset().as_secs_f64().abs();
+            let text = format!("differs from {server} by {skew:.1} s");
+            if skew < MAX_CLOCK_SKEW_SECONDS { (Good, text) } else { (Problem, text + "; synchronise it") }
+        }
+        Err(error) => (Problem, format!("cannot query {server}: {error}")),
+    }
+}
+
+fn check_certificate(files: &CertificateFiles, host: &str) -> Result<Finding> {
+    let Certificate { not_before, not_after, .. } = Certificate::read(files, host)?;
+    let now = SystemClock.now();
+    ensure!((not_before..not_after).contains(&now), "only valid from {not_before} to {not_after}");
+    let remaining = now.until(not_after);
+    let severity = if remaining > MIN_CERTIFICATE_VALIDITY { Good } else { Problem };
+    Ok((severity, format!("expires in {} days, at {not_after}", remaining.as_secs() / 86_400)))
+}
+
+/// Returns `None` unless this is a release build, which knows its commit time.
+fn check_version() -> Option<Finding> {
+    let committed_at = Timestamp::from_secs(env!("BUILD_COMMITTED").parse().ok()?);
+    let days = committed_at.until(SystemClock.now()).as_secs() / 86_400;
+    let text = format!("{VERSION} is {days} days old");
+    Some(if days < MAX_RELEASE_AGE_DAYS { (Good, text) } else { (Advice, text + "; check for updates") })
+}
+
+/// Sends a request to the public origin, and checks how it arrives at the portal.
+async fn check_proxy(config: &Config) -> Result<Finding> {
+    let origin = &config.public_origin;
+    let proof = seal_canary(&config.known_master_keys()?.unwrap_or_default(), &SystemEntropy).unwrap_or_default();
+    let client = reqwest::Client::builder().redirect(Policy::none()).timeout(REQUEST_TIMEOUT).build()?;
+    let response = client.get(format!("{origin}{PATH}")).header(PROOF, BASE64URL_NOPAD.encode(&proof)).send().await?;
+    let (status, host) = (response.status(), origin.authority());
+    ensure!(status != StatusCode::MISDIRECTED_REQUEST, "Host is not {host}, so all pages return 421; preserve Host");
+    let Ok(report) = response.json().await else {
+        let causes = "it is another server, or the portal is down or has another version or master key";
+        return Ok((Problem, format!("{origin} returned {status}: {causes}")));
+    };
+    Ok(check_forwarding(&report, origin))
+}
+
+fn check_forwarding(Arrival { peer, is_trusted, client, forwarded_for }: &Arrival, origin: &PublicOrigin) -> Finding {
+    // The request was sent without the header, so the first entry is this machine as the outermost proxy sees it.
+    let sender = forwarded_for.first().and_then(|line| line.split(',').next()).map(str::trim);
+    let is_client = |hop: &str| read_hop(hop.as_bytes()).is_some_and(|ip| Network::from(ip).to_string() == *client);
+    let problem = |cause: String| (Problem, cause + ", so all clients behind it share one rate limit");
+    match (is_trusted, sender) {
+        (false, None) if origin.is_https() => {
+            let advice = "if that is a proxy, make it send X-Forwarded-For and add it to trusted_proxies";
+            (Advice, format!("requests come from {peer}; {advice}"))
+        }
+        (false, None) => (Good, format!("requests come from {peer}, without a proxy")),
+        (false, Some(_)) => problem(format!("{peer} is not in trusted_proxies")),
+        (true, None) => problem(format!("{peer} sends no X-Forwarded-For")),
+        (true, Some(sender)) if is_client(sender) => {
+            (Good, format!("requests come through {peer}; the client was {client}, which should be this machine"))
+        }
+        (true, Some(sender)) => problem(format!("{client} forwarded for {sender} but is not in trusted_proxies")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_mistake_of_a_proxy_is_named() {
+        let origin = PublicOrigin::parse("https://mfa.example.org").expect("an origin");
+        let right = Arrival {
+            peer: [10, 0, 0, 5].into(),
+            is_trusted: true,
+            client: "192.0.2.7".to_owned(),
+            forwarded_for: vec!["192.0.2.7".to_owned()],
+        };
+        let severity = |arrival: &Arrival| check_forwarding(arrival, &origin).0;
+        assert_eq!(severity(&right), Good);
+        assert_eq!(severity(&Arrival { is_trusted: false, ..right.clone() }), Problem);
+        assert_eq!(severity(&Arrival { forwarded_for: Vec::new(), ..right.clone() }), Problem);
+        let chain = vec!["192.0.2.7, 198.51.100.1".to_owned()];
+        let of_outer_proxy = Arrival { client: "198.51.100.1".to_owned(), forwarded_for: chain, ..right.clone() };
+        assert_eq!(severity(&of_outer_proxy), Problem);
+        let unnamed = Arrival { is_trusted: false, forwarded_for: Vec::new(), ..right };
+        assert_eq!(severity(&unnamed), Advice, "something must terminate TLS");
+    }
+}

@@ -1,0 +1,249 @@
+//! Serves the requests of one connection, over HTTP/1.1 or HTTP/2.
+
+use std::convert::Infallible;
+use std::net::SocketAddr;
+use std::pin::{Pin, pin};
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
+use std::task::{Context, Poll};
+use std::time::Duration;
+
+use axum::Router;
+use axum::body::{Body, Bytes};
+use axum::extract::ConnectInfo;
+use axum::response::{IntoResponse as _, Response};
+use http::{HeaderMap, HeaderValue, Request, StatusCode, header};
+use http_body::{Body as HttpBody, Frame, SizeHint};
+use hyper::body::Incoming;
+use hyper::server::conn::{http1, http2};
+use hyper::service::service_fn;
+use hyper_util::rt::{TokioExecutor, TokioIo};
+use hyper_util::server::graceful::GracefulConnection;
+use postern_core::rules::quota::Permit;
+use tokio::io::{AsyncRead, AsyncWrite};
+use tokio::time::{Instant, sleep};
+use tokio_util::sync::CancellationToken;
+use tower::ServiceExt as _;
+
+use super::activity::Activity;
+use super::limits::RequestQuota;
+use super::proxies::TrustedProxies;
+use super::stream::{MIN_WRITE_PROGRESS, TimeoutStream};
+use crate::config::ConnectionLimits;
+
+/// Includes the request line.
+const MAX_HEADER_BYTES: u16 = 32 * 1024;
+/// HTTP/2 responses are split into chunks, because hyper polling for the next one is the only sign of progress.
+const CHUNK_BYTES: usize = 16 * 1024;
+/// How long a connection may stay open after its last allowed request.
+const LAST_REQUEST_GRACE: Duration = Duration::from_mins(10);
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Protocol {
+    Http1,
+    Http2,
+}
+
+/// The state shared by all connections of a listener.
+pub(super) struct Server {
+    pub router: Router,
+    pub limits: ConnectionLimits,
+    pub proxies: TrustedProxies,
+    pub requests: RequestQuota,
+    pub headers: HeaderMap,
+    pub shutdown: CancellationToken,
+}
+
+impl Server {
+    /// Serves requests until the connection closes.
+    pub async fn serve<S>(self: Arc<Self>, stream: S, protocol: Protocol, peer: SocketAddr, activity: Arc<Activity>)
+    where
+        S: AsyncRead + AsyncWrite + Send + Unpin + 'static,
+    {
+        let stream = TokioIo::new(TimeoutStream::new(stream, Arc::clone(&activity), self.limits));
+        let service = service_fn({
+            let (server, activity, next_number) = (Arc::clone(&self), Arc::clone(&activity), AtomicUsize::new(1));
+            move |request: Request<Incoming>| {
+                let permit = server.requests.begin(server.proxies.limited_network(peer.ip(), &request));
+                let in_flight = InFlight::begin(&activity, next_number.fetch_add(1, Ordering::Relaxed), permit);
+                Arc::clone(&server).respond(request.map(Body::new), protocol, peer, in_flight)
+            }
+        });
+        match protocol {
+            Protocol::Http1 => {
+                let mut http = http1::Builder::new();
+                // `TimeoutStream` enforces the timeouts, because hyper has only one for both headers and keep-alive.
+                http.half_close(true).header_read_timeout(None);
+                http.max_header_size(MAX_HEADER_BYTES.into()).max_buf_size(2 * usize::from(MAX_HEADER_BYTES));
+                self.drive(http.serve_connection(stream, service), &activity).await;
+            }
+            Protocol::Http2 => {
+                activity.set_http2();
+                let mut http = http2::Builder::new(TokioExecutor::new());
+                http.max_header_list_size(MAX_HEADER_BYTES.into());
+                http.max_concurrent_streams(self.limits.streams).max_pending_accept_reset_streams(self.limits.resets);
+                self.drive(http.serve_connection(stream, service), &activity).await;
+            }
+        }
+    }
+
+    async fn respond(
+        self: Arc<Self>,
+        mut request: Request<Body>,
+        protocol: Protocol,
+        peer: SocketAddr,
+        in_flight: InFlight,
+    ) -> Result<Response<TrackedBody>, Infallible> {
+        let is_last = in_flight.number == self.limits.requests;
+        if is_last {
+            in_flight.activity.close(LAST_REQUEST_GRACE);
+        }
+        if protocol == Protocol::Http2 {
+            join_cookies(request.headers_mut());
+        }
+        request.extensions_mut().insert(ConnectInfo(peer));
+        request.extensions_mut().insert(self.limits);
+        request.extensions_mut().insert(Arc::clone(&in_flight.activity));
+        let mut response = if in_flight.permit.is_some() {
+            self.router.clone().oneshot(request).await?
+        } else {
+            let text = "Too many requests from your network are in progress. Try again in a few seconds.\n";
+            (StatusCode::SERVICE_UNAVAILABLE, self.headers.clone(), [(header::RETRY_AFTER, "5")], text).into_response()
+        };
+        if is_last && protocol == Protocol::Http1 {
+            response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
+        }
+        let transfer = (protocol == Protocol::Http2).then(Transfer::default);
+        Ok(response.map(|body| TrackedBody { body, in_flight, transfer }))
+    }
+
+    /// Polls a connection to its end, and closes it gracefully on eviction or shutdown. A graceful HTTP/2 close needs
+    /// the peer's cooperation, so eviction has a deadline.
+    async fn drive(&self, connection: impl GracefulConnection, activity: &Activity) {
+        let mut connection = pin!(connection);
+        let mut timer = pin!(sleep(Duration::MAX));
+        // Polling a token locks it, so connections must not share one.
+        let shutdown = self.shutdown.child_token();
+        let mut is_closing = false;
+        loop {
+            tokio::select! {
+                // An error is either the peer's fault or a timeout that the stream has counted.
+                _ = connection.as_mut() => break,
+                () = timer.as_mut() => break,
+                grace = activity.closed() => {
+                    let deadline = (Instant::now() + grace).min(timer.deadline());
+                    timer.as_mut().reset(deadline);
+                }
+                () = shutdown.cancelled(), if !is_closing => {}
+            }
+            if !std::mem::replace(&mut is_closing, true) {
+                connection.as_mut().graceful_shutdown();
+            }
+        }
+    }
+}
+
+/// Joins the lines into which HTTP/2 may split cookies (RFC 9113 8.2.3).
+fn join_cookies(headers: &mut HeaderMap) {
+    if headers.get_all(header::COOKIE).iter().nth(1).is_none() {
+        return;
+    }
+    let lines: Vec<_> = headers.get_all(header::COOKIE).iter().map(HeaderValue::as_bytes).collect();
+    if let Ok(cookies) = HeaderValue::from_bytes(&lines.join(&b"; "[..])) {
+        headers.insert(header::COOKIE, cookies);
+    }
+}
+
+/// A request in flight. Dropped when its response is complete or the client cancels it.
+struct InFlight {
+    activity: Arc<Activity>,
+    /// The position of the request on its connection, starting at 1.
+    number: usize,
+    /// `None` if the network has too many requests in flight.
+    permit: Option<Permit>,
+}
+
+impl InFlight {
+    fn begin(activity: &Arc<Activity>, number: usize, permit: Option<Permit>) -> Self {
+        activity.begin_response();
+        Self { activity: Arc::clone(activity), number, permit }
+    }
+}
+
+impl Drop for InFlight {
+    fn drop(&mut self) {
+        self.activity.end_response(self.number);
+    }
+}
+
+/// A response body that keeps its request in flight.
+struct TrackedBody {
+    body: Body,
+    in_flight: InFlight,
+    /// `None` for HTTP/1.
+    transfer: Option<Transfer>,
+}
+
+/// The progress of an HTTP/2 response. Responses share a socket, so `TimeoutStream` cannot tell when one stalls.
+#[derive(Default)]
+struct Transfer {
+    /// Bytes sent since the write timeout started.
+    sent: usize,
+    /// The unsent part of the current frame.
+    rest: Bytes,
+}
+
+impl Transfer {
+    fn poll_chunk(
+        &mut self,
+        body: &mut Body,
+        InFlight { activity, number, .. }: &InFlight,
+        cx: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<Bytes>, axum::Error>>> {
+        if self.rest.is_empty() {
+            let Poll::Ready(frame) = Pin::new(body).poll_frame(cx) else {
+                // The peer is waiting for the server, so no timeout applies.
+                self.sent = 0;
+                activity.end_transfer(*number);
+                return Poll::Pending;
+            };
+            match frame.map(|frame| frame.map(Frame::into_data)) {
+                Some(Ok(Ok(data))) => self.rest = data,
+                Some(Ok(Err(other))) => return Poll::Ready(Some(Ok(other))),
+                Some(Err(error)) => return Poll::Ready(Some(Err(error))),
+                None => return Poll::Ready(None),
+            }
+        }
+        if self.sent == 0 || self.sent >= MIN_WRITE_PROGRESS {
+            self.sent = 0;
+            activity.begin_transfer(*number);
+        }
+        let chunk = self.rest.split_to(self.rest.len().min(CHUNK_BYTES));
+        self.sent += chunk.len();
+        Poll::Ready(Some(Ok(Frame::data(chunk))))
+    }
+}
+
+impl HttpBody for TrackedBody {
+    type Data = Bytes;
+    type Error = axum::Error;
+
+    fn poll_frame(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<Self::Data>, Self::Error>>> {
+        let Self { body, in_flight, transfer } = &mut *self;
+        match transfer {
+            Some(transfer) => transfer.poll_chunk(body, in_flight, cx),
+            None => Pin::new(body).poll_frame(cx),
+        }
+    }
+
+    fn is_end_stream(&self) -> bool {
+        self.transfer.as_ref().is_none_or(|transfer| transfer.rest.is_empty()) && self.body.is_end_stream()
+    }
+
+    fn size_hint(&self) -> SizeHint {
+        self.body.size_hint()
+    }
+}

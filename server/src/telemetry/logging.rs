@@ -1,0 +1,217 @@
+//! Log output: text on a terminal, JSON otherwise. Logging never blocks; if the reader is too slow, lines are dropped
+//! and counted.
+
+use std::io::{BufWriter, IsTerminal, Write};
+use std::sync::{Arc, Mutex, PoisonError, mpsc};
+use std::time::Duration;
+
+use tracing::{Level, Metadata, Subscriber};
+use tracing_appender::non_blocking::{ErrorCounter, NonBlocking, NonBlockingBuilder, WorkerGuard};
+use tracing_subscriber::filter::FilterFn;
+use tracing_subscriber::fmt::writer::BoxMakeWriter;
+use tracing_subscriber::layer::SubscriberExt as _;
+use tracing_subscriber::registry::LookupSpan;
+use tracing_subscriber::util::SubscriberInitExt as _;
+use tracing_subscriber::{EnvFilter, Layer, Registry, reload};
+
+use crate::config::{Config, LogFormat};
+
+const BUFFERED_LINES: usize = 16 * 1024;
+const FLUSH_TIMEOUT: Duration = Duration::from_secs(1);
+const REPORT_INTERVAL: Duration = Duration::from_secs(5);
+
+/// Prefixes of crates that log commands, cookies or frames at `debug` and `trace`.
+const VERBOSE_CRATES: [&str; 6] = ["fred", "h2", "hyper", "rustls", "server_fn", "tower_sessions"];
+
+/// A handle to the global subscriber.
+#[derive(Clone, Debug)]
+pub struct Logger {
+    filter: Arc<Mutex<String>>,
+    /// `None` for a detached handle.
+    subscriber: Option<(reload::Handle<EnvFilter, Registry>, ErrorCounter)>,
+}
+
+impl Logger {
+    /// Installs the global subscriber. Keep the guard until the process exits.
+    pub(crate) fn install(
+        config: &Config,
+        output: impl Write + IsTerminal + Send + 'static,
+    ) -> anyhow::Result<(Self, FlushGuard)> {
+        let (filter, handle) = reload::Layer::new(EnvFilter::try_new(&config.log)?);
+        let is_terminal = output.is_terminal();
+        let (writer, guard) = non_blocking(output);
+        let logger = Self { subscriber: Some((handle, writer.error_counter())), ..Self::detached(&config.log) };
+        let format = format_layer(config.log_format, is_terminal, BoxMakeWriter::new(writer));
+        Registry::default().with(filter).with(format).try_init()?;
+        Ok((logger, guard))
+    }
+
+    /// Returns a handle that only remembers its filter, for a portal that does not own the subscriber.
+    pub(crate) fn detached(filter: &str) -> Self {
+        Self { filter: Arc::new(Mutex::new(filter.to_owned())), subscriber: None }
+    }
+
+    pub(crate) fn filter(&self) -> String {
+        self.filter.lock().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// Replaces the filter, unless the new one is invalid.
+    pub(crate) fn set_filter(&self, text: &str) -> anyhow::Result<()> {
+        let filter = EnvFilter::try_new(text)?;
+        let mut current = self.filter.lock().unwrap_or_else(PoisonError::into_inner);
+        if let Some((handle, _)) = &self.subscriber {
+            handle.reload(filter)?;
+        }
+        text.clone_into(&mut current);
+        Ok(())
+    }
+
+    pub(crate) fn dropped_lines(&self) -> u64 {
+        self.subscriber.as_ref().map_or(0, |(_, counter)| counter.dropped_lines() as u64)
+    }
+
+    /// Periodically logs the number of dropped lines. Repeats a report that was itself dropped.
+    pub(crate) async fn report_dropped_lines(self) {
+        let mut reported = 0;
+        loop {
+            tokio::time::sleep(REPORT_INTERVAL).await;
+            let dropped = self.dropped_lines();
+            if dropped > reported {
+                tracing::warn!(lines = dropped - reported, "dropped log lines because the output was blocked");
+                if self.dropped_lines() == dropped {
+                    reported = dropped;
+                }
+            }
+        }
+    }
+}
+
+fn non_blocking(output: impl Write + Send + 'static) -> (NonBlocking, FlushGuard) {
+    let builder = NonBlockingBuilder::default().lossy(true).buffered_lines_limit(BUFFERED_LINES);
+    let (writer, guard) = builder.finish(BufWriter::new(output));
+    (writer, FlushGuard(Some(guard)))
+}
+
+/// Flushes buffered lines when dropped, for at most [`FLUSH_TIMEOUT`].
+#[must_use]
+pub(crate) struct FlushGuard(Option<WorkerGuard>);
+
+impl Drop for FlushGuard {
+    fn drop(&mut self) {
+        // If the buffer is full, `WorkerGuard` prints to the blocked stdout, which would keep the process from exiting.
+        let (guard, (done, flushed)) = (self.0.take(), mpsc::channel::<()>());
+        std::thread::spawn(move || drop((guard, done)));
+        let _ = flushed.recv_timeout(FLUSH_TIMEOUT);
+    }
+}
+
+/// Replaces the default panic hook, which would block on a slow reader. The request's panic handler logs the message.
+pub(crate) fn log_panics() {
+    std::panic::set_hook(Box::new(|panic| {
+        tracing::error!(location = panic.location().map(ToString::to_string), "thread panicked");
+    }));
+}
+
+/// Overrides the filter: suppresses debug output that may contain secrets, and the spans of other crates, which would
+/// hide the request's span.
+fn may_be_logged(line: &Metadata<'_>) -> bool {
+    if line.is_span() {
+        return line.target().starts_with("postern");
+    }
+    *line.level() <= Level::INFO || !VERBOSE_CRATES.iter().any(|name| line.target().starts_with(name))
+}
+
+fn format_layer<S>(format: LogFormat, is_terminal: bool, writer: BoxMakeWriter) -> Box<dyn Layer<S> + Send + Sync>
+where
+    S: Subscriber + for<'s> LookupSpan<'s>,
+{
+    let layer = tracing_subscriber::fmt::layer().with_writer(writer);
+    let filter = FilterFn::new(may_be_logged);
+    if format == LogFormat::Pretty || (format == LogFormat::Auto && is_terminal) {
+        let use_colour = is_terminal && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty());
+        layer.compact().with_ansi(use_colour).with_filter(filter).boxed()
+    } else {
+        layer.json().flatten_event(true).with_span_list(false).with_filter(filter).boxed()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io;
+
+    use super::*;
+
+    #[derive(Clone, Default)]
+    struct Buffer(Arc<Mutex<Vec<u8>>>);
+
+    impl io::Write for Buffer {
+        fn write(&mut self, line: &[u8]) -> io::Result<usize> {
+            self.0.lock().expect("one thread").write(line)
+        }
+
+        fn flush(&mut self) -> io::Result<()> {
+            Ok(())
+        }
+    }
+
+    fn written(format: LogFormat, terminal: bool) -> String {
+        let buffer = Buffer::default();
+        let writer = buffer.clone();
+        let lines = format_layer(format, terminal, BoxMakeWriter::new(move || writer.clone()));
+        let filter = EnvFilter::new("trace,fred::protocol=trace");
+        tracing::subscriber::with_default(Registry::default().with(filter).with(lines), || {
+            tracing::trace!(target: "fred::protocol", "SET the innermost");
+            tracing::debug!(target: "tower_sessions_core", "the cookie");
+            tracing::warn!(target: "fred::router", "connection lost");
+            tracing::info!(target: "postern", address = "127.0.0.1:3000", "ready");
+        });
+        String::from_utf8(buffer.0.lock().expect("one thread").clone()).expect("UTF-8")
+    }
+
+    #[test]
+    fn debug_lines_of_verbose_crates_are_never_logged() {
+        let lines = written(LogFormat::Json, false);
+        assert!(lines.contains("connection lost") && lines.contains("ready"), "{lines}");
+        assert!(!lines.contains("innermost") && !lines.contains("cookie"), "{lines}");
+    }
+
+    #[test]
+    fn another_filter_holds_from_then_on_and_one_that_does_not_parse_never() {
+        let logger = Logger::detached("info");
+        logger.set_filter("postern=debug,warn").expect("a filter");
+        assert!(logger.set_filter("postern=[{").is_err());
+        assert_eq!(logger.clone().filter(), "postern=debug,warn");
+    }
+
+    #[test]
+    fn lines_are_json_unless_a_person_reads_them() {
+        for (format, terminal, is_json) in [
+            (LogFormat::Auto, false, true),
+            (LogFormat::Auto, true, false),
+            (LogFormat::Pretty, false, false),
+            (LogFormat::Json, true, true),
+        ] {
+            let lines = written(format, terminal);
+            let last = lines.lines().last().expect("a line");
+            let parsed = serde_json::from_str::<serde_json::Value>(last).ok();
+            assert_eq!(parsed.is_some(), is_json, "{last}");
+            assert!(parsed.is_none_or(|line| line["message"] == "ready" && line["address"] == "127.0.0.1:3000"));
+        }
+    }
+
+    #[test]
+    fn lines_are_dropped_and_counted_while_the_output_is_blocked() {
+        let output = Buffer::default();
+        let blocked = output.0.lock().expect("not poisoned");
+        let (mut writer, _guard) = non_blocking(output.clone());
+        for _ in 0..2 * BUFFERED_LINES {
+            writer.write_all(b"ten bytes\n").expect("never fails");
+        }
+        let accepted = 2 * BUFFERED_LINES - writer.error_counter().dropped_lines();
+        assert!((BUFFERED_LINES..2 * BUFFERED_LINES).contains(&accepted));
+        drop(blocked);
+        while output.0.lock().expect("not poisoned").len() < 10 * accepted {
+            std::thread::yield_now();
+        }
+    }
+}
