@@ -1,7 +1,7 @@
 //! The forms that verify an email address, which several pages share. They need [`EmailCodes`] as context.
 
 use super::service::EmailCodes;
-use crate::letter::CodeForm;
+use crate::email::CodeForm;
 use crate::ui::prelude::*;
 
 /// The page that a form belongs to, and the email that it sends.
