@@ -69,6 +69,8 @@ pub struct RouterConfig {
 /// Returns the routes of all features.
 fn features(app: &AppState) -> Routes {
     Routes::from_iter([
+        sign_in::routes(app.portal.sign_in.clone(), app.portal.security_keys.clone(), &app.factors),
+        postern_app::walkthrough::routes(app.portal.holders.clone(), app.demo.then(|| app.portal.demo.clone())),
         // One line for each feature.
         app.factors.routes(&app.portal.holders),
         postern_app::gate::routes(app.gate.clone()),
@@ -96,13 +98,10 @@ pub fn router(wiring: RouterConfig) -> Router {
         .merge(pages(&factors, app.demo))
         .merge(described.of(account::api::routes()))
         .layer(visits(is_read))
-        .merge(
-            start_on_post.merge(described.of(sign_in::api::routes())).layer(visits(|method| *method == Method::POST)),
-        )
+        .merge(start_on_post.layer(visits(|method| *method == Method::POST)))
         .merge(required.merge(forms(&factors, app.demo)).merge(described.of(factor_api)).layer(visits(|_| false)));
     let with_session = visited
         .merge(optional)
-        .route(BEGIN_SESSION, post(begin_session))
         .route(CHOOSE_LANGUAGE, post(language::choose))
         .route(Page::Gate.path(), get(gate::open_application))
         .layer(
@@ -146,7 +145,6 @@ pub fn router(wiring: RouterConfig) -> Router {
         .merge(for_operators.unwrap_or_default())
         .merge(quorums)
         .merge(assets)
-        .route(Page::SessionEnded.path(), get(ended))
         .merge(offline_vault::routes())
         .route("/robots.txt", get(async || ROBOTS))
         .merge(well_known(&app.origin))
@@ -174,12 +172,8 @@ fn well_known<S: Clone + Send + Sync + 'static>(origin: &str) -> Router<S> {
 }
 
 fn pages(factors: &FactorModules, demo: bool) -> Router<AppState> {
-    let mut router = Router::new()
-        .route(Page::Overview.path(), page(pages::front_page))
-        .route(Page::Walkthrough.path(), page(pages::walkthrough_page))
+    let router = Router::new()
         .route(Page::EmailCode.path(), page(pages::email_code_page))
-        .route(Page::SignIn.path(), page(pages::sign_in_page))
-        .route(Page::StepUp.path(), page(pages::step_up_page))
         .route(Page::Account.path(), page(pages::account_page))
         .route(Page::Keep.path(), page(pages::keep_page))
         .route(Page::RemoveFactor.path(), page(pages::remove_factor_page))
@@ -187,58 +181,18 @@ fn pages(factors: &FactorModules, demo: bool) -> Router<AppState> {
         .route(Page::ChangeAddress.path(), page(pages::change_address_page))
         .route(Page::DeleteAccount.path(), page(pages::delete_account_page))
         .route(Page::NotMe.path(), page(pages::not_me_page))
-        .route(Page::Recover.path(), page(pages::recovery_page))
         .route(Page::Clients.path(), page(pages::clients_page))
         .route(Page::DisableClient.path(), page(pages::disable_client_page))
         .route(Page::DisableBySecret.path(), page(pages::by_secret_page))
         .route(Page::RotateClient.path(), page(pages::rotate_client_page))
         .route(Page::Vault.path(), page(pages::vault_page).layer(compression::without_secrets()));
-    if demo {
-        router = router
-            .route(Page::Outbox.path(), page(pages::outbox_page))
-            .route(Page::Phone.path(), page(pages::phone_page));
-    }
     let of_factors = factors.iter().filter_map(|factor| factor.page().zip(factor.view()));
     of_factors.fold(router, |router, (at, view)| router.route(at.path(), page(view)))
 }
 
 fn forms(factors: &FactorModules, demo: bool) -> Router<AppState> {
-    let options = Router::new().route(pages::SIGN_IN_KEY_OPTIONS, post(key_options));
+    let options = Router::new();
     let of_factors = factors.iter().flat_map(FactorModule::forms);
     let all = pages::forms(&factors.catalog(), demo).into_iter().chain(of_factors);
     all.fold(options, |router, route| router.route(&route.path.clone(), form(route)))
-}
-
-/// After a person ended the session; it begins none.
-async fn ended(State(app): State<AppState>) -> Response {
-    outcome::page(&Message::Ended, StatusCode::OK, &app, Page::Overview.path())
-}
-
-/// What a sign-in asks a security key, for the script on the page: PublicKeyCredentialRequestOptionsJSON (WebAuthn
-/// Level 3, 5.8.2).
-async fn key_options(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> Response {
-    match app.portal.security_keys.begin_sign_in_authentication(&visit).await {
-        Ok(options) => Json(options).into_response(),
-        Err(error) => api::Problem::from(error).into_response(),
-    }
-}
-
-/// A new session for a browser whose cookie names one that is over.
-async fn begin_session(State(app): State<AppState>, session: CurrentSession, Form(then): Form<Then>) -> Response {
-    let begun = session.resume_or_begin().await.map(drop);
-    at_the_beginning(begun, &app, if then.sign_in.is_some() { Page::SignIn } else { Page::Overview })
-}
-
-/// What a person wants a session for.
-#[derive(Deserialize)]
-struct Then {
-    #[serde(rename = "sign-in")]
-    sign_in: Option<String>,
-}
-
-fn at_the_beginning(begun: Answer<()>, app: &AppState, page: Page) -> Response {
-    match begun {
-        Ok(()) => Redirect::to(page.path()).into_response(),
-        Err(error) => outcome::error_page(&error, app, page.path()),
-    }
 }

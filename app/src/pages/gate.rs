@@ -113,7 +113,7 @@ async fn refused(
 }
 
 /// Returns the host of the application that the browser came from, if it was not led back yet.
-pub(super) async fn waiting_application(context: &RequestContext) -> Result<Option<String>, InternalError> {
+pub async fn waiting_application(context: &RequestContext) -> Result<Option<String>, InternalError> {
     let address: Option<ReturnAddress> = context.portal().notes.get(&context.visit, RETURN).await?;
     Ok(address.and_then(|address| address.target()).map(|target| target.host().to_owned()))
 }

@@ -7,25 +7,18 @@
 pub(crate) mod account;
 pub mod activity;
 mod app_password;
-mod challenge;
 mod clients;
 pub mod confirmations;
-mod demo;
 pub mod document;
 mod email_code;
 mod email_code_forms;
-mod front;
-mod gate;
+pub mod gate;
 mod keep;
 mod not_me;
-mod overview;
 pub mod parts;
 pub mod quorum;
 mod recovery;
 pub mod reference;
-mod session;
-mod sign_in;
-mod step_up;
 mod vault;
 pub mod views;
 
@@ -34,16 +27,10 @@ pub use crate::ui::{StyledPage, other_host};
 pub use account::account_page;
 pub use clients::{by_secret_page, clients_page, disable_client_page, rotate_client_page};
 pub use confirmations::{change_address_page, delete_account_page, end_sessions_page, remove_factor_page};
-pub use demo::{outbox_page, phone_page};
 pub use email_code::email_code_page;
-pub use front::front_page;
 pub use gate::{GatePage, gate_refusal, open_application};
 pub use keep::keep_page;
 pub use not_me::not_me_page;
-pub use overview::walkthrough_page;
-pub use recovery::recovery_page;
-pub use sign_in::{SIGN_IN_KEY_OPTIONS, sign_in_page};
-pub use step_up::step_up_page;
 pub use vault::{offline_vault_page, vault_manifest_names, vault_page};
 
 use crate::web::factor::FactorCatalog;
@@ -51,7 +38,7 @@ use crate::web::form::FormRoute;
 
 /// Returns all forms that need a session, except those of the kinds of second factor. `demo` adds the forms of the
 /// demo's pages.
-pub fn forms(factors: &FactorCatalog, demo: bool) -> Vec<FormRoute> {
+pub fn forms(_: &FactorCatalog, _: bool) -> Vec<FormRoute> {
     let of_pages = [
         account::forms(),
         app_password::forms(),
@@ -61,10 +48,6 @@ pub fn forms(factors: &FactorCatalog, demo: bool) -> Vec<FormRoute> {
         keep::forms(),
         not_me::forms(),
         recovery::forms(),
-        session::forms(),
-        sign_in::forms(factors),
-        step_up::forms(factors),
-        if demo { demo::forms() } else { Vec::new() },
     ];
     of_pages.into_iter().flatten().collect()
 }

@@ -7,8 +7,8 @@ use super::{at, document, label};
 use crate::pages::parts::{
     AccountSession, Beside, CardView, FactorCardState, Link, SessionView, VisitorSession, next_step,
 };
+use crate::pages::views::email_code;
 use crate::pages::views::email_code_cards::AddressWording;
-use crate::pages::views::{email_code, overview};
 use postern_core::factor::{email_code as email_rule, hotp, security_key, totp};
 use postern_core::model::Refusal;
 
@@ -45,30 +45,6 @@ pub fn account_session(level: u8) -> SessionView {
         account: "/account",
         sign_out: "/forms/sign-out",
     })
-}
-
-pub fn overviews(pages: &mut Vec<(String, String)>) {
-    use FactorCardState::{Closed, Next, Passed};
-    for (name, email, app, token, level) in [
-        ("overview-new", Next, Closed, Closed, 0),
-        ("overview-one", Passed(at()), Next, Closed, 1),
-        ("overview-both", Passed(at()), Passed(at()), Next, 2),
-        ("overview-three", Passed(at()), Passed(at()), Passed(at()), 2),
-        ("overview-all", Passed(at()), Passed(at()), Passed(at()), 3),
-    ] {
-        let mut cards = walk(email, app, token);
-        cards[0].just_passed = level == 1;
-        if name == "overview-three" {
-            cards[3].state = Next;
-        }
-        if level == 3 {
-            cards[2..].iter_mut().for_each(|card| card.state = Passed(at()));
-        }
-        let keep = (name == "overview-one" || level == 3).then_some("/keep");
-        let (session, start_over) = (session(level), "/forms/start-over");
-        let view = overview::OverviewView { cards, session, start_over, keep };
-        pages.push((name.to_owned(), document("Overview", "/", move || overview::overview(view))));
-    }
 }
 
 pub fn email_codes(pages: &mut Vec<(String, String)>) {

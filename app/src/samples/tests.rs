@@ -167,9 +167,9 @@ const MAY_RUN_TWICE: [&str; 20] = [
     "/forms/phone/press",
     "/forms/phone/scan",
     "/forms/session/begin",
+    "/forms/session/start-over",
     "/forms/sign-in/another",
     "/forms/sign-out",
-    "/forms/start-over",
     "/forms/totp/begin",
     "/forms/totp/start-over",
 ];

@@ -4,13 +4,27 @@ use postern_core::factor::security_key::AssertionAnswer;
 use postern_core::model::Visit;
 
 use crate::api::prelude::*;
+use crate::factors::webauthn::SecurityKeys;
 use crate::factors::webauthn::api::Verified;
 use crate::factors::webauthn::schemas::{AuthenticationResponseJSON, RequestOptions};
 use crate::session::CurrentSession;
-use crate::web::context::AppState;
+use crate::ui::{Routes, SessionPolicy};
 
-pub fn routes() -> OpenApiRouter<AppState> {
-    OpenApiRouter::new().routes(routes!(begin, finish))
+/// Where the sign-in page's script gets the options for a security key as the second factor.
+pub const KEY_OPTIONS: &str = "/forms/sign-in/key-options";
+
+pub fn routes(keys: SecurityKeys) -> Routes {
+    Routes::new()
+        .api(SessionPolicy::StartOnPost, OpenApiRouter::new().routes(routes!(begin, finish)).with_state(keys.clone()))
+        .route(SessionPolicy::Required, KEY_OPTIONS, axum::routing::post(key_options).with_state(keys))
+}
+
+/// Returns `PublicKeyCredentialRequestOptionsJSON` (WebAuthn Level 3 §5.8.2).
+async fn key_options(
+    State(keys): State<SecurityKeys>,
+    Extension(visit): Extension<Visit>,
+) -> ApiResult<impl IntoResponse> {
+    Ok(Json(keys.begin_sign_in_authentication(&visit).await?))
 }
 
 fn already_signed_in() -> Problem {
@@ -33,11 +47,11 @@ fn already_signed_in() -> Problem {
         ErrorResponses<(SessionRoute, SessionStart, StateChange, ChallengeRequest, VisitorAlone)>,
     ),
 )]
-async fn begin(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> ApiResult<impl IntoResponse> {
+async fn begin(State(keys): State<SecurityKeys>, Extension(visit): Extension<Visit>) -> ApiResult<impl IntoResponse> {
     if visit.is_signed_in() {
         return Err(already_signed_in());
     }
-    Ok(Json(app.portal.security_keys.begin_passkey_sign_in(&visit).await?))
+    Ok(Json(keys.begin_passkey_sign_in(&visit).await?))
 }
 
 /// Sign in with a passkey
@@ -58,7 +72,7 @@ async fn begin(State(app): State<AppState>, Extension(visit): Extension<Visit>) 
     ),
 )]
 async fn finish(
-    State(app): State<AppState>,
+    State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
     session: CurrentSession,
     Json(answer): Json<AssertionAnswer>,
@@ -66,7 +80,7 @@ async fn finish(
     if visit.is_signed_in() {
         return Err(already_signed_in());
     }
-    let (id, signed_in) = app.portal.security_keys.sign_in_with_passkey(&visit, &answer).await?;
+    let (id, signed_in) = keys.sign_in_with_passkey(&visit, &answer).await?;
     session.sign_in(signed_in).await?;
     Ok(Json(Verified { status: true, id: id.to_string() }))
 }

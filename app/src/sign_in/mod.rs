@@ -1,6 +1,34 @@
-//! Signing in to an account.
+//! Signing in and out, step-up, and recovery links.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `service` | the use cases |
+//! | `challenge` | the request for a factor, which sign-in and step-up share |
+//! | `page`, `step_up`, `recovery_link` | one page each, with its forms |
+//! | `session` | the forms that begin and end sessions |
+//! | `api` | passkeys and security key options as JSON |
 
-pub mod api;
+mod api;
+mod challenge;
+mod page;
+mod recovery_link;
+#[cfg(test)]
+mod samples;
 mod service;
+mod session;
+mod step_up;
 
+use crate::factors::webauthn::SecurityKeys;
+use crate::ui::Routes;
+use crate::ui::factor::FactorCatalog;
+
+#[cfg(test)]
+pub(crate) use samples::samples;
 pub use service::{PendingSignInState, SignIn, SignInOutcome};
+
+pub fn routes(sign_in: SignIn, keys: SecurityKeys, factors: &FactorCatalog) -> Routes {
+    Routes::from_iter([page::routes(factors).provide(keys.clone()), step_up::routes(factors), recovery_link::routes()])
+        .provide(sign_in)
+        .merge(session::routes())
+        .merge(api::routes(keys))
+}

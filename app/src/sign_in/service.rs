@@ -23,7 +23,7 @@ use postern_core::port::{Expect, SideEffects};
 use postern_core::rules::limits;
 use postern_core::rules::sign_up::SignUp;
 
-/// The result of a right email code.
+/// The result of a correct email code.
 #[derive(Debug)]
 pub enum SignInOutcome {
     In(SignedIn),
@@ -47,9 +47,9 @@ pub struct PendingSignInState {
 #[derive(Clone)]
 pub struct SignIn {
     backend: Arc<Backend>,
-    holders: Holders,
-    email_codes: EmailCodes,
-    notes: Notes,
+    pub(super) holders: Holders,
+    pub(super) email_codes: EmailCodes,
+    pub(super) notes: Notes,
     methods: Arc<[Arc<dyn FactorMethod>]>,
 }
 
@@ -71,6 +71,10 @@ impl SignIn {
 
     /// Verifies the email code of a sign-in. Without a second factor this completes the sign-in. If there is no
     /// account, creates one where the sign-up policy allows it.
+    ///
+    /// # Errors
+    ///
+    /// Refuses a wrong or expired code, and with [`Refusal::SignUpClosed`] an address that may not sign up.
     pub async fn verify_email_code(&self, visit: &Visit, code: &Code) -> Answer<SignInOutcome> {
         let outcome = match self.email_codes.consume(visit, Purpose::SignIn, code).await {
             Ok(address) => self.sign_in(visit, address).await,
@@ -96,73 +100,88 @@ impl SignIn {
                 Some(PendingSignIn { holder: found.id, address, proved_at: now, epoch, ends_at, restores: None });
             return Ok(SignInOutcome::Second(Session { pending, ..visit.session.clone() }));
         }
-        let inside = account_visit(visit, found.id, now);
+        let as_account = account_visit(visit, found.id, now);
         let device = self.holders.new_device(found.id);
         let opened = self.holders.update_account(found.id, |holder, now| {
             let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(holder, now));
             let is_remembered = assurance::requires_second_factor(holder) && !is_recovery;
-            let opened = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&inside) });
-            let entry = SessionEntry { opened, ..session_entry(&inside, holder.only(&EMAIL), now)? };
-            let opening = NewAccountSession::new(entry, epoch, device);
+            let opened = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&as_account) });
+            let entry = SessionEntry { opened, ..session_entry(&as_account, holder.only(&EMAIL), now)? };
+            let new_session = NewAccountSession::new(entry, epoch, device);
             // In the meantime the account may have got a second factor or another address.
             let may_enter = !is_remembered || self.trusts_browser(holder, visit, now);
-            if !may_enter || !has_address(holder, &address)? || !opening.is_good(holder) {
+            if !may_enter || !has_address(holder, &address)? || !new_session.is_good(holder) {
                 return Err(Refusal::NoSignIn.into());
             }
             if is_recovery {
                 assurance::redeem_recovery_link(holder, now);
             }
-            let mut notifications = self.holders.open_session(holder, &inside, &opening, now)?;
+            let mut notifications = self.holders.open_session(holder, &as_account, &new_session, now)?;
             let what = if is_recovery { EventKind::RecoveryLinkRedeemed } else { EventKind::SignedIn };
             if is_recovery {
                 notifications =
-                    self.holders.notifier.prepare(holder, &inside, &AccountChange::RecoveryLinkRedeemed, now)?;
+                    self.holders.notifier.prepare(holder, &as_account, &AccountChange::RecoveryLinkRedeemed, now)?;
             }
-            Ok(((), SideEffects::event(Some(self.holders.activity.event(&inside, what, &EMAIL, now)?)), notifications))
+            Ok((
+                (),
+                SideEffects::event(Some(self.holders.activity.event(&as_account, what, &EMAIL, now)?)),
+                notifications,
+            ))
         });
         opened.await?;
-        Ok(SignInOutcome::In(self.holders.complete_sign_in(visit, &inside, device, now).await))
+        Ok(SignInOutcome::In(self.holders.complete_sign_in(visit, &as_account, device, now).await))
     }
 
     /// Creates an account for an address whose email code was passed.
     async fn sign_up(&self, visit: &Visit, address: MailAddress, now: Timestamp) -> Answer<SignedIn> {
         self.holders.index.check_sign_up(&address, now).await?;
-        // The same at every try of this visit, so that one that failed does not keep the address from the next.
+        // Derived from the session, so that the reservation of a failed attempt does not block a retry.
         let visitor = visit.session.handle;
         let hash = self.backend.lookup.hash("new account", &[visitor.as_bytes(), address.lookup_form().as_bytes()]);
         let id = HolderId::from(*hash.first_chunk().unwrap_or(&[0; 16]));
-        let inside = account_visit(visit, id, now);
+        let as_account = account_visit(visit, id, now);
         let device = self.holders.new_device(id);
         self.holders.index.reserve(UniqueKey::Address(&address), id, now).await?;
         let mut holder = Holder { account: Some(Account::new(visit.browser.language, now)), ..Holder::default() };
         holder.factors.push(address_factor(&address, self.backend.entropy.id(), now));
-        let opening = NewAccountSession::new(session_entry(&inside, holder.only(&EMAIL), now)?, 0, device);
-        self.holders.open_session(&mut holder, &inside, &opening, now)?;
-        let event = Some(self.holders.activity.event(&inside, EventKind::AccountMade, &EMAIL, now)?);
-        let notifications = self.holders.notifier.prepare(&holder, &inside, &AccountChange::Created, now)?;
+        let new_session = NewAccountSession::new(session_entry(&as_account, holder.only(&EMAIL), now)?, 0, device);
+        self.holders.open_session(&mut holder, &as_account, &new_session, now)?;
+        let event = Some(self.holders.activity.event(&as_account, EventKind::AccountMade, &EMAIL, now)?);
+        let notifications = self.holders.notifier.prepare(&holder, &as_account, &AccountChange::Created, now)?;
         let effects = SideEffects::event(event);
-        self.holders.write(&inside, &holder, Expect::Absent, effects, now).await?.ok_or(InternalError::Contended)?;
+        self.holders
+            .write(&as_account, &holder, Expect::Absent, effects, now)
+            .await?
+            .ok_or(InternalError::Contended)?;
         self.holders.notifier.send(notifications, now).await;
         self.holders.index.accept_invitation(&address, now).await;
-        let signed_in = self.holders.complete_sign_in(visit, &inside, device, now).await;
+        let signed_in = self.holders.complete_sign_in(visit, &as_account, device, now).await;
         Ok(SignedIn { is_new: true, ..signed_in })
     }
 
     /// Returns the pending sign-in of this session, if there is one.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or a factor cannot be decoded.
     pub async fn pending(&self, visit: &Visit) -> Answer<Option<PendingSignInState>> {
         let now = self.backend.now();
-        let Some((waiting, mut holder)) = self.holders.pending_sign_in(visit, now).await? else { return Ok(None) };
-        if let Some(former) = restored_address(waiting, &holder, now) {
+        let Some((pending, mut holder)) = self.holders.pending_sign_in(visit, now).await? else { return Ok(None) };
+        if let Some(former) = restored_address(pending, &holder, now) {
             holder.factors.retain(|factor| assurance::can_restore(factor, &former));
         }
         let needs_recovery = assurance::kinds_with_grade(&holder, Grade::Code).is_empty();
-        let choices = self.choices(waiting.holder, &holder, now).await?;
-        let PendingSignIn { address, proved_at, ends_at, .. } = waiting.clone();
+        let choices = self.choices(pending.holder, &holder, now).await?;
+        let PendingSignIn { address, proved_at, ends_at, .. } = pending.clone();
         Ok(Some(PendingSignInState { address, proved_at, ends_at, choices, needs_recovery }))
     }
 
-    /// Verifies the second factor of a pending sign-in. The write that burns the answer also opens the account's
+    /// Verifies the second factor of a pending sign-in. The write that consumes the answer also opens the account's
     /// session and, if `trusts_browser`, remembers that the browser is trusted.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NoSignIn`] if no sign-in is pending, otherwise the factor's refusal.
     pub async fn verify_second_factor(
         &self,
         visit: &Visit,
@@ -170,19 +189,23 @@ impl SignIn {
         trusts_browser: bool,
     ) -> Answer<SignedIn> {
         let now = self.backend.now();
-        let (waiting, holder) = self.holders.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
-        let inside = account_visit(visit, waiting.holder, now);
-        let device = self.holders.new_device(waiting.holder);
-        let restores = restored_address(waiting, &holder, now);
+        let (pending, holder) = self.holders.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
+        let as_account = account_visit(visit, pending.holder, now);
+        let device = self.holders.new_device(pending.holder);
+        let restores = restored_address(pending, &holder, now);
         let email = restores.as_ref().map(|former| &former.record).or(holder.only(&EMAIL));
-        let entry = session_entry(&inside, email, waiting.proved_at)?;
-        let opening =
-            NewAccountSession { trusts_browser, restores, ..NewAccountSession::new(entry, waiting.epoch, device) };
-        self.verify_factor(VerificationRequest { visit: &inside, opens: Some(&opening) }, answer).await?;
-        Ok(self.holders.complete_sign_in(visit, &inside, device, now).await)
+        let entry = session_entry(&as_account, email, pending.proved_at)?;
+        let new_session =
+            NewAccountSession { trusts_browser, restores, ..NewAccountSession::new(entry, pending.epoch, device) };
+        self.verify_factor(VerificationRequest { visit: &as_account, opens: Some(&new_session) }, answer).await?;
+        Ok(self.holders.complete_sign_in(visit, &as_account, device, now).await)
     }
 
     /// Abandons a sign-in, so that another address can be entered. Returns the session without it, to be stored.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn cancel(&self, visit: &Visit) -> Answer<Session> {
         self.email_codes.cancel(visit, Purpose::SignIn).await?;
         Ok(Session { pending: None, ..visit.session.clone() })
@@ -190,6 +213,10 @@ impl SignIn {
 
     /// Returns the factors that this session can pass for a step-up: those of the account or, without a second factor,
     /// the email code.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or a factor cannot be decoded.
     pub async fn step_up_choices(&self, state: &VisitState) -> Answer<Vec<Choice>> {
         let choices = self.choices(state.session.holder, state.holder(), state.now).await?;
         let mail =
@@ -198,6 +225,10 @@ impl SignIn {
     }
 
     /// Verifies a factor of this session's own account, for a step-up.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotEnrolled`] if there is no factor of this kind, otherwise the factor's refusal.
     pub async fn step_up(&self, visit: &Visit, answer: &FactorAnswer) -> Answer<Passed> {
         self.verify_factor(visit.into(), answer).await
     }
@@ -225,12 +256,12 @@ impl SignIn {
     }
 
     /// Returns for how many days a browser can be trusted; `None`: not at all.
-    pub fn browser_trust_days(&self) -> Option<u64> {
-        self.backend.settings.browser_trust.map(|lasts| lasts.as_secs() / (24 * 60 * 60))
+    pub(super) fn browser_trust_days(&self) -> Option<u64> {
+        self.backend.settings.browser_trust.map(|ttl| ttl.as_secs() / (24 * 60 * 60))
     }
 
     /// Returns whether anybody can create an account by signing in.
-    pub fn is_sign_up_open(&self) -> bool {
+    pub(super) fn is_sign_up_open(&self) -> bool {
         matches!(self.backend.settings.sign_up, SignUp::Open)
     }
 
@@ -276,8 +307,12 @@ impl SignIn {
 }
 
 /// Returns the session's entry in the account's record, with the proof of the email code.
-fn session_entry(inside: &Visit, email: Option<&FactorRecord>, proved_at: Timestamp) -> Result<SessionEntry, Refusal> {
+fn session_entry(
+    as_account: &Visit,
+    email: Option<&FactorRecord>,
+    proved_at: Timestamp,
+) -> Result<SessionEntry, Refusal> {
     let email = email.ok_or(Refusal::NoSignIn)?;
-    let opened = Some(session_origin(inside));
-    Ok(SessionEntry { handle: inside.session.handle, proofs: vec![Proof::new(email.id, GRADE, proved_at)], opened })
+    let opened = Some(session_origin(as_account));
+    Ok(SessionEntry { handle: as_account.session.handle, proofs: vec![Proof::new(email.id, GRADE, proved_at)], opened })
 }

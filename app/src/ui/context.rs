@@ -230,7 +230,10 @@ impl RequestContext {
 
     /// Replaces this session by that of a new visitor, and returns its context.
     pub async fn replace_with_visitor_session(&self) -> Answer<Self> {
-        Ok(Self { visit: self.session.begin().await?, loaded: None, ..self.clone() })
+        let context = Self { visit: self.session.begin().await?, loaded: None, ..self.clone() };
+        // The flash message of the reply belongs to the new session.
+        provide_context(context.clone());
+        Ok(context)
     }
 }
 

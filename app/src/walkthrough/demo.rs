@@ -1,4 +1,4 @@
-//! Helpers for the demo, separate for each session: an authenticator app that "scans" QR codes and shows their codes,
+//! Simulations for the demo, separate for each session: an authenticator app that "scans" QR codes and shows their codes,
 //! and an outbox with the emails that the session requested.
 
 use std::sync::Arc;
@@ -14,7 +14,7 @@ use postern_core::port::{Expect, LogEntry, Write};
 use postern_core::rules::limits;
 
 /// The maximum number of emails in an outbox.
-const LETTERS: usize = 20;
+const MAX_EMAILS: usize = 20;
 
 #[derive(Serialize, Deserialize)]
 struct Entry {
@@ -48,26 +48,26 @@ pub struct PhoneCode {
     pub factor: FactorId,
     pub account: String,
     pub code: Secret<String>,
-    pub moves: Moves,
+    pub moving_factor: MovingFactor,
 }
 
-/// What changes the code.
+/// What changes the code (RFC 4226 §5.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Moves {
+pub enum MovingFactor {
     Time { period: u64, step_ends: Timestamp },
-    Press { counter: u64 },
+    Counter { counter: u64 },
 }
 
 impl PhoneCode {
-    fn shown(Entry { factor, state }: Entry, now: Timestamp) -> Self {
+    fn new(Entry { factor, state }: Entry, now: Timestamp) -> Self {
         match state {
             Scanned::Totp(state) => {
-                let moves = Moves::Time { period: state.period, step_ends: state.step_ends(now) };
-                Self { factor, code: state.code_at(now), moves, account: state.account }
+                let moving_factor = MovingFactor::Time { period: state.period, step_ends: state.step_ends(now) };
+                Self { factor, code: state.code_at(now), moving_factor, account: state.account }
             }
             Scanned::Hotp(state) => {
-                let moves = Moves::Press { counter: state.counter };
-                Self { factor, code: state.code(), moves, account: state.account }
+                let moving_factor = MovingFactor::Counter { counter: state.counter };
+                Self { factor, code: state.code(), moving_factor, account: state.account }
             }
         }
     }
@@ -86,38 +86,53 @@ impl Demo {
     }
 
     /// Stores an email in the outbox of the session that requested it, if one did.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn deliver(&self, letter: &Letter) -> Result<(), InternalError> {
         let Some(handle) = letter.asked_by else { return Ok(()) };
         let (log, now) = (keys::outbox(handle), self.backend.now());
         let value = self.backend.records.seal(&log, letter)?;
-        let entry = LogEntry { log, value, most: LETTERS, ends: Some(now + limits::VISITOR_SESSION_LIFETIME) };
+        let entry = LogEntry { log, value, most: MAX_EMAILS, ends: Some(now + limits::VISITOR_SESSION_LIFETIME) };
         Ok(self.backend.store.append(entry, now).await?)
     }
 
     /// Returns the emails that this session requested, newest first.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn outbox(&self, visit: &Visit) -> Answer<Vec<Letter>> {
         let log = keys::outbox(visit.session.handle);
-        let sealed = self.backend.store.recent(&log, LETTERS, self.backend.now()).await?;
+        let sealed = self.backend.store.recent(&log, MAX_EMAILS, self.backend.now()).await?;
         Ok(sealed.iter().map(|sealed| self.backend.records.open(&log, sealed)).collect::<Result<_, _>>()?)
     }
 
     /// Returns the codes on the phone's screen.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn phone_codes(&self, visit: &Visit) -> Answer<Vec<PhoneCode>> {
         let now = self.backend.now();
-        Ok(self.phone_entries(visit, now).await?.into_iter().map(|entry| PhoneCode::shown(entry, now)).collect())
+        Ok(self.phone_entries(visit, now).await?.into_iter().map(|entry| PhoneCode::new(entry, now)).collect())
     }
 
-    /// Adds all pending enrolments with a QR code to the phone. Refuses with [`Refusal::NotEnrolled`] if there are
-    /// none.
+    /// Adds all pending enrolments with a QR code to the phone.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotEnrolled`] if there are none.
     pub async fn phone_scan(&self, visit: &Visit) -> Answer<()> {
         let state = self.holders.load_visit_state(visit).await?;
         let mut entries = self.phone_entries(visit, state.now).await?;
         let mut scanned = false;
-        for waiting in state.factors().filter(|factor| factor.confirmed_at.is_none()) {
-            let Some(state) = Scanned::of(waiting)? else { continue };
+        for pending in state.factors().filter(|factor| factor.confirmed_at.is_none()) {
+            let Some(state) = Scanned::of(pending)? else { continue };
             scanned = true;
-            if entries.iter().all(|entry| entry.factor != waiting.id) {
-                entries.push(Entry { factor: waiting.id, state });
+            if entries.iter().all(|entry| entry.factor != pending.id) {
+                entries.push(Entry { factor: pending.id, state });
             }
         }
         if !scanned {
@@ -127,6 +142,10 @@ impl Demo {
     }
 
     /// Shows the next code of an HOTP entry, as pressing its button does.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn phone_press(&self, visit: &Visit, factor: FactorId) -> Answer<()> {
         let now = self.backend.now();
         let mut entries = self.phone_entries(visit, now).await?;
@@ -138,8 +157,8 @@ impl Demo {
         self.save_phone(visit, &entries, now).await
     }
 
-    /// Removes an entry from the phone.
-    pub async fn phone_remove(&self, visit: &Visit, factor: FactorId) -> Answer<()> {
+    /// Removing_factor an entry from the phone.
+    pub(super) async fn phone_remove(&self, visit: &Visit, factor: FactorId) -> Answer<()> {
         let now = self.backend.now();
         let mut entries = self.phone_entries(visit, now).await?;
         entries.retain(|entry| entry.factor != factor);
@@ -147,8 +166,8 @@ impl Demo {
     }
 
     async fn phone_entries(&self, visit: &Visit, now: Timestamp) -> Answer<Vec<Entry>> {
-        let kept = self.backend.records.load(&keys::phone(visit.session.handle), now).await?;
-        Ok(kept.map(|(entries, _)| entries).unwrap_or_default())
+        let record = self.backend.records.load(&keys::phone(visit.session.handle), now).await?;
+        Ok(record.map(|(entries, _)| entries).unwrap_or_default())
     }
 
     /// Writes without a condition: a session has one phone and one user, so the last write wins.

@@ -9,7 +9,6 @@ use leptos::prelude::*;
 use super::document::page;
 use super::email_code_forms;
 use super::parts::NoteView;
-use super::sign_in::sign_in_and_return;
 use super::views::clients::{
     Actions, ClientsView, KeyField, KeyRow, KeyState, OwnView, SCRIPTS, Stage, Typed, clients, concerns_fields, refused,
 };
@@ -55,7 +54,10 @@ pub fn forms() -> Vec<FormRoute> {
             email_code_forms::resend(context, HERE, CodeForm::ApiKeys).await
         }),
         FormRoute::new(ANOTHER, HERE, async |context, _| email_code_forms::another(context, HERE).await),
-        FormRoute::new(SIGN_IN, HERE, async |context: RequestContext, _| sign_in_and_return(&context, HERE).await),
+        FormRoute::new(SIGN_IN, HERE, async |context: RequestContext, _| {
+            context.set_return_page(HERE).await?;
+            Ok((Outcome::NoMessage, Page::SignIn))
+        }),
         FormRoute::of_product(ASK, HERE, ask),
         FormRoute::of_product(ACTIVATE, HERE, once::activate).echo(&["key"]),
         FormRoute::of_product(SAVED, HERE, saved),

@@ -1,7 +1,4 @@
 //! Components that have not moved to their feature yet.
 
-mod protection;
-
 pub use crate::factors::webauthn::{PASSKEYS_SCRIPT, Passkeys};
 pub use crate::ui::components::*;
-pub use protection::Protection;

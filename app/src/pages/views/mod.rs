@@ -1,25 +1,18 @@
 //! Whole pages as pure functions of plain structs, one module for each page. The targets of their forms are parameters.
 
 pub mod account;
-pub mod challenge;
 pub mod change_address;
 pub mod clients;
 pub mod delete_account;
 pub mod email_code;
 pub use crate::factors::email::cards as email_code_cards;
 pub mod end_sessions;
-pub mod front;
 pub mod keep;
 pub mod message {
     pub use crate::ui::ErrorPage as Message;
 }
 pub mod not_me;
-pub mod outbox;
-pub mod overview;
-pub mod phone;
 pub mod quorum;
 pub mod reference;
 pub mod remove_factor;
-pub mod sign_in;
-pub mod step_up;
 pub mod vault;

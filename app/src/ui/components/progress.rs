@@ -118,35 +118,6 @@ pub fn FactorCard(card: CardView) -> impl IntoView {
     }
 }
 
-#[derive(Clone, Debug)]
-pub struct StepView {
-    pub state: FactorCardState,
-    pub name: String,
-    /// The description of the state.
-    pub small: String,
-}
-
-/// A list of steps with their states.
-#[component]
-pub fn Steps(steps: Vec<StepView>, #[prop(into)] label: String) -> impl IntoView {
-    let steps = steps
-        .into_iter()
-        .map(|StepView { state, name, small }| {
-            let current = (state == FactorCardState::Next).then_some("step");
-            view! {
-                <li class="step" aria-current=current>
-                    <Door state=state />
-                    <span class="step-words">
-                        <span class="step-name">{name}</span>
-                        <span class="step-small">{small}</span>
-                    </span>
-                </li>
-            }
-        })
-        .collect_view();
-    view! { <ol class="step-doors" aria-label=label>{steps}</ol> }
-}
-
 /// The rail: each factor with its picture, and the session under them. On a phone the factors are a row.
 #[component]
 pub fn Rail(cards: Vec<CardView>, session: SessionView, here: &'static str) -> impl IntoView {

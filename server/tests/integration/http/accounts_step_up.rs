@@ -12,26 +12,25 @@ use testkit::phone::Phone;
 use crate::http::accounts::{
     ADA, GRACE, Owner, code_after, codes_to, factor, factors, forms, sessions, signed_in, told,
 };
-use postern_app::pages::views::step_up::PendingAction;
 
 /// One second more than a factor stays fresh.
 const STALE: u64 = 601;
 
 /// What was refused leads to the step-up. Answers the page after it.
-async fn passed(app: &TestApp, owner: &mut Owner, refused: Answer, action: &PendingAction) -> Answer {
+async fn passed(app: &TestApp, owner: &mut Owner, refused: Answer, action: &str) -> Answer {
     assert_eq!((refused.status, refused.location().as_deref()), (303, Some("/step-up")), "{refused:?}");
     let asked = owner.browser.follow(refused).await;
     asked.page(200, "Confirm it’s you");
-    assert!(asked.text().contains(&action.intro()), "{}", asked.text());
+    assert!(asked.text().contains(&format!("You are about to {action}.")), "{}", asked.text());
     let code = owner.next_code(app);
     owner.browser.submit(&asked, forms::STEP_UP, &[("code", &code)]).await
 }
 
 /// As [`passed`], for a form that can be sent again as it was: one press does that, and says what it will do.
-async fn confirmed(app: &TestApp, owner: &mut Owner, refused: Answer, form: &str, action: &PendingAction) -> Answer {
+async fn confirmed(app: &TestApp, owner: &mut Owner, refused: Answer, form: &str, [action, button]: [&str; 2]) -> Answer {
     let page = passed(app, owner, refused, action).await;
     page.page(200, "Identity confirmed");
-    assert_eq!(page.texts(&format!("form[action='{form}'] button")), [action.submit_label()]);
+    assert_eq!(page.texts(&format!("form[action='{form}'] button")), [button]);
     assert_eq!((page.note(), page.texts("[aria-invalid]").len()), (None, 0), "nothing looks like an error");
     page
 }
@@ -51,8 +50,8 @@ on_each_store! {
         app.advance(STALE);
         let page = owner.browser.open("/account").await;
         let refused = owner.browser.post(&page, forms::RENAME, &[("name", "Blue telephone")]).await;
-        let action = PendingAction::RenameFactor { name: Some("Blue telephone".to_owned()) };
-        let page = confirmed(&app, &mut owner, refused, forms::RENAME, &action).await;
+        let action = ["rename a factor", "Rename factor to “Blue telephone”"];
+        let page = confirmed(&app, &mut owner, refused, forms::RENAME, action).await;
         assert!(!factors(&mut owner.browser).await.iter().any(|factor| factor["name"] == "Blue telephone"));
         owner.browser.open("/step-up").await.page(200, "Identity confirmed");
         owner.browser.submit(&page, forms::RENAME, &[]).await.page(200, "Your account");
@@ -65,8 +64,9 @@ on_each_store! {
         app.advance(STALE);
         let page = owner.browser.open("/account/address").await;
         let refused = owner.browser.post(&page, forms::ADDRESS_SEND, &[("address", GRACE)]).await;
-        let action = PendingAction::ChangeAddress { to: Some(GRACE.to_owned()) };
-        let back = confirmed(&app, &mut owner, refused, forms::ADDRESS_SEND, &action).await;
+        let button = format!("Send a code to {GRACE}");
+        let action = ["change your email address", &button];
+        let back = confirmed(&app, &mut owner, refused, forms::ADDRESS_SEND, action).await;
         assert_eq!(codes_to(&app, GRACE).len(), 0, "no letter before");
         let page = owner.browser.submit(&back, forms::ADDRESS_SEND, &[]).await;
         let code = code_after(&app, GRACE, 0).await;
@@ -94,7 +94,7 @@ on_each_store! {
         let code = code_after(&app, GRACE, 0).await;
         app.advance(180);
         let refused = owner.browser.post(&page, forms::ADDRESS_CHECK, &[("code", &code)]).await;
-        let back = passed(&app, &mut owner, refused, &PendingAction::ChangeAddress { to: None }).await;
+        let back = passed(&app, &mut owner, refused, "change your email address").await;
         assert_eq!(back.path, "/account/address", "the code is typed once more");
         let done = owner.browser.submit(&back, forms::ADDRESS_CHECK, &[("code", &code)]).await;
         done.page(200, "Your account");
@@ -109,20 +109,20 @@ on_each_store! {
         let page = owner.browser.open("/account").await;
         let handle = page.attribute("input[name='session']", "value").expect("a handle");
         let removal = format!("/account/remove?factor={id}");
-        let remove = PendingAction::RemoveFactor { name: Some("Authenticator app".to_owned()) };
+        let remove = ["remove a factor", "Remove “Authenticator app”"];
         for (from, form, fields, action) in [
             (removal.as_str(), forms::REMOVE, vec![], remove),
-            ("/account/sessions", forms::END_OTHERS, vec![], PendingAction::EndOtherSessions),
-            ("/account", forms::END_ONE, vec![("session", handle.as_str())], PendingAction::EndSession),
-            ("/account", forms::NEW_CODES, vec![], PendingAction::RecoveryCodes),
-            ("/account", forms::EXPORT, vec![], PendingAction::Export),
-            ("/hotp", "/forms/hotp/begin", vec![], PendingAction::AddFactor),
-            ("/account/delete", forms::DELETE, vec![("address", ADA)], PendingAction::DeleteAccount),
+            ("/account/sessions", forms::END_OTHERS, vec![], ["end your other sessions", "End other sessions"]),
+            ("/account", forms::END_ONE, vec![("session", handle.as_str())], ["end a session", "End session"]),
+            ("/account", forms::NEW_CODES, vec![], ["get new recovery codes", "Get new recovery codes"]),
+            ("/account", forms::EXPORT, vec![], ["export your data", "Export data"]),
+            ("/hotp", "/forms/hotp/begin", vec![], ["add a factor", "Continue"]),
+            ("/account/delete", forms::DELETE, vec![("address", ADA)], ["delete your account", "Delete account"]),
         ] {
             app.advance(STALE);
             let page = owner.browser.open(from).await;
             let refused = owner.browser.post(&page, form, &fields).await;
-            confirmed(&app, &mut owner, refused, form, &action).await;
+            confirmed(&app, &mut owner, refused, form, action).await;
             assert_eq!((sessions(&mut owner.browser).await, sessions(&mut other).await), (2, 2), "{form}");
         }
         assert_eq!(factors(&mut owner.browser).await.len(), 2, "nothing was done");
@@ -174,8 +174,8 @@ on_each_store! {
         for typed in ["", "12345", &owner.phone.wrong_code_at(app.unix_time())] {
             let page = owner.browser.submit(&page, forms::STEP_UP, &[("code", typed)]).await;
             page.page(200, "Confirm it’s you");
-            let lede = PendingAction::RenameFactor { name: None }.intro();
-            assert!(page.note().is_some() && page.text().contains(&lede), "{}", page.text());
+            let lede = "You are about to rename a factor.";
+            assert!(page.note().is_some() && page.text().contains(lede), "{}", page.text());
         }
         let code = owner.next_code(&app);
         let back = owner.browser.submit(&page, forms::STEP_UP, &[("code", &code)]).await;

@@ -1,0 +1,170 @@
+//! The challenge for a factor in sign-in and step-up, with links to the account's other factors.
+
+use crate::holders::{Choice, FactorAnswer};
+use crate::i18n::{Message, support_contact};
+use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog};
+use crate::ui::prelude::*;
+use postern_core::model::{FactorKind, NextTry, Refusal, Timestamp};
+
+/// The scripts of a page with a challenge.
+pub const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "security-key.js", "submit-code.js"];
+
+/// The query parameter and the flash value that name a kind of factor.
+pub const WITH: &str = "with";
+
+/// The page that shows a challenge, and the paths that its form uses.
+#[derive(Clone, Copy)]
+pub struct Flow {
+    pub page: Page,
+    /// Returns the path to which the answer for a kind of factor is posted.
+    pub action: fn(FactorKind) -> String,
+    pub key_options: &'static str,
+}
+
+pub struct Challenge<'a> {
+    pub flow: Flow,
+    /// The factors on offer, the strongest first.
+    pub choices: &'a [Choice],
+    /// The kind that the query asks for.
+    pub requested: Option<String>,
+    pub flash: &'a FlashMessage,
+    /// For how many days the browser can be trusted, if at all.
+    pub trust_days: Option<u64>,
+    pub factors: &'a FactorCatalog,
+    pub origin: &'a str,
+    pub support: Option<&'a str>,
+    pub now: Timestamp,
+}
+
+impl<'a> Challenge<'a> {
+    /// Returns the challenge for the current request.
+    pub fn new(context: &'a RequestContext, flow: Flow, choices: &'a [Choice], flash: &'a FlashMessage) -> Self {
+        let site = &context.app;
+        let (factors, origin, support) = (&site.factors, &site.origin, site.support.as_deref());
+        Self {
+            flow,
+            choices,
+            requested: query(WITH),
+            flash,
+            trust_days: None,
+            factors,
+            origin,
+            support,
+            now: site.now(),
+        }
+    }
+
+    pub fn view(&self) -> AnyView {
+        let contact = support_contact(self.support);
+        let Some(current) = self.current() else { return unsupported(&contact) };
+        let others: Vec<&Choice> = self.choices.iter().filter(|choice| choice.kind != current.kind).collect();
+        let form = self.form(current, others.iter().any(|choice| choice.next != NextTry::Never));
+        let links = (!others.is_empty()).then(|| {
+            view! {
+                <section class="ways" aria-labelledby="ways">
+                    <h2 id="ways">{t!("challenge-others")}</h2>
+                    <ul>{others.iter().map(|choice| self.link(choice)).collect_view()}</ul>
+                </section>
+            }
+        });
+        let Some(form) = form else { return (unsupported(&contact), links).into_any() };
+        view! {
+            {form}
+            {links}
+            <Disclosure summary=t!("challenge-no-factor")>
+                <p class="quiet">{t!("challenge-no-factor-text", contact = contact)}</p>
+            </Disclosure>
+        }
+        .into_any()
+    }
+
+    /// Returns the kind of factor that the flash message is about.
+    fn answered_kind(&self) -> Option<String> {
+        let mut kinds = self.factors.iter().map(|factor| factor.kind());
+        let posted = kinds.find(|kind| self.flash.is_from(&(self.flow.action)(kind.clone())));
+        posted.map(|kind| kind.to_string()).or_else(|| self.flash.typed(WITH).map(str::to_owned))
+    }
+
+    /// Returns the requested factor, else the one that was just answered, else the first that is not locked, else the
+    /// first.
+    fn current(&self) -> Option<&Choice> {
+        let wanted = self.requested.clone().or_else(|| self.answered_kind());
+        let wanted = self.choices.iter().find(|choice| Some(choice.kind.as_str()) == wanted.as_deref());
+        let unlocked = self.choices.iter().find(|choice| choice.next != NextTry::Never);
+        wanted.or(unlocked).or(self.choices.first())
+    }
+
+    /// Returns the last refusal, unless another factor was requested since.
+    fn refusal(&self) -> Option<&Refusal> {
+        let kinds = self.requested.as_ref().zip(self.answered_kind());
+        self.flash.refusal().filter(|_| kinds.is_none_or(|(requested, answered)| *requested == answered))
+    }
+
+    /// Returns `None` for a kind that this version does not support.
+    fn form(&self, choice: &Choice, has_alternatives: bool) -> Option<AnyView> {
+        if choice.next == NextTry::Never {
+            let text =
+                if has_alternatives { t!("challenge-locked", "text") } else { t!("challenge-locked", "only-factor") };
+            return Some(
+                view! { <Note note=NoteView::refused(Message::new(t!("challenge-locked"), text)) /> }.into_any(),
+            );
+        }
+        let factor = self.factors.of(&choice.kind)?;
+        let ChallengeForm { above, form } = factor.challenge(ChallengeRequest {
+            choice,
+            refusal: self.refusal(),
+            now: self.now,
+            action: (self.flow.action)(choice.kind.clone()),
+            key_options: self.flow.key_options,
+            origin: self.origin,
+            has_alternatives,
+            trust_days: self.trust_days,
+        });
+        let title = factor.label().name;
+        let name = choice.name.clone().filter(|name| *name != title);
+        let card = view! {
+            <Card class="challenge">
+                <div class="challenge-head">
+                    <h2>{title}</h2>
+                    {name.map(|name| view! { <span class="quiet">{name}</span> })}
+                </div>
+                {form}
+            </Card>
+        };
+        Some((above, card).into_any())
+    }
+
+    fn link(&self, choice: &Choice) -> AnyView {
+        let (label, is_locked) = (self.factors.label(&choice.kind), choice.next == NextTry::Never);
+        let name = choice.name.clone().filter(|name| *name != label.name);
+        let detail = if is_locked { t!("challenge-locked-label") } else { name.unwrap_or(label.requirement) };
+        let content = view! {
+            <Door state=FactorCardState::Closed />
+            <span class="way-words">
+                <span class="way-name">{label.name}</span>
+                <span class="way-small">{detail}</span>
+            </span>
+        };
+        if is_locked {
+            return view! { <li><span class="way shut">{content}</span></li> }.into_any();
+        }
+        let href = format!("{}?{WITH}={}", self.flow.page, choice.kind);
+        view! { <li><a class="way" href=href>{content}</a></li> }.into_any()
+    }
+}
+
+fn unsupported(contact: &str) -> AnyView {
+    let message = Message::new(t!("challenge-unsupported"), t!("challenge-unsupported", "text", contact = contact));
+    view! { <Note note=NoteView::refused(message) /> }.into_any()
+}
+
+/// Mounts a form once for each kind of factor, with the [`FactorKind`] as context.
+pub fn answer_routes<F: crate::ui::ServerForm>(factors: &FactorCatalog, page: Page) -> Routes {
+    factors.iter().map(|factor| Routes::new().form_at::<F>(factor.kind(), page, &[]).provide(factor.kind())).collect()
+}
+
+/// Reads what a person typed into `code`, or else what a script put into `answer`.
+pub fn read_answer(code: &Input, answer: &Input) -> Result<FactorAnswer, Refusal> {
+    let text = code.optional().or(answer.optional()).ok_or(Refusal::Missing)?;
+    Ok(FactorAnswer::new(expect_context(), text))
+}

@@ -1,0 +1,270 @@
+//! `/sign-in`: asks for an email address, then for the code that was sent to it, then for a second factor.
+
+use super::api::KEY_OPTIONS;
+use super::challenge::{Challenge, Flow, SCRIPTS, answer_routes, read_answer};
+use super::service::{SignIn, SignInOutcome};
+use crate::email::CodeForm;
+use crate::factors::email::cards::{Actions, AddressForm, AskCard, Sent, SentCard};
+use crate::factors::webauthn::{SecurityKeys, passkey_form};
+use crate::holders::SignedIn;
+use crate::i18n::{Message, support_contact};
+use crate::ui::factor::FactorCatalog;
+use crate::ui::prelude::*;
+use crate::ui::refusals::sign_up_closed;
+use postern_core::engine::UseCaseError;
+use postern_core::factor::email_code::Purpose;
+use postern_core::factor::security_key::AssertionAnswer;
+use postern_core::factor::{is_second, recovery_codes};
+use postern_core::model::{KeyFlaw, Refusal, Timestamp};
+
+const HERE: Page = Page::SignIn;
+
+pub const FLOW: Flow = Flow { page: HERE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
+
+pub fn routes(factors: &FactorCatalog) -> Routes {
+    answer_routes::<VerifyFactor>(factors, HERE)
+        .page(HERE, load)
+        .form::<SendCode>(HERE, &[field!(SendCode.address)])
+        .form::<VerifyCode>(HERE, &[])
+        .form::<ResendCode>(HERE, &[])
+        .form::<Cancel>(HERE, &[])
+        .form::<VerifyPasskey>(HERE, &[])
+}
+
+async fn load() -> UiResult {
+    let (context, sign_in) = context::<SignIn>()?;
+    if context.visit.is_signed_in() {
+        return Ok(Reply::redirect(Page::Account));
+    }
+    let step = load_step(&context, &sign_in).await?;
+    let is_from_gate = context.session.return_page().await? == Some(Page::Gate);
+    let application = if is_from_gate { crate::pages::gate::waiting_application(&context).await? } else { None };
+    Ok(Reply::page(t!("sign-in-title"), SCRIPTS, view! { <SignInPage application step /> }))
+}
+
+async fn load_step(context: &RequestContext, sign_in: &SignIn) -> UiResult<AnyView> {
+    let flash = context.message(HERE).await?.unwrap_or_default();
+    let (support, now) = (context.app.support.as_deref(), context.app.now());
+    if let Some(pending) = sign_in.pending(&context.visit).await? {
+        if pending.needs_recovery {
+            let text = t!("recovery-ask-for-link", contact = support_contact(support));
+            return Ok(view! { <Heading title=t!("recovery-link-needed") /><DeadEnd text /> }.into_any());
+        }
+        let mut challenge = Challenge::new(context, FLOW, &pending.choices, &flash);
+        challenge.trust_days = sign_in.browser_trust_days();
+        return Ok(second_factor_step(&pending.address.to_string(), pending.proved_at, &challenge));
+    }
+    let address = flash.typed(field!(SendCode.address));
+    if let (Some(Refusal::SignUpClosed), Some(address)) = (flash.refusal(), address) {
+        return Ok(no_account(address, support));
+    }
+    if let (Some(code), None) = (sign_in.email_codes.pending(&context.visit, Purpose::SignIn).await?, address) {
+        return Ok(code_step(Sent::new(&code, Some(&flash), now)));
+    }
+    let has_factors = context.state().await?.enrolled().any(is_second);
+    Ok(address_step(&flash, sign_in.is_sign_up_open(), has_factors, &context.app.origin, now))
+}
+
+/// In a tab that was opened earlier, the session may have signed in since, or wait for another account's second factor.
+#[server(prefix = "/forms", endpoint = "sign-in/send")]
+async fn send_code(address: Input) -> UiResult {
+    let (context, sign_in) = context::<SignIn>()?;
+    if context.visit.is_signed_in() {
+        return Ok(Reply::done(Outcome::AlreadySignedIn, Page::Account));
+    }
+    let address = address.required()?;
+    if context.visit.session.pending.is_some() {
+        context.session.update(&sign_in.cancel(&context.visit).await?).await?;
+    }
+    sign_in.email_codes.send(&context.visit, CodeForm::SignIn, address).await?;
+    Ok(Reply::redirect(HERE))
+}
+
+#[server(prefix = "/forms", endpoint = "sign-in/resend")]
+async fn resend_code() -> UiResult {
+    let (context, sign_in) = context::<SignIn>()?;
+    sign_in.email_codes.resend(&context.visit, CodeForm::SignIn).await?;
+    Ok(Reply::done(Outcome::CodeSentAnew, HERE))
+}
+
+#[server(prefix = "/forms", endpoint = "sign-in/another")]
+async fn cancel() -> UiResult {
+    let (context, sign_in) = context::<SignIn>()?;
+    context.session.update(&sign_in.cancel(&context.visit).await?).await?;
+    Ok(Reply::redirect(HERE))
+}
+
+#[server(prefix = "/forms", endpoint = "sign-in/check")]
+async fn verify_code(code: Input) -> UiResult {
+    let (context, sign_in) = context::<SignIn>()?;
+    let code = code.code()?;
+    let sent = sign_in.email_codes.pending(&context.visit, Purpose::SignIn).await?;
+    match (sign_in.verify_email_code(&context.visit, &code).await, sent) {
+        (Ok(SignInOutcome::Second(session)), _) => {
+            context.session.update(&session).await?;
+            Ok(Reply::redirect(HERE))
+        }
+        (Ok(SignInOutcome::In(signed_in)), _) => {
+            complete(&context, signed_in.is_new.then_some(Outcome::AccountMade), signed_in).await
+        }
+        (Err(UseCaseError::Refused(Refusal::SignUpClosed)), Some(sent)) => {
+            Ok(Reply::flash(Refusal::SignUpClosed, HERE).with(field!(SendCode.address), sent.to.to_string()))
+        }
+        (Err(error), _) => Err(error.into()),
+    }
+}
+
+#[server(prefix = "/forms", endpoint = "sign-in/{kind}")]
+async fn verify_factor(code: Input, answer: Input, trust: Input) -> UiResult {
+    let (context, sign_in) = context::<SignIn>()?;
+    let answer = read_answer(&code, &answer)?;
+    let signed_in = sign_in.verify_second_factor(&context.visit, &answer, trust.is_checked()).await?;
+    complete(&context, (answer.kind == recovery_codes::KIND).then_some(Outcome::RecoveryUsed), signed_in).await
+}
+
+#[server(prefix = "/forms", endpoint = "sign-in/passkey")]
+async fn verify_passkey(answer: Input) -> UiResult {
+    let (context, keys) = context::<SecurityKeys>()?;
+    if context.visit.is_signed_in() {
+        return Ok(Reply::done(Outcome::AlreadySignedIn, Page::Account));
+    }
+    let answer = AssertionAnswer::read(answer.text()).map_err(Refusal::BadAssertion)?;
+    let (_, signed_in) = keys.sign_in_with_passkey(&context.visit, &answer).await?;
+    complete(&context, None, signed_in).await
+}
+
+/// Signs the browser in and redirects to the stored return page, unless the account page has an outcome to report.
+async fn complete(context: &RequestContext, outcome: Option<Outcome>, signed_in: SignedIn) -> UiResult {
+    context.session.sign_in(signed_in).await?;
+    let next = context.session.take_return_page().await?.unwrap_or(Page::Account);
+    Ok(outcome.map_or_else(|| Reply::redirect(next), |outcome| Reply::done(outcome, Page::Account)))
+}
+
+/// `application` is the host behind the gate that the browser comes from.
+#[component]
+pub fn SignInPage(application: Option<String>, step: AnyView) -> impl IntoView {
+    let application = application.map(|host| view! { <p class="quiet">{t!("sign-in-to-open", host = host)}</p> });
+    view! { <Plain class="sign-in">{application} {step}</Plain> }
+}
+
+/// `has_factors` says whether the visitor has second factors that a new account could keep.
+pub fn address_step(
+    flash: &FlashMessage,
+    can_sign_up: bool,
+    has_factors: bool,
+    origin: &str,
+    now: Timestamp,
+) -> AnyView {
+    let form = AddressForm::new(Some(flash), now, &SignInWording);
+    let note = match flash.done() {
+        Some(Outcome::SignedOut) => Some(NoteView::done(message!("sign-in-signed-out"))),
+        Some(Outcome::AccountDeleted) => Some(NoteView::done(message!("sign-in-account-deleted"))),
+        Some(Outcome::AddressRestored) => Some(NoteView::done(message!("recovery-address-restored"))),
+        _ => form.note.clone(),
+    };
+    let is_unknown = flash.refusal() == Some(&Refusal::BadAssertion(KeyFlaw::UnknownKey));
+    let passkey = passkey_form(note, is_unknown, VerifyPasskey::PATH, origin);
+    let save = (can_sign_up && has_factors).then(|| {
+        view! {
+            <Note note=NoteView::info(message!("sign-in-not-saved")) />
+            <div class="actions">
+                <ButtonLink label=t!("save-account-heading") href=Page::Keep.path() kind=Kind::Outlined />
+            </div>
+        }
+    });
+    view! {
+        {steps(None)}
+        <Heading title=t!("sign-in-heading") lede=t!("sign-in-intro") />
+        {passkey.above}
+        {save}
+        <AskCard send=SendCode::PATH form hint=t!("sign-in-address-hint") autocomplete="username webauthn" />
+        {passkey.form}
+        {can_sign_up.then(|| view! { <p class="quiet">{t!("sign-in-creates-account")}</p> })}
+    }
+    .into_any()
+}
+
+pub fn code_step(sent: Sent) -> AnyView {
+    let actions =
+        Actions { send: SendCode::PATH, check: VerifyCode::PATH, resend: ResendCode::PATH, another: Cancel::PATH };
+    view! {
+        {steps(None)}
+        <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
+        {sent.note.clone().map(|note| view! { <Note note /> })}
+        <SentCard sent actions />
+    }
+    .into_any()
+}
+
+pub fn second_factor_step(address: &str, email_verified_at: Timestamp, challenge: &Challenge<'_>) -> AnyView {
+    view! {
+        {steps(Some(email_verified_at))}
+        <Heading title=t!("sign-in-second-heading") lede=t!("sign-in-second-intro", address = address) />
+        {challenge.view()}
+        <div class="way-out">
+            <span class="quiet">{t!("sign-in-not-you")}</span>
+            <OneButton action=Cancel::PATH label=t!("sign-in-start-over") kind=Kind::Quiet />
+        </div>
+    }
+    .into_any()
+}
+
+/// The email code was correct, but the address has no account and sign-up is closed.
+pub fn no_account(address: &str, support: Option<&str>) -> AnyView {
+    view! {
+        <Heading title=t!("sign-in-no-account-heading") lede=t!("sign-in-no-account-intro", address = address) />
+        <DeadEnd text=sign_up_closed(support).text />
+    }
+    .into_any()
+}
+
+#[component]
+fn DeadEnd(text: String) -> impl IntoView {
+    view! {
+        <Card>
+            <p>{text}</p>
+            <OneButton action=Cancel::PATH label=t!("sign-in-other-address") kind=Kind::Outlined />
+        </Card>
+    }
+}
+
+/// Renders both steps from the start, so that the page does not reveal whether an account has a second factor before
+/// the email code was accepted.
+fn steps(email_verified_at: Option<Timestamp>) -> AnyView {
+    use FactorCardState::{Closed, Next, Passed};
+    let step = |name: String, state: FactorCardState| {
+        let status = match state {
+            Closed => t!("sign-in-step-if-any"),
+            Next => t!("sign-in-step-now"),
+            Passed(_) => t!("sign-in-step-done"),
+        };
+        view! {
+            <li class="step" aria-current=(state == Next).then_some("step")>
+                <Door state />
+                <span class="step-words">
+                    <span class="step-name">{name}</span>
+                    <span class="step-small">{status}</span>
+                </span>
+            </li>
+        }
+    };
+    let (first, second) = email_verified_at.map_or((Next, Closed), |at| (Passed(at), Next));
+    let steps = [step(t!("sign-in-first-step"), first), step(t!("sign-in-second-step"), second)];
+    view! { <ol class="step-doors" aria-label=t!("sign-in-steps")>{steps}</ol> }.into_any()
+}
+
+struct SignInWording;
+
+impl Wording for SignInWording {
+    fn missing(&self) -> Message {
+        message!("email-code-no-address")
+    }
+
+    fn address_taken(&self) -> Message {
+        message!("sign-in-address-taken")
+    }
+
+    fn unknown_key(&self) -> Message {
+        message!("sign-in-unknown-passkey")
+    }
+}

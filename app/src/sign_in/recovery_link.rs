@@ -1,0 +1,53 @@
+//! `/recover`, the target of recovery links.
+
+use super::service::SignIn;
+use crate::ui::prelude::*;
+use postern_core::engine::UseCaseError;
+
+pub fn routes() -> Routes {
+    Routes::new().page(Page::Recover, load).form::<Recover>(Page::Recover, &[])
+}
+
+async fn load() -> UiResult {
+    let ticket = query("ticket").unwrap_or_default();
+    let content = match expect_context::<SignIn>().read_recovery_link(&ticket).await {
+        Ok(address) => view! { <ValidLink address=address.masked() ticket /> }.into_any(),
+        Err(UseCaseError::Refused(_)) => view! { <InvalidLink support=site().support.clone() /> }.into_any(),
+        Err(error) => return Err(error.into()),
+    };
+    Ok(Reply::page(t!("recovery-title"), &[], view! { <Plain class="act">{content}</Plain> }))
+}
+
+/// Sends the email code in a new session, and continues on the sign-in page.
+#[server(prefix = "/forms", endpoint = "recover")]
+async fn recover(ticket: Input) -> UiResult {
+    let (context, sign_in) = context::<SignIn>()?;
+    sign_in.read_recovery_link(ticket.text()).await?;
+    let context = context.start_over().await?;
+    match sign_in.begin_recovery(&context.visit, ticket.text()).await {
+        Ok(_) => Ok(Reply::redirect(Page::SignIn)),
+        Err(UseCaseError::Refused(refusal)) => Ok(Reply::flash(refusal, Page::SignIn)),
+        Err(error) => Err(error.into()),
+    }
+}
+
+#[component]
+fn ValidLink(address: String, ticket: String) -> impl IntoView {
+    let points = [t!("recovery-have-factor-ready"), t!("recovery-ends-sessions"), t!("recovery-single-use")];
+    let hidden = vec![(field!(Recover.ticket), ticket)];
+    view! {
+        <Heading title=t!("recovery-title") lede=t!("recovery-intro", address = address) />
+        <Card>
+            <ul class="points">{points.map(|text| view! { <li>{text}</li> })}</ul>
+            <OneButton once=true action=Recover::PATH label=t!("challenge-email-send") hidden />
+        </Card>
+    }
+}
+
+#[component]
+fn InvalidLink(support: Option<String>) -> impl IntoView {
+    view! {
+        <Heading title=t!("report-expired") lede=t!("recovery-link-invalid") />
+        {support.map(|contact| view! { <p class="quiet">{t!("error-support", contact = contact)}</p> })}
+    }
+}

@@ -1,0 +1,169 @@
+//! Samples of sign-in and step-up.
+
+use std::time::Duration;
+
+use super::challenge::{Challenge, Flow};
+use super::page::{self, SignInPage, address_step, code_step, no_account, second_factor_step};
+use super::step_up::{self, StepUpPage, challenge_step, code_form, confirmed_step, send_form};
+use crate::factors::email::cards::Sent;
+use crate::holders::Choice;
+use crate::samples::sign_in::{NOT_AN_ADDRESS, sent, too_many_sends, void, wrong_code};
+use crate::ui::RefusedForm;
+use crate::ui::prelude::*;
+use crate::ui::samples::{Samples, at};
+use postern_core::factor::{hotp, recovery_codes, security_key, totp};
+use postern_core::model::{FactorId, FactorKind, KeyFlaw, NextTry, Refusal};
+
+const ADDRESS: &str = "ada@example.org";
+const ORIGIN: &str = "http://localhost:3000";
+const PHONE: &str = "Ada\u{2019}s phone";
+const SUPPORT: Option<&str> = Some("the front desk, extension 12");
+const FREE: NextTry = NextTry::Left(3);
+const WRONG: Option<Refusal> = Some(Refusal::Wrong { next: FREE, hint: None });
+
+pub fn samples(samples: &mut Samples) {
+    first_steps(samples);
+    second_steps(samples);
+    step_ups(samples);
+}
+
+fn add(samples: &mut Samples, name: &str, step: impl FnOnce() -> AnyView) {
+    let application = (name == "ask").then(|| "wiki.example.org".to_owned());
+    samples.add(format!("sign-in-{name}"), Page::SignIn, || view! { <SignInPage application step=step() /> });
+}
+
+fn first_steps(samples: &mut Samples) {
+    let typed = |address: &str, refusal: Refusal| FlashMessage::from(refusal).with("address", address);
+    for (name, flash, can_sign_up) in [
+        ("ask", FlashMessage::default(), true),
+        ("ask-unsaved", FlashMessage::default(), true),
+        ("unknown-passkey", Refusal::BadAssertion(KeyFlaw::UnknownKey).into(), false),
+        ("unverified-passkey", typed("", Refusal::BadAssertion(KeyFlaw::Unverified)), true),
+        ("ask-bad", typed("ada@", NOT_AN_ADDRESS), true),
+        ("ask-wait", typed(ADDRESS, too_many_sends()), true),
+        ("signed-out", Outcome::SignedOut.into(), false),
+        ("deleted", Outcome::AccountDeleted.into(), false),
+        ("ran-out", typed("", Refusal::NoSignIn), true),
+        ("busy", typed("", Refusal::AddressTaken), true),
+    ] {
+        add(samples, name, || address_step(&flash, can_sign_up, name == "ask-unsaved", ORIGIN, at()));
+    }
+    let resent = Sent { tries_left: 5, note: Some(NoteView::info(message!("email-code-new-code"))), ..sent(None) };
+    add(samples, "sent", || code_step(sent(None)));
+    add(samples, "sent-fresh", || code_step(resent));
+    add(samples, "sent-wrong", || code_step(sent(Some(wrong_code()))));
+    add(samples, "sent-void", || code_step(void()));
+    add(samples, "no-account", || no_account(ADDRESS, SUPPORT));
+    add(samples, "no-account-alone", || no_account(ADDRESS, None));
+}
+
+/// Renders the challenge for `kind` after a refusal, for an account with this many of the four kinds of factor.
+fn challenge(flow: Flow, kind: &FactorKind, refusal: Option<Refusal>, kinds: usize) -> AnyView {
+    let choice = |kind, name: Option<&str>, next| Choice { kind, name: name.map(str::to_owned), digits: Some(6), next };
+    let next = match refusal {
+        Some(Refusal::Throttled { until }) => NextTry::At(until),
+        Some(Refusal::Blocked) => NextTry::Never,
+        _ => FREE,
+    };
+    let mut choices = vec![
+        choice(security_key::KIND, None, FREE),
+        choice(totp::KIND, Some(PHONE), FREE),
+        choice(hotp::KIND, Some("The grey token"), NextTry::Never),
+        choice(recovery_codes::KIND, None, FREE),
+    ];
+    choices.retain(|other| other.kind != *kind);
+    choices.insert(0, choice(kind.clone(), (*kind == security_key::KIND).then_some("Security key 1"), next));
+    let is_sign_in = flow.page == Page::SignIn;
+    let challenge = Challenge {
+        flow,
+        choices: &choices[..kinds],
+        requested: Some(kind.to_string()),
+        flash: &refusal.map(FlashMessage::from).unwrap_or_default(),
+        trust_days: is_sign_in.then_some(30),
+        factors: &crate::factors::built_in(1),
+        origin: ORIGIN,
+        support: SUPPORT.filter(|_| kinds > 0),
+        now: at(),
+    };
+    if is_sign_in { second_factor_step(ADDRESS, at(), &challenge) } else { challenge.view() }
+}
+
+fn second_steps(samples: &mut Samples) {
+    let soon = at() + Duration::from_secs(30);
+    let used = |fresh_at| Some(Refusal::Replayed { fresh_at, next: FREE });
+    let throttled = || Some(Refusal::Throttled { until: soon });
+    let invalid = |reason| Some(Refusal::BadAssertion(reason));
+    let (app, token, recovery, key) = (totp::KIND, hotp::KIND, recovery_codes::KIND, security_key::KIND);
+    for (name, kind, refusal) in [
+        ("app", &app, None),
+        ("app-missing", &app, Some(Refusal::Missing)),
+        ("app-malformed", &app, Some(Refusal::NotACode)),
+        ("app-wrong", &app, WRONG),
+        ("app-replayed", &app, used(Some(soon))),
+        ("app-throttled", &app, throttled()),
+        ("app-locked", &app, Some(Refusal::Blocked)),
+        ("token", &token, None),
+        ("token-wrong", &token, WRONG),
+        ("token-spent", &token, used(None)),
+        ("token-throttled", &token, throttled()),
+        ("recovery", &recovery, None),
+        ("recovery-missing", &recovery, Some(Refusal::Missing)),
+        ("recovery-malformed", &recovery, Some(Refusal::NotARecoveryCode)),
+        ("recovery-wrong", &recovery, WRONG),
+        ("recovery-used", &recovery, used(None)),
+        ("recovery-throttled", &recovery, throttled()),
+        ("recovery-locked", &recovery, Some(Refusal::Blocked)),
+        ("key", &key, None),
+        ("key-missing", &key, Some(Refusal::Missing)),
+        ("key-late", &key, invalid(KeyFlaw::NoCeremony)),
+        ("key-elsewhere", &key, invalid(KeyFlaw::OtherOrigin)),
+        ("key-unknown", &key, invalid(KeyFlaw::UnknownKey)),
+        ("key-untouched", &key, invalid(KeyFlaw::Untouched)),
+        ("key-malformed", &key, invalid(KeyFlaw::Malformed)),
+        ("key-signature", &key, invalid(KeyFlaw::Signature)),
+        ("key-cloned", &key, Some(Refusal::Cloned { factor: FactorId::from([1; 16]) })),
+        ("key-often", &key, Some(Refusal::TooManyChallenges { until: soon })),
+        ("key-throttled", &key, throttled()),
+        ("key-locked", &key, Some(Refusal::Blocked)),
+    ] {
+        add(samples, &format!("second-{name}"), || challenge(page::FLOW, kind, refusal, 4));
+    }
+    add(samples, "second-app-alone", || challenge(page::FLOW, &app, None, 1));
+    add(samples, "second-app-alone-locked", || challenge(page::FLOW, &app, Some(Refusal::Blocked), 1));
+    add(samples, "second-key-alone", || challenge(page::FLOW, &key, None, 1));
+    add(samples, "second-unsupported", || challenge(page::FLOW, &app, None, 0));
+}
+
+fn step_ups(samples: &mut Samples) {
+    let form = |path: &str| {
+        let (page, (field, value)) = match path {
+            "app-password" => (Page::NewAppPassword, ("name", PHONE)),
+            "address/send" => (Page::ChangeAddress, ("address", "ada@example.net")),
+            "delete" => (Page::DeleteAccount, ("address", ADDRESS)),
+            _ => (Page::Account, ("factor", "1")),
+        };
+        let typed = vec![(field.into(), value.to_owned())];
+        RefusedForm { path: format!("/forms/account/{path}"), runs_once: true, is_whole: true, page, typed }
+    };
+    let mut add = |name: &str, step: &dyn Fn() -> AnyView| {
+        samples.add(
+            format!("step-up-{name}"),
+            Page::Account,
+            || view! { <StepUpPage back=Page::Account step=step() /> },
+        );
+    };
+    let ask = |path, challenge| challenge_step(Some(&form(path)), false, challenge);
+    let factor = |kind, refusal| challenge(step_up::FLOW, &kind, refusal, 4);
+    let wait = describe(&too_many_sends(), at(), &General);
+    add("mail", &|| ask("add", send_form(ADDRESS.to_owned(), None)));
+    add("mail-wait", &|| ask("export", send_form(ADDRESS.to_owned(), Some(wait.clone()))));
+    add("mail-sent", &|| ask("recovery-codes", code_form(sent(None))));
+    add("mail-wrong", &|| ask("address/send", code_form(sent(Some(wrong_code())))));
+    add("app", &|| ask("delete", factor(totp::KIND, None)));
+    add("rename", &|| ask("rename", factor(totp::KIND, None)));
+    add("key", &|| ask("end-others", factor(security_key::KIND, None)));
+    add("app-wrong", &|| ask("remove", factor(totp::KIND, WRONG)));
+    add("confirmed", &|| confirmed_step(form("address/send"), None));
+    add("confirmed-app-password", &|| confirmed_step(form("app-password"), None));
+    add("confirmed-remove", &|| confirmed_step(form("remove"), Some(PHONE)));
+}

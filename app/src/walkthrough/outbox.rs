@@ -1,0 +1,83 @@
+//! `/outbox`, in a demo only: the emails that this session requested.
+
+use super::demo::Demo;
+use crate::i18n::SLOT;
+use crate::ui::prelude::*;
+use postern_core::model::Letter;
+
+pub fn routes() -> Routes {
+    Routes::new().page(Page::Outbox, load)
+}
+
+async fn load() -> UiResult {
+    let (context, demo) = context::<Demo>()?;
+    let emails = demo.outbox(&context.visit).await?;
+    let page = view! { <OutboxPage emails base_url=format!("{}/", context.app.origin) /> };
+    Ok(Reply::page(t!("demo-outbox-title"), &["local-time.js"], page))
+}
+
+/// Only URLs below `base_url` become links.
+#[component]
+fn OutboxPage(emails: Vec<Letter>, base_url: String) -> impl IntoView {
+    let (label, kind) =
+        if emails.is_empty() { (t!("demo-outbox-go"), Kind::Filled) } else { (t!("demo-outbox-back"), Kind::Outlined) };
+    let empty = emails.is_empty().then(|| {
+        view! {
+            <Card class="empty">
+                <h2>{t!("demo-outbox-empty-heading")}</h2>
+                <p class="quiet">{t!("demo-outbox-empty")}</p>
+            </Card>
+        }
+    });
+    let emails = emails.into_iter().map(move |email| {
+        let sent = t!("demo-outbox-sent", to = email.to.to_string(), time = SLOT);
+        view! {
+            <article class="card letter">
+                <h2>{email.subject.expose().clone()}</h2>
+                <p class="quiet">{embed(&sent, view! { <Moment at=email.written_at /> })}</p>
+                <div class="letter-text">{with_links(email.text.expose(), &base_url)}</div>
+            </article>
+        }
+    });
+    view! {
+        <Plain class="outbox">
+            <Heading title=t!("demo-outbox-title") lede=t!("demo-outbox-intro") />
+            {empty}
+            {emails.collect_view()}
+            <p><ButtonLink label href=Page::EmailCode.path() kind /></p>
+        </Plain>
+    }
+}
+
+fn with_links(text: &str, base_url: &str) -> Vec<AnyView> {
+    text.split_inclusive(char::is_whitespace)
+        .map(|word| {
+            let url = word.trim_end();
+            if url.starts_with(base_url) && url.len() > base_url.len() {
+                let space = word[url.len()..].to_owned();
+                view! { <a href=url.to_owned()>{url.to_owned()}</a>{space} }.into_any()
+            } else {
+                word.to_owned().into_any()
+            }
+        })
+        .collect()
+}
+
+#[cfg(test)]
+pub fn samples(samples: &mut crate::ui::samples::Samples) {
+    const TEXT: &str = "Your code is\n\n    482 913\n\nIt proves your mail address to Postern and lasts 5 minutes.\n\
+        Type it here: http://localhost:3000/email-code\n\nWas it not you? Then do nothing: \
+        without the code, nobody gets in.\n";
+    let email = |code: &str| Letter {
+        to: "ada@example.org".parse().expect("an address"),
+        subject: format!("{code} is your code").into(),
+        text: TEXT.to_owned().into(),
+        html: String::new().into(),
+        written_at: crate::ui::samples::at(),
+        ends: crate::ui::samples::at(),
+        asked_by: None,
+    };
+    for (name, emails) in [("outbox", vec![email("482 913"), email("110 224")]), ("outbox-empty", vec![])] {
+        samples.add(name, Page::Outbox, || view! { <OutboxPage emails base_url="http://localhost:3000/".into() /> });
+    }
+}

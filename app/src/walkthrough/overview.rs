@@ -1,0 +1,114 @@
+//! `/try`, the walkthrough of all kinds of factor, and `/`, which is the walkthrough or a short description.
+
+use super::comparison::Comparison;
+use crate::holders::Holders;
+use crate::ui::prelude::*;
+use crate::ui::{cards, session_of};
+
+const SCRIPTS: &[&str] = &["local-time.js", "countdown.js"];
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(Page::Overview, load_front_page)
+        .page(Page::Walkthrough, || load_walkthrough(t!("walkthrough-title")))
+        .form::<StartOver>(Page::Overview, &[])
+}
+
+async fn load_front_page() -> UiResult {
+    let context = request()?;
+    if context.app.begins_with_walkthrough {
+        return load_walkthrough(t!("home-title")).await;
+    }
+    let page = view! { <FrontPage portal=context.app.name() is_signed_in=context.visit.is_signed_in() /> };
+    Ok(Reply::page(t!("home-title"), SCRIPTS, page))
+}
+
+async fn load_walkthrough(title: String) -> UiResult {
+    let context = request()?;
+    let state = context.state().await?;
+    let can_save = state.address()?.is_some() && state.account().is_none();
+    let (cards, session) = (cards(&context, &state, Page::Walkthrough, None), session_of(&state)?);
+    Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage cards session can_save /> }))
+}
+
+/// Begins the new session first, so that the old one keeps its factors if the network has reached its limit.
+#[server(prefix = "/forms", endpoint = "session/start-over")]
+async fn start_over() -> UiResult {
+    let (context, holders) = context::<Holders>()?;
+    context.session.begin().await?;
+    holders.end_visit(&context.visit).await?;
+    Ok(Reply::redirect(context.app.walkthrough()))
+}
+
+#[component]
+fn FrontPage(#[prop(into)] portal: String, is_signed_in: bool) -> impl IntoView {
+    let (label, next) =
+        if is_signed_in { (t!("home-account"), Page::Account) } else { (t!("home-sign-in"), Page::SignIn) };
+    let lede = t!("home-intro", portal = &portal);
+    view! {
+        <Plain class="front">
+            <Door state=FactorCardState::Next />
+            <Heading title=portal lede=lede />
+            <div class="actions">
+                <ButtonLink label=label href=next.path() />
+                <ButtonLink label=t!("home-walkthrough") href=Page::Walkthrough.path() kind=Kind::Quiet />
+            </div>
+        </Plain>
+    }
+}
+
+/// `can_save` says whether the visitor can save the factors to a new account.
+#[component]
+fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool) -> impl IntoView {
+    let next = cards.iter().find(|card| card.state == FactorCardState::Next).cloned();
+    let all_passed = cards.iter().all(|card| card.state.is_passed());
+    let (heading, lede) = match session {
+        SessionView::Account(_) => (t!("walkthrough-heading"), t!("walkthrough-intro-account")),
+        SessionView::Visitor(_) if all_passed => (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified")),
+        SessionView::Visitor(_) => (t!("walkthrough-heading"), t!("walkthrough-intro")),
+    };
+    // A page has at most one filled button: the next step, or else the link that saves the factors.
+    let save = can_save.then(|| save_link(if next.is_some() { Kind::Outlined } else { Kind::Filled }));
+    let next = next.map(|card| view! { <ButtonLink label=card.label.continue_to href=card.path /> });
+    let cards = cards.into_iter().map(|card| view! { <FactorCard card=card /> }).collect_view();
+    view! {
+        <Plain class="overview">
+            <Heading title=heading lede=lede />
+            {next.map(|link| view! { <p class="next-step">{link}</p> })}
+            {save}
+            <ol class="doors" aria-label=t!("factor-list")>
+                {cards}
+            </ol>
+            {all_passed.then(|| view! { <Comparison /> })}
+            <SessionFoot session=session start_over=all_passed.then_some(StartOver::PATH) />
+        </Plain>
+    }
+}
+
+fn save_link(kind: Kind) -> AnyView {
+    view! {
+        <p class="keep-these">
+            <ButtonLink label=t!("walkthrough-keep") href=Page::Keep.path() kind=kind />
+            <span class="quiet">{t!("walkthrough-keep-text")}</span>
+        </p>
+    }
+    .into_any()
+}
+
+#[cfg(test)]
+pub fn samples(samples: &mut crate::ui::samples::Samples) {
+    use crate::samples::cards::{session, walk};
+    use FactorCardState::{Closed, Next, Passed};
+
+    samples.add("front", "/", || view! { <FrontPage portal="Postern" is_signed_in=false /> });
+    samples.add("front-signed-in", "/", || view! { <FrontPage portal="Postern" is_signed_in=true /> });
+    for (name, passed, level) in [("new", 0, 0), ("one", 1, 1), ("both", 2, 2), ("three", 3, 2), ("all", 4, 3)] {
+        let mut cards = walk(Closed, Closed, Closed);
+        for (index, card) in cards.iter_mut().enumerate().take(passed + 1) {
+            card.state = if index < passed { Passed(crate::ui::samples::at()) } else { Next };
+        }
+        cards[0].just_passed = passed == 1;
+        let page = || view! { <WalkthroughPage cards session=session(level) can_save=matches!(level, 1 | 3) /> };
+        samples.add(format!("overview-{name}"), "/", page);
+    }
+}
