@@ -18,7 +18,6 @@
 //! | [`health`] | `/healthz` and `/readyz` |
 //! | [`http`] | middleware, in the order in which a request meets it |
 //! | [`render`] | handlers for pages and forms |
-//! | [`quorum`] | the pages of quorums, and their live progress |
 //! | `offline_vault` | the vault's page, service worker and manifest for use without a network |
 //! | [`gate`] | what reverse proxies ask about requests to other applications |
 //! | [`router`] | the whole URL table |
@@ -51,7 +50,6 @@ pub mod middleware;
 mod offline_vault;
 pub mod platform;
 pub mod process;
-pub mod quorum;
 pub mod render;
 pub mod router;
 pub mod store;

@@ -11,6 +11,7 @@ use http::{Method, StatusCode};
 use postern_app::admin::api::Operators;
 use postern_app::factors::{FactorModule, FactorModules, email, hotp, totp, webauthn};
 use postern_app::pages::views::message::Message;
+use postern_app::quorum::{self, Streams};
 use postern_app::session::{CurrentSession, Sessions};
 use postern_app::ui::{Routes, SessionPolicy};
 use postern_app::web::context::AppState;
@@ -36,7 +37,6 @@ use crate::http::submission::{self, Submissions};
 use crate::http::{
     arrival, body, compression, headers, language, network, outcome, run_to_completion, session, slash, unread,
 };
-use crate::quorum::{self, Streams};
 use crate::render::{form, page};
 use crate::{health, offline_vault};
 
@@ -83,7 +83,7 @@ pub fn router(wiring: RouterConfig) -> Router {
     let https = origin.is_https();
     let of_sessions = |of_sessions| Submissions { app: app.clone(), sessions: sessions.clone(), of_sessions };
     let mut described = api::Description::new(origin.as_str(), app.quorum.max_shares());
-    let mut routers = features(&app).into_routers();
+    let mut routers = features(&app).merge(quorum::routes(app.quorum.clone(), streams)).into_routers();
     let [start, start_on_post, required, optional, anonymous, sessionless] = {
         use SessionPolicy::{Anonymous, None, Optional, Required, Start, StartOnPost};
         [Start, StartOnPost, Required, Optional, Anonymous, None].map(|policy| {
@@ -109,9 +109,7 @@ pub fn router(wiring: RouterConfig) -> Router {
                 .layer(shared(from_fn_with_state(of_sessions(true), submission::layer)))
                 .layer(shared(from_fn_with_state((app.clone(), sessions.clone()), session::layer))),
         );
-    let quorums = anonymous
-        .merge(quorum::routes(streams))
-        .layer(shared(from_fn_with_state(of_sessions(false), submission::layer)));
+    let quorums = anonymous.layer(shared(from_fn_with_state(of_sessions(false), submission::layer)));
     let vaults = described
         .of(vault::api::routes().with_state(app.vaults.clone()))
         .layer(DefaultBodyLimit::max(VAULT))
@@ -141,7 +139,6 @@ pub fn router(wiring: RouterConfig) -> Router {
         .merge(with_session)
         .merge(sessionless)
         .merge(described.of(clients::api::routes().with_state(app.clients.clone())))
-        .merge(described.of(postern_app::quorum::api::routes().with_state(app.quorum.clone())))
         .merge(for_operators.unwrap_or_default())
         .merge(quorums)
         .merge(assets)

@@ -1,13 +1,12 @@
 //! Extracts JSON bodies, and whole numbers in them. Other bodies are refused with a problem document.
 
 use std::fmt;
-use std::marker::PhantomData;
 
 use axum::body::Bytes;
 use axum::extract::{FromRequest, Request};
 use http::{HeaderValue, StatusCode, header};
-use serde::Deserializer;
 use serde::de::{DeserializeOwned, Error, Visitor};
+use serde::{Deserialize, Deserializer};
 
 use super::Problem;
 use crate::api::media_type;
@@ -76,33 +75,39 @@ const EXACT: f64 = 9_007_199_254_740_992.0;
 /// Deserializes an optional whole number. Any notation is accepted: `8.0` equals `8`, as for integers in JSON Schema.
 /// Members that may be missing also need `#[serde(default)]`.
 pub fn whole<'de, D: Deserializer<'de>, T: TryFrom<u64>>(from: D) -> Result<Option<T>, D::Error> {
-    struct Number<T>(PhantomData<T>);
+    let number = Option::<WholeNumber>::deserialize(from)?;
+    number.map(|WholeNumber(number)| T::try_from(number).map_err(|_| D::Error::custom("too large"))).transpose()
+}
 
-    impl<T: TryFrom<u64>> Visitor<'_> for Number<T> {
-        type Value = Option<T>;
+/// Asks the format for a `u64`, so that forms parse their text while JSON strings are rejected.
+struct WholeNumber(u64);
 
-        fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-            f.write_str("a whole number")
-        }
+impl<'de> Deserialize<'de> for WholeNumber {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        from.deserialize_u64(WholeNumberVisitor).map(Self)
+    }
+}
 
-        fn visit_u64<E: Error>(self, number: u64) -> Result<Option<T>, E> {
-            T::try_from(number).map(Some).map_err(|_| E::custom("too large"))
-        }
+struct WholeNumberVisitor;
 
-        fn visit_f64<E: Error>(self, number: f64) -> Result<Option<T>, E> {
-            if number.fract() != 0.0 || !(0.0..EXACT).contains(&number) {
-                return Err(E::custom("no whole number"));
-            }
-            // Whole numbers below 2^53 are formatted exactly. `abs` turns -0.0 into 0.
-            self.visit_u64(format!("{}", number.abs()).parse().map_err(E::custom)?)
-        }
+impl Visitor<'_> for WholeNumberVisitor {
+    type Value = u64;
 
-        fn visit_unit<E: Error>(self) -> Result<Option<T>, E> {
-            Ok(None)
-        }
+    fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("a whole number")
     }
 
-    from.deserialize_any(Number(PhantomData))
+    fn visit_u64<E: Error>(self, number: u64) -> Result<u64, E> {
+        Ok(number)
+    }
+
+    fn visit_f64<E: Error>(self, number: f64) -> Result<u64, E> {
+        if number.fract() != 0.0 || !(0.0..EXACT).contains(&number) {
+            return Err(E::custom("not a whole number"));
+        }
+        // Whole numbers below 2^53 are formatted exactly. `abs` turns -0.0 into 0.
+        number.abs().to_string().parse().map_err(E::custom)
+    }
 }
 
 /// Like [`whole`], for a required member: fails if the value is `null`.

@@ -16,7 +16,6 @@ pub mod gate;
 mod keep;
 mod not_me;
 pub mod parts;
-pub mod quorum;
 mod recovery;
 pub mod reference;
 mod vault;

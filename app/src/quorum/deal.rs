@@ -1,14 +1,18 @@
-//! Splits a secret into shares, which are returned and not stored.
+//! Splits a secret into shares for custodians.
 
-use std::sync::Arc;
+use postern_core::model::Secret;
+use postern_core::model::typed_text::{NameError, display_name};
+use postern_core::port::Entropy;
+use serde::{Deserialize, Serialize};
 
-use super::drill_key::DrillKey;
-use super::errors::{Answer, QuorumRefusal};
+use super::drill::DrillKey;
+use super::error::QuorumRefusal;
 use super::recipient::read_recipients;
-use super::shared_secret::{SecretFlaw, SharedSecret};
-use super::{Quorum, limits, shamir};
-use postern_core::model::{Network, Secret};
-use postern_core::port::{Entropy, WorkOrder, WorkPriority};
+use super::shamir;
+use super::shared_secret::SharedSecret;
+
+/// The maximum length of a custodian's name, in characters.
+pub(super) const MAX_NAME_CHARS: usize = 60;
 
 /// The secret to be split, and its custodians.
 #[derive(Clone, Debug)]
@@ -24,49 +28,62 @@ pub struct Deal {
 }
 
 /// The shares of a deal.
-#[derive(Debug)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Dealt {
     pub prefix: String,
-    pub threshold: u8,
     /// In the order of their numbers: a line each, or an armored age file for its recipient.
     pub shares: Vec<Secret<String>>,
     /// For each share the public key of its custodian in drills.
     pub public_keys: Vec<String>,
 }
 
-impl Quorum {
-    /// Returns the current code of a secret, for comparison with that of the service, and the seconds until it expires.
-    pub fn check(&self, secret: &str) -> Result<(Secret<String>, u64), SecretFlaw> {
-        Ok(secret.parse::<SharedSecret>()?.code(self.now()))
-    }
-
-    /// Splits a secret among custodians.
-    pub async fn deal(&self, network: Network, deal: Deal) -> Answer<Dealt> {
-        self.count_request(&limits::DEALS, network).await?;
-        if deal.size > u64::from(self.max_shares) && u8::try_from(deal.size).is_ok() {
-            return Err(QuorumRefusal::TooManyShares { most: self.max_shares }.into());
-        }
-        let entropy = Arc::clone(&self.backend.entropy);
-        let order = WorkOrder::new(WorkPriority::Creation, network);
-        Ok(self.backend.heavy.answer(order, move || deal.split(&*entropy)).await??)
+impl Deal {
+    /// Splits the secret without a portal, so that the number of shares is limited only by their format.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the secret, the numbers or a recipient is invalid.
+    pub fn split(&self, entropy: &dyn Entropy) -> Result<Dealt, QuorumRefusal> {
+        let secret = self.secret.expose().parse()?;
+        create_shares(&secret, validate_threshold(self.threshold, self.size)?, &self.recipients, entropy)
     }
 }
 
-impl Deal {
-    /// Splits the secret without a portal, so that the number of shares is limited only by their format.
-    pub fn split(&self, entropy: &dyn Entropy) -> Result<Dealt, QuorumRefusal> {
-        let secret: SharedSecret = self.secret.expose().parse()?;
-        let size = u8::try_from(self.size).ok().filter(|size| *size >= 2).ok_or(QuorumRefusal::InvalidNumbers)?;
-        let threshold = u8::try_from(self.threshold).ok().filter(|threshold| (2..=size).contains(threshold));
-        let threshold = threshold.ok_or(QuorumRefusal::InvalidNumbers)?;
-        let recipients = read_recipients(&self.recipients, size)?;
-        let shares = shamir::split(&secret, (threshold, size), entropy.id(), &entropy.id());
-        let prefix = shares.first().map(|share| share.group.prefix()).unwrap_or_default();
-        let public_keys = shares.iter().map(|share| DrillKey::of(share).public_key()).collect();
-        let shares = shares.iter().enumerate().map(|(at, share)| match recipients.get(at) {
-            None => Ok(share.line()),
-            Some(recipient) => recipient.encrypt(&share.line()).ok_or(QuorumRefusal::InvalidRecipient(at + 1)),
-        });
-        Ok(Dealt { prefix, threshold, shares: shares.collect::<Result<_, _>>()?, public_keys })
+/// Splits a secret, and encrypts each share to its recipient if there are any.
+pub(super) fn create_shares(
+    secret: &SharedSecret,
+    (threshold, size): (u8, u8),
+    recipients: &[String],
+    entropy: &dyn Entropy,
+) -> Result<Dealt, QuorumRefusal> {
+    let recipients = read_recipients(recipients, size)?;
+    let shares = shamir::split(secret, (threshold, size), entropy.id(), &entropy.id());
+    let prefix = shares.first().map(|share| share.group.prefix()).unwrap_or_default();
+    let public_keys = shares.iter().map(|share| DrillKey::of(share).public_key()).collect();
+    let shares = shares.iter().enumerate().map(|(at, share)| match recipients.get(at) {
+        None => Ok(share.line()),
+        Some(recipient) => recipient.encrypt(&share.line()).ok_or(QuorumRefusal::InvalidRecipient(at + 1)),
+    });
+    Ok(Dealt { prefix, shares: shares.collect::<Result<_, _>>()?, public_keys })
+}
+
+/// Checks that `2 <= threshold <= size <= 255`, and returns both.
+pub(super) fn validate_threshold(threshold: u64, size: impl TryInto<u8>) -> Result<(u8, u8), QuorumRefusal> {
+    match (u8::try_from(threshold), size.try_into()) {
+        (Ok(threshold), Ok(size)) if (2..=size).contains(&threshold) => Ok((threshold, size)),
+        _ => Err(QuorumRefusal::InvalidNumbers),
     }
+}
+
+/// Normalises a name or reason, which may be empty. Returns `None` if it is too long or has control characters.
+pub(super) fn parse_label(text: &str, max_chars: usize) -> Option<String> {
+    match display_name(text, max_chars) {
+        Err(NameError::Empty) => Some(String::new()),
+        label => label.ok(),
+    }
+}
+
+/// Returns the name of the file in which a custodian keeps a share.
+pub fn share_file_name(prefix: &str, index: impl std::fmt::Display, encrypted: bool) -> String {
+    format!("share-{index}-{prefix}.{}", if encrypted { "age" } else { "txt" })
 }

@@ -1,32 +1,18 @@
-//! Drills: each custodian shows that they still have their share, by signing a fresh challenge with a key that is derived
-//! from it. Nothing is combined, and no share leaves its custodian. The record of a group has a name and a public key for
-//! each custodian, and nothing that is secret.
+//! Drills: custodians prove that they still have their shares by signing a challenge with a key derived from the share.
+//! No share leaves its custodian, and the record of a drill has no secrets. `public/quorum/drill-key.js` signs too.
 
-use std::time::Duration;
-
-use data_encoding::{BASE32, BASE64URL_NOPAD};
+use data_encoding::BASE64URL_NOPAD;
+use hkdf::Hkdf;
+use ring::signature::{ED25519, Ed25519KeyPair, KeyPair as _, UnparsedPublicKey};
 use serde::{Deserialize, Serialize};
+use sha2::Sha256;
+use zeroize::Zeroizing;
 
-use super::errors::{Answer, QuorumRefusal};
-use super::{Quorum, drill_key, keys, limits};
-use postern_core::model::typed_text::{NameError, display_name};
-use postern_core::model::{DrillId, Network, Timestamp};
-use postern_core::port::{Expect, SideEffects};
+use super::share::Share;
+use postern_core::model::{DrillId, Timestamp};
 
-/// How long a group is remembered after its last drill began or was answered.
-const RETENTION: Duration = Duration::from_hours(400 * 24);
-/// The maximum length of a name, in characters.
-const LONGEST_NAME: usize = 60;
-
-/// A group of custodians that is to be remembered.
-#[derive(Clone, Debug)]
-pub struct NewDrill {
-    /// The prefix of the group's shares.
-    pub prefix: String,
-    pub threshold: u64,
-    /// For each custodian the public key that belongs to their share, a space, and a name. The name can be missing.
-    pub custodians: Vec<String>,
-}
+/// Separates these keys and signatures from all others.
+const CONTEXT: &str = "postern quorum drill v1";
 
 /// The last drill of a group.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -50,109 +36,60 @@ pub struct DrillCustodian {
     pub answered_at: Option<Timestamp>,
 }
 
-impl Drill {
-    /// Returns how many custodians have answered.
-    pub fn answered(&self) -> usize {
-        self.custodians.iter().filter(|custodian| custodian.has_answered).count()
+/// The key of one custodian (Ed25519, RFC 8032).
+pub struct DrillKey(Ed25519KeyPair);
+
+impl DrillKey {
+    pub fn of(share: &Share) -> Self {
+        let mut seed = Zeroizing::new([0; 32]);
+        let derive = Hkdf::<Sha256>::new(Some(&share.group.id), share.bytes.expose());
+        derive.expand(CONTEXT.as_bytes(), &mut *seed).expect("HKDF yields 32 bytes");
+        Self(Ed25519KeyPair::from_seed_unchecked(&*seed).expect("32 bytes are a seed"))
+    }
+
+    /// Returns the public key as unpadded base64url.
+    pub fn public_key(&self) -> String {
+        BASE64URL_NOPAD.encode(self.0.public_key().as_ref())
+    }
+
+    /// Signs the challenge of a drill. Returns the signature as unpadded base64url.
+    pub fn sign(&self, id: &DrillId, challenge: &str) -> String {
+        BASE64URL_NOPAD.encode(self.0.sign(&message(id, challenge)).as_ref())
     }
 }
 
-impl Quorum {
-    /// Remembers a group and begins its first drill.
-    pub async fn create_drill(&self, network: Network, new: NewDrill) -> Answer<(DrillId, Drill)> {
-        self.count_request(&limits::NEW_DRILLS, network).await?;
-        let NewDrill { prefix, threshold, custodians } = new;
-        if BASE32.decode(prefix.as_bytes()).map_or(0, |id| id.len()) != 5 {
-            return Err(QuorumRefusal::InvalidPrefix.into());
-        }
-        let size = u8::try_from(custodians.len()).unwrap_or_default();
-        let threshold = u8::try_from(threshold).ok().filter(|threshold| (2..=size).contains(threshold));
-        let threshold = threshold.ok_or(QuorumRefusal::InvalidNumbers)?;
-        let read = |(at, line): (usize, &String)| custodian(line).ok_or(QuorumRefusal::InvalidCustodian(at + 1));
-        let custodians = custodians.iter().enumerate().map(read).collect::<Result<Vec<_>, _>>()?;
-        let (id, now): (DrillId, _) = (self.backend.entropy.id(), self.now());
-        let drill = Drill { prefix, threshold, custodians, challenge: self.challenge(), began_at: now };
-        let (place, ends, effects) = (keys::drill(&id), Some(now + RETENTION), SideEffects::default());
-        self.backend.records.write(&place, Expect::Absent, &drill, ends, effects, now).await?;
-        Ok((id, drill))
-    }
-
-    /// Returns the last drill of a group.
-    pub async fn drill(&self, id: &DrillId) -> Answer<Drill> {
-        let found = self.backend.records.load(&keys::drill(id), self.now()).await?;
-        Ok(found.ok_or(QuorumRefusal::NoDrill)?.0)
-    }
-
-    /// Begins another drill, in which nobody has answered yet.
-    pub async fn restart_drill(&self, id: &DrillId, network: Network) -> Answer<Drill> {
-        let (challenge, now) = (self.challenge(), self.now());
-        let restart = |drill: &mut Drill| {
-            drill.challenge.clone_from(&challenge);
-            drill.began_at = now;
-            drill.custodians.iter_mut().for_each(|custodian| custodian.has_answered = false);
-            Ok(())
-        };
-        self.change_drill(id, network, restart).await
-    }
-
-    /// Records the answer of the custodian with this public key.
-    pub async fn answer_drill(
-        &self,
-        id: &DrillId,
-        network: Network,
-        (public_key, signature): (&str, &str),
-    ) -> Answer<Drill> {
-        let now = self.now();
-        let answer = |drill: &mut Drill| {
-            let custodian = drill.custodians.iter_mut().find(|custodian| custodian.public_key == public_key);
-            let custodian = custodian.ok_or(QuorumRefusal::WrongSignature)?;
-            if !drill_key::verify(public_key, id, &drill.challenge, signature) {
-                return Err(QuorumRefusal::WrongSignature);
-            }
-            custodian.has_answered = true;
-            custodian.answered_at = Some(now);
-            Ok(())
-        };
-        self.change_drill(id, network, answer).await
-    }
-
-    async fn change_drill(
-        &self,
-        id: &DrillId,
-        network: Network,
-        change: impl Fn(&mut Drill) -> Result<(), QuorumRefusal>,
-    ) -> Answer<Drill> {
-        self.count_request(&limits::DRILLS, network).await?;
-        let (now, place) = (self.now(), keys::drill(id));
-        let mut update = self.backend.records.update(&place, now);
-        loop {
-            let mut drill = update.load::<Drill>().await?.ok_or(QuorumRefusal::NoDrill)?;
-            change(&mut drill)?;
-            if update.write(&drill, Some(now + RETENTION), SideEffects::default()).await?.is_some() {
-                return Ok(drill);
-            }
-        }
-    }
-
-    fn challenge(&self) -> String {
-        let random: [u8; 16] = self.backend.entropy.id();
-        BASE64URL_NOPAD.encode(&random)
-    }
+/// Returns whether a text has the form of a public key.
+pub(super) fn is_public_key(text: &str) -> bool {
+    BASE64URL_NOPAD.decode(text.as_bytes()).is_ok_and(|key| key.len() == 32)
 }
 
-/// Reads a public key and a name. Returns `None` if one of them is invalid.
-fn custodian(line: &str) -> Option<DrillCustodian> {
-    let (public_key, name) = line.trim().split_once(' ').unwrap_or((line.trim(), ""));
-    let name = match display_name(name, LONGEST_NAME) {
-        Ok(name) => name,
-        Err(NameError::Empty) => String::new(),
-        Err(NameError::TooLong | NameError::Control) => return None,
-    };
-    let public_key = public_key.to_owned();
-    drill_key::is_public_key(&public_key).then_some(DrillCustodian {
-        name,
-        public_key,
-        has_answered: false,
-        answered_at: None,
-    })
+/// Returns whether the owner of a public key signed the challenge.
+pub(super) fn verify(public_key: &str, id: &DrillId, challenge: &str, signature: &str) -> bool {
+    let decode = |text: &str| BASE64URL_NOPAD.decode(text.as_bytes()).unwrap_or_default();
+    let key = UnparsedPublicKey::new(&ED25519, decode(public_key));
+    key.verify(&message(id, challenge), &decode(signature)).is_ok()
+}
+
+fn message(id: &DrillId, challenge: &str) -> Vec<u8> {
+    format!("{CONTEXT} {id} {challenge}").into_bytes()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// `public/tests/quorum-drill.test.js` has the same example.
+    #[test]
+    fn key_and_signature_of_a_share_are_those_of_the_page() {
+        let example: serde_json::Value =
+            serde_json::from_str(include_str!("../../tests/integration/quorum/shares.json")).expect("JSON");
+        let text = |value: &serde_json::Value| value.as_str().expect("text").to_owned();
+        let key = DrillKey::of(&text(&example["shares"][0]).parse().expect("a share"));
+        let drill = &example["drill"];
+        let (id, challenge) = (text(&drill["id"]).parse().expect("an id"), text(&drill["challenge"]));
+        assert_eq!(key.public_key(), text(&drill["public_key"]));
+        assert_eq!(key.sign(&id, &challenge), text(&drill["signature"]));
+        let verified = |challenge| verify(&key.public_key(), &id, challenge, &text(&drill["signature"]));
+        assert!(verified(&challenge) && !verified("another"));
+    }
 }

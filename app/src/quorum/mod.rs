@@ -2,79 +2,42 @@
 //! together can create codes for a requester. Submitted shares are stored encrypted, and only the requester's browser
 //! has the private key, so that neither the store nor any single person ever has the secret.
 //!
-//! | File | Contents |
+//! | Module | Contents |
 //! |---|---|
-//! | `errors` | refusals |
-//! | `keys` | keys of records |
-//! | `limits` | counts of requests and of wrong private keys |
-//! | `deal`, `recipient` | splitting a secret, and the public keys of custodians |
-//! | `drill`, `drill_key` | drills, in which custodians show that they still have their shares |
-//! | `session` | requesting codes, submitting shares, creating codes |
-//! | `redeal` | replacing the shares of a group by new ones for other custodians |
-//! | `record` | the rules of a session: which shares count |
+//! | `share`, `shared_secret`, `pasted`, `recipient` | formats of shares, secrets and public keys |
 //! | `shamir`, `search` | secret sharing, and finding forged shares |
-//! | `share`, `shared_secret`, `pasted` | the formats of shares and secrets, also as people paste them |
+//! | `deal`, `drill` | creating shares, and proving possession of one |
+//! | `records` | the stored session, and which shares count in it |
+//! | `service` | use cases and their rate limits |
+//! | `pages`, `api` | HTML and JSON routes |
 
 pub mod api;
 mod deal;
 mod drill;
-mod drill_key;
-mod errors;
-mod keys;
-mod limits;
+mod error;
+pub(crate) mod pages;
 mod pasted;
 mod recipient;
-mod record;
-mod redeal;
+mod records;
 mod search;
-mod session;
+mod service;
 mod shamir;
 mod share;
 mod shared_secret;
 
-use std::sync::Arc;
-
-use crate::backend::Backend;
-use postern_core::model::Timestamp;
-
-pub use deal::{Deal, Dealt};
-pub use drill::{Drill, DrillCustodian, NewDrill};
-pub use drill_key::DrillKey;
-pub use errors::{Answer, QuorumRefusal, UseCaseError};
+pub use deal::{Deal, Dealt, share_file_name};
+pub use drill::DrillKey;
+pub use error::{Answer, QuorumRefusal, UseCaseError};
+pub use pages::events::Streams;
 pub use pasted::is_armored;
 pub use postern_core::model::{DrillId, QuorumId as SessionId};
-pub use redeal::{NewCustodian, NewShares, Redeal, RedealRequest};
-pub use session::{Code, NewSession, Progress, SessionRequest, ShareStatus, SubmittedShare};
-pub use share::{Group, Share, ShareFlaw};
-pub use shared_secret::{SecretFlaw, SharedSecret};
+pub use service::{MAX_SHARES, NewSession, Quorum, RedealRequest, SessionRequest, ShareStatus, SubmittedShare};
+pub use share::{Share, ShareError};
+pub use shared_secret::SharedSecret;
 
-/// The default for the maximum number of shares in a group. The format allows 255, but finding forged shares among that
-/// many takes long.
-pub const MAX_SHARES: u8 = 32;
+use crate::ui::{Routes, SessionPolicy};
 
-/// The use cases of quorums.
-#[derive(Clone)]
-pub struct Quorum {
-    backend: Arc<Backend>,
-    max_shares: u8,
-}
-
-impl Quorum {
-    pub const fn new(backend: Arc<Backend>) -> Self {
-        Self { backend, max_shares: MAX_SHARES }
-    }
-
-    /// Sets the maximum number of shares in a group.
-    #[must_use]
-    pub fn with_max_shares(self, max_shares: u8) -> Self {
-        Self { max_shares, ..self }
-    }
-
-    pub const fn max_shares(&self) -> u8 {
-        self.max_shares
-    }
-
-    fn now(&self) -> Timestamp {
-        self.backend.clock.now()
-    }
+/// Returns the routes below `/quorum` and `/api/v1/quorum`.
+pub fn routes(quorum: Quorum, streams: Streams) -> Routes {
+    pages::routes(quorum.clone(), streams).api(SessionPolicy::None, api::routes().with_state(quorum))
 }

@@ -11,7 +11,7 @@ const MAX_PASTED_BYTES: usize = 16 * 1024;
 /// The number of characters in a line of an armored age file (RFC 7468 §2).
 const COLUMNS: usize = 64;
 
-const MARK: &str = "AGE ENCRYPTED FILE";
+const ARMOR_LABEL: &str = "AGE ENCRYPTED FILE";
 
 /// Characters around quoted text, which are in none of the alphabets of a share: quotation marks, the `>` of a quoted
 /// email, the grave accents and backslashes of a chat.
@@ -23,7 +23,7 @@ fn is_quote(c: char) -> bool {
     )
 }
 
-fn is_between(c: char) -> bool {
+fn is_filler(c: char) -> bool {
     c.is_whitespace() || is_invisible(c) || is_quote(c)
 }
 
@@ -36,25 +36,25 @@ pub(super) fn without_fillers(text: &str) -> Option<Zeroizing<String>> {
         c if is_dash(c) => '-',
         c => ascii_digit(c),
     };
-    let kept = |text: &str| Zeroizing::new(text.chars().filter(|c| !is_between(*c)).map(plain).collect::<String>());
+    let kept = |text: &str| Zeroizing::new(text.chars().filter(|c| !is_filler(*c)).map(plain).collect::<String>());
     (text.len() <= MAX_PASTED_BYTES).then(|| kept(text))
 }
 
 /// Returns whether a text is meant as an armored age file rather than as the line of a share.
 pub fn is_armored(text: &str) -> bool {
-    text.len() <= MAX_PASTED_BYTES && text.contains(&format!("BEGIN {MARK}"))
+    text.len() <= MAX_PASTED_BYTES && text.contains(&format!("BEGIN {ARMOR_LABEL}"))
 }
 
 /// Returns an armored age file in its strict form, with only base64 between its two markers, 64 characters per line. A
 /// text without the markers, or with one of them twice, is returned unchanged.
 pub(super) fn armored_file(text: &str) -> String {
-    let (begin, end) = (format!("BEGIN {MARK}"), format!("END {MARK}"));
+    let (begin, end) = (format!("BEGIN {ARMOR_LABEL}"), format!("END {ARMOR_LABEL}"));
     let [once_begun, once_ended] = [&begin, &end].map(|mark| text.matches(mark.as_str()).count() == 1);
     let inside = text.split_once(&begin).and_then(|(_, rest)| rest.split_once(&end)).map(|(inside, _)| inside);
     let Some(inside) = inside.filter(|_| once_begun && once_ended && text.len() <= MAX_PASTED_BYTES) else {
         return text.to_owned();
     };
-    let body: Vec<char> = inside.chars().filter(|c| !is_between(*c) && !is_dash(*c)).collect();
+    let body: Vec<char> = inside.chars().filter(|c| !is_filler(*c) && !is_dash(*c)).collect();
     let lines: Vec<String> = body.chunks(COLUMNS).map(|line| line.iter().collect()).collect();
     format!("-----{begin}-----\n{}\n-----{end}-----", lines.join("\n"))
 }
@@ -73,20 +73,24 @@ mod tests {
     #[test]
     fn armored_file_is_wrapped_anew() {
         let body = "A".repeat(100);
-        let expected = format!("-----BEGIN {MARK}-----\n{}\n{}\n-----END {MARK}-----", "A".repeat(64), "A".repeat(36));
+        let expected = format!(
+            "-----BEGIN {ARMOR_LABEL}-----\n{}\n{}\n-----END {ARMOR_LABEL}-----",
+            "A".repeat(64),
+            "A".repeat(36)
+        );
         for pasted in [
             expected.clone(),
             format!(
-                "\u{feff}> -----BEGIN {MARK}-----\r\n> {}\r\n>  {}\r\n> -----END {MARK}-----\r\n",
+                "\u{feff}> -----BEGIN {ARMOR_LABEL}-----\r\n> {}\r\n>  {}\r\n> -----END {ARMOR_LABEL}-----\r\n",
                 &body[..50],
                 &body[50..]
             ),
-            format!("\"-----BEGIN {MARK}----- {body} -----END {MARK}-----\""),
+            format!("\"-----BEGIN {ARMOR_LABEL}----- {body} -----END {ARMOR_LABEL}-----\""),
         ] {
             assert!(is_armored(&pasted));
             assert_eq!(armored_file(&pasted), expected);
         }
-        for other in ["", "AAAA", &format!("-----BEGIN {MARK}-----"), &format!("{expected}{expected}")] {
+        for other in ["", "AAAA", &format!("-----BEGIN {ARMOR_LABEL}-----"), &format!("{expected}{expected}")] {
             assert_eq!(armored_file(other), other);
         }
     }

@@ -6,7 +6,7 @@ use age::{ssh, tag, tagpq, x25519};
 use data_encoding::{BASE64, BASE64_NOPAD, HEXLOWER};
 use sha2::{Digest as _, Sha256};
 
-use super::errors::QuorumRefusal;
+use super::error::QuorumRefusal;
 use postern_core::model::Secret;
 use postern_core::model::typed_text::{is_invisible, token_chars};
 
@@ -24,7 +24,7 @@ pub(super) enum Recipient {
 
 /// The reason why a text is not the public key of a recipient.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum RecipientFlaw {
+pub(super) enum RecipientError {
     Form,
     /// A type of age key that needs a plugin or a newer version.
     AgeType,
@@ -45,24 +45,24 @@ impl Recipient {
 }
 
 impl FromStr for Recipient {
-    type Err = RecipientFlaw;
+    type Err = RecipientError;
 
-    fn from_str(text: &str) -> Result<Self, RecipientFlaw> {
-        let key = plain(text);
+    fn from_str(text: &str) -> Result<Self, RecipientError> {
+        let key = normalize_key(text);
         if key.starts_with("ssh-") {
-            return key.parse().map(Self::Ssh).map_err(|_| RecipientFlaw::Form);
+            return key.parse().map(Self::Ssh).map_err(|_| RecipientError::Form);
         }
         let read = key.parse().map(Self::Age).or_else(|_| key.parse().map(Self::Hardware));
         read.or_else(|_| key.parse().map(|key| Self::PostQuantum(Box::new(key)))).map_err(|_| {
             // The data of a key has no 1 (BIP 173), so a second one ends the name of another type.
             let has_type = key.strip_prefix("age1").is_some_and(|rest| rest.contains('1'));
-            if has_type { RecipientFlaw::AgeType } else { RecipientFlaw::Form }
+            if has_type { RecipientError::AgeType } else { RecipientError::Form }
         })
     }
 }
 
 /// Returns a key without what people paste around it, and without the comment of an SSH key.
-pub(super) fn plain(text: &str) -> String {
+pub(super) fn normalize_key(text: &str) -> String {
     let visible: String = text.chars().filter(|c| !is_invisible(*c)).collect();
     // Type, key and comment of an SSH key are separated by white space.
     match visible.split_whitespace().collect::<Vec<_>>()[..] {
@@ -71,7 +71,7 @@ pub(super) fn plain(text: &str) -> String {
     }
 }
 
-/// Returns the fingerprint of a [plain] key: for SSH what `ssh-keygen -l` prints, for age the beginning of what
+/// Returns the fingerprint of a normalised key: for SSH what `ssh-keygen -l` prints, for age the beginning of what
 /// `age-keygen -y key.txt | sha256sum` prints.
 pub(super) fn fingerprint(key: &str) -> String {
     if let Some((_, data)) = key.split_once(' ') {
@@ -91,9 +91,9 @@ pub(super) fn read_recipients(texts: &[String], size: u8) -> Result<Vec<Recipien
         return Err(QuorumRefusal::RecipientCount);
     }
     let read = |(at, text): (usize, &String)| {
-        text.parse().map_err(|flaw| match flaw {
-            RecipientFlaw::Form => QuorumRefusal::InvalidRecipient(at + 1),
-            RecipientFlaw::AgeType => QuorumRefusal::UnsupportedAgeKey(at + 1),
+        text.parse().map_err(|error| match error {
+            RecipientError::Form => QuorumRefusal::InvalidRecipient(at + 1),
+            RecipientError::AgeType => QuorumRefusal::UnsupportedAgeKey(at + 1),
         })
     };
     texts.iter().enumerate().map(read).collect()
@@ -140,7 +140,7 @@ mod tests {
             (HARDWARE, "-> p256tag "),
             (&post_quantum(), "-> mlkem768p256tag "),
         ] {
-            let recipient: Recipient = key.parse().unwrap_or_else(|flaw| panic!("{key}: {flaw:?}"));
+            let recipient: Recipient = key.parse().unwrap_or_else(|error| panic!("{key}: {error:?}"));
             let file = recipient.encrypt(&Secret::new("a share".to_owned())).expect("a file");
             let armor = file.expose().lines().filter(|line| !line.starts_with("-----")).collect::<String>();
             let bytes = data_encoding::BASE64.decode(armor.as_bytes()).expect("base64");
@@ -152,10 +152,10 @@ mod tests {
     #[test]
     fn fingerprints_are_those_of_the_usual_programs() {
         assert_eq!(
-            fingerprint(&plain(&format!(" {ED25519} ada@home"))),
+            fingerprint(&normalize_key(&format!(" {ED25519} ada@home"))),
             "SHA256:pH0Tg7O+PcUZ1q4U5CuK4ZSMTtVHfFwtX1eaBNNW+0k"
         );
-        assert_eq!(fingerprint(&plain(&format!("{AGE}\n"))), "42bf0ed515bc6b8da8a290901e46621a");
+        assert_eq!(fingerprint(&normalize_key(&format!("{AGE}\n"))), "42bf0ed515bc6b8da8a290901e46621a");
     }
 
     #[test]

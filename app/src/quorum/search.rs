@@ -6,7 +6,7 @@ use super::share::{Group, Share};
 use super::shared_secret::SharedSecret;
 
 /// The maximum work of one search. Combining `n` shares costs `n²`.
-const WORK: usize = 50_000;
+const MAX_WORK: usize = 50_000;
 
 /// The number of sets to try without the shares of one source. If no other source forged shares, the first set yields
 /// the secret.
@@ -20,26 +20,26 @@ pub(super) struct Candidate<'s> {
 }
 
 /// The result of a search.
-pub(super) struct Found {
+pub(super) struct SearchResult {
     pub secret: SharedSecret,
     /// Whether each candidate is genuine, in the order of the candidates; `None` if the search reached its maximum work
     /// before.
     pub verdicts: Vec<Option<bool>>,
 }
 
-/// Finds a set of `threshold` candidates that yields the secret, then judges the others with it. The candidates are in
+/// Finds a set of `threshold` candidates that yields the secret, then classifies the others with it. The candidates are in
 /// the order of submission, and no two are equal.
-pub(super) fn find(group: &Group, candidates: &[Candidate<'_>]) -> Option<Found> {
-    let mut search = Search { group, candidates, left: budget(group) };
+pub(super) fn find(group: &Group, candidates: &[Candidate<'_>]) -> Option<SearchResult> {
+    let mut search = Search { group, candidates, remaining_sets: budget(group) };
     let set = search.set()?;
     let secret = search.combine(&set).ok()?;
-    Some(Found { verdicts: search.judge(&set), secret })
+    Some(SearchResult { verdicts: search.classify(&set), secret })
 }
 
 /// Returns how many sets may be combined.
 fn budget(group: &Group) -> usize {
     let needed = usize::from(group.threshold);
-    (WORK / (needed * needed)).max(2)
+    (MAX_WORK / (needed * needed)).max(2)
 }
 
 /// The search has reached its maximum work.
@@ -48,7 +48,7 @@ struct WorkExhausted;
 struct Search<'c> {
     group: &'c Group,
     candidates: &'c [Candidate<'c>],
-    left: usize,
+    remaining_sets: usize,
 }
 
 impl Search<'_> {
@@ -58,8 +58,8 @@ impl Search<'_> {
     }
 
     /// Returns whether a set yields the secret; `None` if the search has reached its maximum work.
-    fn holds(&mut self, set: &[usize]) -> Option<bool> {
-        self.left = self.left.checked_sub(1)?;
+    fn yields_secret(&mut self, set: &[usize]) -> Option<bool> {
+        self.remaining_sets = self.remaining_sets.checked_sub(1)?;
         Some(self.combine(set).is_ok())
     }
 
@@ -94,7 +94,7 @@ impl Search<'_> {
     fn first_valid_set(&mut self, sets: impl Iterator<Item = Vec<usize>>) -> Result<Option<Vec<usize>>, WorkExhausted> {
         for mut set in sets {
             set.insert(0, 0);
-            if self.holds(&set).ok_or(WorkExhausted)? {
+            if self.yields_secret(&set).ok_or(WorkExhausted)? {
                 return Ok(Some(set));
             }
         }
@@ -102,9 +102,9 @@ impl Search<'_> {
     }
 
     /// Returns the candidates for each index except the first share's, oldest first.
-    fn by_index(&self, may: impl Fn(usize) -> bool) -> Vec<Vec<usize>> {
+    fn by_index(&self, include: impl Fn(usize) -> bool) -> Vec<Vec<usize>> {
         let mut by_index: Vec<Vec<usize>> = Vec::new();
-        for at in (1..self.candidates.len()).filter(|at| may(*at)) {
+        for at in (1..self.candidates.len()).filter(|at| include(*at)) {
             let index = self.candidates[at].share.index;
             match by_index.iter_mut().find(|of| self.candidates[of[0]].share.index == index) {
                 Some(of) => of.push(at),
@@ -114,9 +114,9 @@ impl Search<'_> {
         by_index
     }
 
-    /// Judges every candidate with a set that yields the secret: a genuine share can replace another one of the set, a
+    /// Classifies every candidate with a set that yields the secret: a genuine share can replace another one of the set, a
     /// forged share cannot.
-    fn judge(&mut self, set: &[usize]) -> Vec<Option<bool>> {
+    fn classify(&mut self, set: &[usize]) -> Vec<Option<bool>> {
         let index = |at: usize| self.candidates[at].share.index;
         let settled: Vec<u8> = set.iter().map(|at| index(*at)).collect();
         let mut verdicts = Vec::with_capacity(self.candidates.len());
@@ -129,16 +129,16 @@ impl Search<'_> {
                 let mut swapped = set.to_vec();
                 let last = swapped.len() - 1;
                 swapped[last] = at;
-                self.holds(&swapped)
+                self.yields_secret(&swapped)
             });
         }
         verdicts
     }
 }
 
-/// Returns every choice of one candidate each from `some` of the groups.
-fn sets_of(groups: &[Vec<usize>], some: usize) -> impl Iterator<Item = Vec<usize>> + use<'_> {
-    sets(groups.len(), some).flat_map(move |chosen| {
+/// Returns every choice of one candidate each from `count` of the groups.
+fn sets_of(groups: &[Vec<usize>], count: usize) -> impl Iterator<Item = Vec<usize>> + use<'_> {
+    sets(groups.len(), count).flat_map(move |chosen| {
         let sizes: Vec<usize> = chosen.iter().map(|at| groups[*at].len()).collect();
         let total = sizes.iter().fold(1_usize, |total, size| total.saturating_mul(*size));
         (0..total).map(move |number| {
@@ -153,14 +153,14 @@ fn sets_of(groups: &[Vec<usize>], some: usize) -> impl Iterator<Item = Vec<usize
     })
 }
 
-/// Returns every choice of `some` among `all`, in order.
-fn sets(all: usize, some: usize) -> impl Iterator<Item = Vec<usize>> {
-    let first = (some <= all).then(|| (0..some).collect::<Vec<_>>());
+/// Returns every choice of `count` among `all`, in order.
+fn sets(all: usize, count: usize) -> impl Iterator<Item = Vec<usize>> {
+    let first = (count <= all).then(|| (0..count).collect::<Vec<_>>());
     std::iter::successors(first, move |set| {
         let mut next = set.clone();
-        let at = (0..some).rev().find(|at| next[*at] < all - some + at)?;
+        let at = (0..count).rev().find(|at| next[*at] < all - count + at)?;
         next[at] += 1;
-        for behind in at + 1..some {
+        for behind in at + 1..count {
             next[behind] = next[behind - 1] + 1;
         }
         Some(next)

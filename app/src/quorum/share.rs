@@ -1,7 +1,6 @@
 //! The format of a share: one line, `PREFIX$INDEX$DATA`. It identifies its group and has a checksum, so that a damaged
 //! share and one of another group are refused with different errors.
 
-use std::fmt;
 use std::str::FromStr;
 
 use data_encoding::{BASE32, BASE64URL_NOPAD};
@@ -12,20 +11,20 @@ use postern_core::model::Secret;
 
 const VERSION: u8 = 1;
 /// The number of bytes of the group id in the prefix.
-const SEEN: usize = 5;
+const PREFIX_BYTES: usize = 5;
 /// The length of the prefix, in characters.
-const PREFIX: usize = 8;
+const PREFIX_CHARS: usize = 8;
 /// The length of version, group id, threshold, size, index and commitment, in bytes.
-const HEAD: usize = 1 + 16 + 3 + 32;
-const CHECKSUM: usize = 4;
+const HEADER_BYTES: usize = 1 + 16 + 3 + 32;
+const CHECKSUM_BYTES: usize = 4;
 /// The length of the data without the key, in bytes. The key follows a salt and three settings.
-const WITHOUT_KEY: usize = HEAD + 19 + CHECKSUM;
+const OVERHEAD_BYTES: usize = HEADER_BYTES + 19 + CHECKSUM_BYTES;
 
 /// The maximum length of the data, in characters. A key of 128 bytes results in 271.
-const LONGEST: usize = 400;
+const MAX_DATA_CHARS: usize = 400;
 
 /// The lengths of keys that services create, in bytes.
-const USUAL_KEYS: [usize; 5] = [10, 16, 20, 32, 64];
+const COMMON_KEY_BYTES: [usize; 5] = [10, 16, 20, 32, 64];
 
 /// What shares of one deal have in common.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
@@ -43,7 +42,7 @@ pub struct Group {
 impl Group {
     /// Returns the first bytes of the id in base32, by which people recognize the group.
     pub fn prefix(&self) -> String {
-        BASE32.encode(&self.id[..SEEN])
+        BASE32.encode(&self.id[..PREFIX_BYTES])
     }
 }
 
@@ -59,7 +58,7 @@ pub struct Share {
 
 /// The reason why a text is not a valid share.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, thiserror::Error)]
-pub enum ShareFlaw {
+pub enum ShareError {
     #[error("a share is one line like ABCDEFGH$1$…: 8 letters or digits, a number, and a long text")]
     Form,
     #[error("the number of the share is not between 1 and 255")]
@@ -69,46 +68,37 @@ pub enum ShareFlaw {
     #[error("the share was created by a newer version of the portal")]
     Version,
     #[error("the share is damaged: a character is wrong or missing")]
-    #[serde(alias = "Encoding")]
     Damaged,
     #[error("the parts of the share contradict each other")]
     Contradiction,
 }
 
-impl Share {
-    fn body(&self) -> Vec<u8> {
-        let Group { id, threshold, size, commitment } = &self.group;
-        let head = [&[VERSION][..], id, &[*threshold, *size, self.index], commitment].concat();
-        [head.as_slice(), self.bytes.expose()].concat()
-    }
-}
-
 /// Returns the first bytes of SHA-256 over the prefix and everything before the checksum.
-fn checksum(prefix: &str, body: &[u8]) -> [u8; CHECKSUM] {
+fn checksum(prefix: &str, body: &[u8]) -> [u8; CHECKSUM_BYTES] {
     let digest = Sha256::new().chain_update(prefix.as_bytes()).chain_update(body).finalize();
-    let mut sum = [0; CHECKSUM];
-    sum.copy_from_slice(&digest[..CHECKSUM]);
-    sum
+    std::array::from_fn(|index| digest[index])
 }
 
 impl Share {
     /// Returns the line that a custodian keeps.
     pub fn line(&self) -> Secret<String> {
         let prefix = self.group.prefix();
-        let body = zeroize::Zeroizing::new(self.body());
+        let Group { id, threshold, size, commitment } = &self.group;
+        let body = [&[VERSION][..], id, &[*threshold, *size, self.index], commitment, self.bytes.expose()];
+        let body = zeroize::Zeroizing::new(body.concat());
         let data = zeroize::Zeroizing::new([body.as_slice(), &checksum(&prefix, &body)].concat());
         Secret::new(format!("{prefix}${}${}", self.index, BASE64URL_NOPAD.encode(&data)))
     }
 }
 
 impl FromStr for Share {
-    type Err = ShareFlaw;
+    type Err = ShareError;
 
     /// Reads a share as people paste it: wrapped, quoted, with other text before and after it, the prefix in either case.
     /// The rest of a share is case-sensitive.
-    fn from_str(text: &str) -> Result<Self, ShareFlaw> {
-        let text = without_fillers(text).ok_or(ShareFlaw::Form)?;
-        let mut flaw = None;
+    fn from_str(text: &str) -> Result<Self, ShareError> {
+        let text = without_fillers(text).ok_or(ShareError::Form)?;
+        let mut error = None;
         for (at, _) in text.match_indices('$') {
             let Some((index, rest)) = text[at + 1..].split_once('$') else { break };
             if index.is_empty() || !index.bytes().all(|byte| byte.is_ascii_digit()) {
@@ -116,66 +106,59 @@ impl FromStr for Share {
             }
             match find(&text[..at], index, rest) {
                 Ok(share) => return Ok(share),
-                Err(why) => flaw = flaw.or(Some(why)),
+                Err(why) => error = error.or(Some(why)),
             }
         }
-        Err(flaw.unwrap_or(ShareFlaw::Form))
+        Err(error.unwrap_or(ShareError::Form))
     }
 }
 
 /// Reads a share whose prefix is at the end of `before`, and whose data is at the start of `rest`.
-fn find(before: &str, index: &str, rest: &str) -> Result<Share, ShareFlaw> {
-    let start = before.len().checked_sub(PREFIX).ok_or(ShareFlaw::Cut)?;
-    let prefix = before.get(start..).ok_or(ShareFlaw::Damaged)?.to_ascii_uppercase();
+fn find(before: &str, index: &str, rest: &str) -> Result<Share, ShareError> {
+    let start = before.len().checked_sub(PREFIX_CHARS).ok_or(ShareError::Cut)?;
+    let prefix = before.get(start..).ok_or(ShareError::Damaged)?.to_ascii_uppercase();
     if BASE32.decode(prefix.as_bytes()).is_err() {
-        return Err(ShareFlaw::Damaged);
+        return Err(ShareError::Damaged);
     }
     let number = index.parse::<u8>().ok().filter(|number| *number > 0 && number.to_string() == index);
-    let index = number.ok_or(ShareFlaw::Index)?;
+    let index = number.ok_or(ShareError::Index)?;
     let is_data = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
-    let length = rest.bytes().take(LONGEST).take_while(|byte| is_data(*byte)).count();
+    let length = rest.bytes().take(MAX_DATA_CHARS).take_while(|byte| is_data(*byte)).count();
     // The text after the share may consist of the same characters. The checksum shows where the share ends.
     let read = |length: usize| {
         let data = zeroize::Zeroizing::new(BASE64URL_NOPAD.decode(&rest.as_bytes()[..length]).ok()?);
         read(&prefix, index, &data)
     };
     (0..=length).rev().find_map(read).unwrap_or_else(|| {
-        let is_usual = USUAL_KEYS.iter().any(|key| BASE64URL_NOPAD.encode_len(WITHOUT_KEY + key) == length);
+        let is_usual = COMMON_KEY_BYTES.iter().any(|key| BASE64URL_NOPAD.encode_len(OVERHEAD_BYTES + key) == length);
         // With other text after it, its length is unknown.
-        Err(if is_usual || length < rest.len() { ShareFlaw::Damaged } else { ShareFlaw::Cut })
+        Err(if is_usual || length < rest.len() { ShareError::Damaged } else { ShareError::Cut })
     })
 }
 
 /// Reads the data of a share. Returns `None` if it has no valid checksum.
-fn read(prefix: &str, index: u8, data: &[u8]) -> Option<Result<Share, ShareFlaw>> {
-    let (body, sum) = data.split_at_checked(data.len().checked_sub(CHECKSUM)?)?;
-    if body.len() <= HEAD || checksum(prefix, body) != *sum {
+fn read(prefix: &str, index: u8, data: &[u8]) -> Option<Result<Share, ShareError>> {
+    let (body, sum) = data.split_at_checked(data.len().checked_sub(CHECKSUM_BYTES)?)?;
+    if body.len() <= HEADER_BYTES || checksum(prefix, body) != *sum {
         return None;
     }
     if body[0] != VERSION {
-        return Some(Err(ShareFlaw::Version));
+        return Some(Err(ShareError::Version));
     }
-    let (head, bytes) = body.split_at(HEAD);
+    let (head, bytes) = body.split_at(HEADER_BYTES);
     let (mut id, mut commitment) = ([0; 16], [0; 32]);
     id.copy_from_slice(&head[1..17]);
     commitment.copy_from_slice(&head[20..]);
     let group = Group { id, threshold: head[17], size: head[18], commitment };
-    let is_sound = head[19] == index
+    let is_consistent = head[19] == index
         && (1..=group.size).contains(&index)
         && (2..=group.size).contains(&group.threshold)
         && group.prefix() == prefix;
-    Some(if is_sound {
+    Some(if is_consistent {
         Ok(Share { group, index, bytes: Secret::new(bytes.to_vec()) })
     } else {
-        Err(ShareFlaw::Contradiction)
+        Err(ShareError::Contradiction)
     })
-}
-
-/// Writes a description of the share without its bytes.
-impl fmt::Display for Share {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "share {} of {} ({})", self.index, self.group.size, self.group.prefix())
-    }
 }
 
 #[cfg(test)]
@@ -267,18 +250,18 @@ mod tests {
         let share = Share { bytes: Secret::new(vec![1; 19 + 20]), ..share() };
         let line = share.line().expose().clone();
         let changed = |at: usize, to: &str| format!("{}{to}{}", &line[..at], &line[at + 1..]);
-        for (text, flaw) in [
-            (changed(40, if &line[40..41] == "A" { "B" } else { "A" }), ShareFlaw::Damaged),
-            (changed(40, "!"), ShareFlaw::Damaged),
-            (changed(3, "0"), ShareFlaw::Damaged),
-            (format!("{}. Regards, Ada", &line[..100]), ShareFlaw::Damaged),
-            (line[..line.len() - 1].to_owned(), ShareFlaw::Cut),
-            (line[..line.len() - 3].to_owned(), ShareFlaw::Cut),
-            (line[..60].to_owned(), ShareFlaw::Cut),
-            (line[2..].to_owned(), ShareFlaw::Cut),
-            ("Please approve, it costs $5.".to_owned(), ShareFlaw::Form),
+        for (text, error) in [
+            (changed(40, if &line[40..41] == "A" { "B" } else { "A" }), ShareError::Damaged),
+            (changed(40, "!"), ShareError::Damaged),
+            (changed(3, "0"), ShareError::Damaged),
+            (format!("{}. Regards, Ada", &line[..100]), ShareError::Damaged),
+            (line[..line.len() - 1].to_owned(), ShareError::Cut),
+            (line[..line.len() - 3].to_owned(), ShareError::Cut),
+            (line[..60].to_owned(), ShareError::Cut),
+            (line[2..].to_owned(), ShareError::Cut),
+            ("Please approve, it costs $5.".to_owned(), ShareError::Form),
         ] {
-            assert_eq!(text.parse::<Share>(), Err(flaw), "{text}");
+            assert_eq!(text.parse::<Share>(), Err(error), "{text}");
         }
     }
 
@@ -289,11 +272,11 @@ mod tests {
             change(&mut share);
             share.line().expose().parse::<Share>()
         };
-        assert_eq!(line(|share| share.index = 0), Err(ShareFlaw::Index));
-        assert_eq!(line(|share| share.index = 6), Err(ShareFlaw::Contradiction));
-        assert_eq!(line(|share| share.group.threshold = 1), Err(ShareFlaw::Contradiction));
-        assert_eq!(line(|share| share.group.threshold = 6), Err(ShareFlaw::Contradiction));
-        assert_eq!(line(|share| share.bytes = Secret::new(Vec::new())), Err(ShareFlaw::Cut));
+        assert_eq!(line(|share| share.index = 0), Err(ShareError::Index));
+        assert_eq!(line(|share| share.index = 6), Err(ShareError::Contradiction));
+        assert_eq!(line(|share| share.group.threshold = 1), Err(ShareError::Contradiction));
+        assert_eq!(line(|share| share.group.threshold = 6), Err(ShareError::Contradiction));
+        assert_eq!(line(|share| share.bytes = Secret::new(Vec::new())), Err(ShareError::Cut));
     }
 
     #[test]

@@ -10,9 +10,9 @@ use postern_core::factor::setup_key::{MovingFactor, SetupError, SetupKey};
 use postern_core::factor::totp::State;
 use postern_core::model::{Secret, Timestamp};
 
-const SALT: usize = 16;
+const SALT_BYTES: usize = 16;
 /// The length of the payload before the key, in bytes: salt, algorithm, digits, period.
-const HEAD: usize = SALT + 3;
+const HEADER_BYTES: usize = SALT_BYTES + 3;
 
 /// The TOTP secret of some service.
 #[derive(Clone, Debug)]
@@ -24,7 +24,7 @@ pub struct SharedSecret {
 
 /// The reason why a text is not a TOTP secret.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize, thiserror::Error)]
-pub enum SecretFlaw {
+pub enum SecretError {
     #[error("the secret is neither a base32 key nor an otpauth://totp/ URI")]
     Form,
     #[error("a key must have 10 to 128 bytes, which are 16 to 205 letters and digits")]
@@ -59,44 +59,44 @@ impl SharedSecret {
     }
 
     /// Returns the bytes that are split into shares.
-    pub(super) fn payload(&self, salt: &[u8; SALT]) -> Zeroizing<Vec<u8>> {
-        let settings = [number(self.key.algorithm), self.key.digits, self.period];
+    pub(super) fn payload(&self, salt: &[u8; SALT_BYTES]) -> Zeroizing<Vec<u8>> {
+        let settings = [algorithm_id(self.key.algorithm), self.key.digits, self.period];
         Zeroizing::new([salt, &settings[..], self.key.secret.expose()].concat())
     }
 
     /// Reads a payload. Returns `None` if it is invalid.
     pub(super) fn read(payload: &[u8]) -> Option<Self> {
-        let (head, key) = payload.split_at_checked(HEAD)?;
-        let algorithm = Algorithm::ALL.into_iter().find(|algorithm| number(*algorithm) == head[SALT])?;
-        let (digits, period) = (head[SALT + 1], head[SALT + 2]);
+        let (head, key) = payload.split_at_checked(HEADER_BYTES)?;
+        let algorithm = Algorithm::ALL.into_iter().find(|algorithm| algorithm_id(*algorithm) == head[SALT_BYTES])?;
+        let (digits, period) = (head[SALT_BYTES + 1], head[SALT_BYTES + 2]);
         Self::new(algorithm, digits, period.into(), key.to_vec()).ok()
     }
 
-    fn new(algorithm: Algorithm, digits: u8, period: u64, key: Vec<u8>) -> Result<Self, SecretFlaw> {
+    fn new(algorithm: Algorithm, digits: u8, period: u64, key: Vec<u8>) -> Result<Self, SecretError> {
         let secret = Secret::new(key);
         if !(10..=128).contains(&secret.expose().len()) {
-            return Err(SecretFlaw::Length);
+            return Err(SecretError::Length);
         }
         if !(6..=8).contains(&digits) {
-            return Err(SecretFlaw::Digits);
+            return Err(SecretError::Digits);
         }
-        let period = u8::try_from(period).ok().filter(|period| *period >= 15).ok_or(SecretFlaw::Period)?;
+        let period = u8::try_from(period).ok().filter(|period| *period >= 15).ok_or(SecretError::Period)?;
         Ok(Self { key: OathKey { secret, algorithm, digits }, period })
     }
 }
 
 impl FromStr for SharedSecret {
-    type Err = SecretFlaw;
+    type Err = SecretError;
 
     /// Reads a key in base32 or an `otpauth://totp/` URI, in any spelling that people paste.
-    fn from_str(text: &str) -> Result<Self, SecretFlaw> {
+    fn from_str(text: &str) -> Result<Self, SecretError> {
         let SetupKey { key, moving_factor, .. } = SetupKey::read(text)?;
-        let MovingFactor::Time { period } = moving_factor else { return Err(SecretFlaw::Counter) };
+        let MovingFactor::Time { period } = moving_factor else { return Err(SecretError::Counter) };
         Self::new(key.algorithm, key.digits, period, key.secret.expose().clone())
     }
 }
 
-impl From<SetupError> for SecretFlaw {
+impl From<SetupError> for SecretError {
     fn from(why: SetupError) -> Self {
         match why {
             SetupError::Scheme | SetupError::Secret => Self::Form,
@@ -112,7 +112,7 @@ impl From<SetupError> for SecretFlaw {
 }
 
 /// Returns the number of an algorithm in a payload.
-const fn number(algorithm: Algorithm) -> u8 {
+const fn algorithm_id(algorithm: Algorithm) -> u8 {
     match algorithm {
         Algorithm::SHA1 => 1,
         Algorithm::SHA256 => 2,
@@ -131,7 +131,7 @@ mod tests {
 
     const KEY: &str = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
-    fn code(text: &str, at: i64) -> Result<String, SecretFlaw> {
+    fn code(text: &str, at: i64) -> Result<String, SecretError> {
         Ok(text.parse::<SharedSecret>()?.code(Timestamp::from_secs(at)).0.expose().clone())
     }
 
@@ -156,21 +156,21 @@ mod tests {
     #[test]
     fn what_is_no_totp_secret_is_refused_by_name() {
         for (text, why) in [
-            ("", SecretFlaw::Form),
-            ("GEZDGNBV", SecretFlaw::Length),
-            ("not base32!", SecretFlaw::Form),
-            ("otpauth://hotp/A?secret=GEZDGNBVGY3TQOJQ&counter=0", SecretFlaw::Counter),
-            ("otpauth://totp/A", SecretFlaw::Form),
-            ("otpauth://", SecretFlaw::Type),
-            ("otpauth:totp/A", SecretFlaw::Form),
-            ("otpauth-migration://offline?data=CjEKCkhlbGxvId6tvu8", SecretFlaw::Export),
-            ("otpauth://totp/Steam:A?secret=GEZDGNBVGY3TQOJQ&encoder=steam", SecretFlaw::Type),
-            ("otpauth://steam/A?secret=GEZDGNBVGY3TQOJQ", SecretFlaw::Type),
-            ("otpauth://hotp/A?secret=GEZDGNBVGY3TQOJQ", SecretFlaw::Counter),
-            ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&algorithm=MD5", SecretFlaw::Algorithm),
-            ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&digits=9", SecretFlaw::Digits),
-            ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&period=0", SecretFlaw::Period),
-            ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&period=256", SecretFlaw::Period),
+            ("", SecretError::Form),
+            ("GEZDGNBV", SecretError::Length),
+            ("not base32!", SecretError::Form),
+            ("otpauth://hotp/A?secret=GEZDGNBVGY3TQOJQ&counter=0", SecretError::Counter),
+            ("otpauth://totp/A", SecretError::Form),
+            ("otpauth://", SecretError::Type),
+            ("otpauth:totp/A", SecretError::Form),
+            ("otpauth-migration://offline?data=CjEKCkhlbGxvId6tvu8", SecretError::Export),
+            ("otpauth://totp/Steam:A?secret=GEZDGNBVGY3TQOJQ&encoder=steam", SecretError::Type),
+            ("otpauth://steam/A?secret=GEZDGNBVGY3TQOJQ", SecretError::Type),
+            ("otpauth://hotp/A?secret=GEZDGNBVGY3TQOJQ", SecretError::Counter),
+            ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&algorithm=MD5", SecretError::Algorithm),
+            ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&digits=9", SecretError::Digits),
+            ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&period=0", SecretError::Period),
+            ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&period=256", SecretError::Period),
         ] {
             assert_eq!(text.parse::<SharedSecret>().map(drop), Err(why), "{text}");
         }
@@ -180,13 +180,13 @@ mod tests {
     fn a_payload_reads_back_and_its_salt_hides_it() {
         let secret: SharedSecret =
             format!("otpauth://totp/A?secret={KEY}&digits=8&period=60").parse().expect("a secret");
-        let payload = secret.payload(&[9; SALT]);
+        let payload = secret.payload(&[9; SALT_BYTES]);
         let read = SharedSecret::read(&payload).expect("a payload");
         let now = Timestamp::from_secs(1_000_000);
         assert_eq!(read.code(now).0, secret.code(now).0);
         assert_eq!((read.period, read.key.digits), (60, 8));
-        assert_ne!(commitment(&payload), commitment(&secret.payload(&[8; SALT])));
-        for broken in [&payload[..HEAD], &payload[..5], &[]] {
+        assert_ne!(commitment(&payload), commitment(&secret.payload(&[8; SALT_BYTES])));
+        for broken in [&payload[..HEADER_BYTES], &payload[..5], &[]] {
             assert!(SharedSecret::read(broken).is_none());
         }
     }

@@ -8,7 +8,6 @@ pub mod cards;
 mod clients;
 mod keys;
 mod oath;
-mod quorum;
 pub mod sign_in;
 mod tests;
 mod vault;
@@ -35,12 +34,12 @@ pub fn all() -> Vec<(String, String)> {
     acts::not_mes(&mut pages);
     clients::clients(&mut pages);
     vault::vaults(&mut pages);
-    quorum::quorums(&mut pages);
     let mut samples = Samples(pages);
     crate::sign_in::samples(&mut samples);
     crate::walkthrough::samples(&mut samples);
     crate::ui::samples::error_pages(&mut samples);
     crate::gate::samples(&mut samples);
+    crate::quorum::pages::samples::samples(&mut samples);
     samples.0
 }
 

@@ -12,9 +12,9 @@ pub const fn session_name(https: bool) -> &'static str {
 }
 
 /// Returns a cookie with `HttpOnly`, `SameSite=Lax` and `Path=/`.
-pub(crate) fn build(name: &'static str, value: String, max_age: Duration, secure: bool) -> Cookie<'static> {
+pub(crate) fn build(name: impl Into<String>, value: String, max_age: Duration, secure: bool) -> Cookie<'static> {
     let max_age = max_age.try_into().unwrap_or(time::Duration::MAX);
-    let cookie = Cookie::build((name, value)).http_only(true).same_site(SameSite::Lax);
+    let cookie = Cookie::build((name.into(), value)).http_only(true).same_site(SameSite::Lax);
     cookie.secure(secure).path("/").max_age(max_age).build()
 }
 

@@ -9,6 +9,7 @@ pub mod factor;
 pub mod flash;
 mod form;
 mod notice;
+pub(crate) mod page_cookie;
 pub mod path;
 mod rail;
 pub mod refusals;

@@ -12,7 +12,6 @@ pub mod message {
     pub use crate::ui::ErrorPage as Message;
 }
 pub mod not_me;
-pub mod quorum;
 pub mod reference;
 pub mod remove_factor;
 pub mod vault;

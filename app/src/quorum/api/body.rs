@@ -1,29 +1,18 @@
 //! Bodies that are JSON or forms (`application/x-www-form-urlencoded`, WHATWG URL Standard §5.1), both read equally
 //! strictly.
 
-use crate::web::form;
 use axum::body::Bytes;
 use axum::extract::{FromRequest, Request};
 use axum::response::IntoResponse as _;
 use http::StatusCode;
-use serde::de::value::MapDeserializer;
-use serde::de::{DeserializeOwned, IntoDeserializer as _};
-use serde_json::Value;
+use serde::de::DeserializeOwned;
 
 use crate::api::media_type;
 use crate::api::{Json, Problem, problem_kind};
 
-/// A body that can also be sent as a form, where every value is text.
-pub trait Fields: DeserializeOwned {
-    /// Members that are lists. A form repeats the member for each item.
-    const LISTS: &'static [&'static str] = &[];
-    /// Members that are whole numbers.
-    const NUMBERS: &'static [&'static str] = &[];
-}
-
 pub struct JsonOrForm<T>(pub T);
 
-impl<S: Send + Sync, T: Fields> FromRequest<S> for JsonOrForm<T> {
+impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrForm<T> {
     type Rejection = Problem;
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
@@ -43,25 +32,19 @@ impl<S: Send + Sync, T: Fields> FromRequest<S> for JsonOrForm<T> {
     }
 }
 
-fn read<T: Fields>(body: &[u8]) -> Result<T, Box<Problem>> {
-    let pairs = form::pairs(body).map_err(|_| Box::new(Problem::no_text()))?;
-    // Repeated members are kept: as in JSON, deserialization refuses them if the type has the member, and ignores
-    // others.
-    let mut members: Vec<(String, Value)> = Vec::new();
-    for (name, value) in pairs {
-        if T::LISTS.contains(&name.as_str()) {
-            match members.iter_mut().find(|(known, _)| *known == name) {
-                Some((_, Value::Array(items))) => items.push(value.into()),
-                _ => members.push((name, Value::Array(vec![value.into()]))),
-            }
-            continue;
-        }
-        let number = T::NUMBERS.contains(&name.as_str()).then(|| value.parse::<u64>().ok()).flatten();
-        members.push((name, number.map_or_else(|| value.into(), Value::from)));
-    }
-    let members = members.into_iter().map(|(name, value)| (name, value.into_deserializer()));
-    let members = MapDeserializer::<_, serde_json::Error>::new(members);
-    serde_path_to_error::deserialize(members).map_err(|why| Box::new(Problem::malformed(&why)))
+fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, Box<Problem>> {
+    percent_encoding::percent_decode(body).decode_utf8().map_err(|_| Box::new(Problem::no_text()))?;
+    serde_path_to_error::deserialize(serde_html_form::Deserializer::from_bytes(body)).map_err(|error| {
+        // The message can quote secrets. Only member names, which the API defines, are taken from it.
+        let (path, message) = (error.path().to_string(), error.inner().to_string());
+        let occurrences = url::form_urlencoded::parse(body).filter(|(name, _)| *name == path).count();
+        let (member, reason) = match message.trim_end_matches('`').split_once(" field `") {
+            Some(("missing", member)) => (member, "missing"),
+            Some(("duplicate", member)) => (member, "repeated"),
+            _ => (path.as_str(), if occurrences > 1 { "repeated" } else { "of the wrong type" }),
+        };
+        Box::new(Problem::new(problem_kind::MALFORMED, format!("The member {member} is {reason}.")))
+    })
 }
 
 #[cfg(test)]
@@ -73,14 +56,10 @@ mod tests {
     #[derive(Debug, Deserialize, PartialEq)]
     struct Read {
         name: String,
+        #[serde(default, deserialize_with = "crate::api::prelude::whole")]
         number: Option<u64>,
         #[serde(default)]
         list: Vec<String>,
-    }
-
-    impl Fields for Read {
-        const LISTS: &'static [&'static str] = &["list"];
-        const NUMBERS: &'static [&'static str] = &["number"];
     }
 
     #[test]

@@ -2,16 +2,582 @@
 //! request is authorized by a share, or by the private key of a quorum session. Bodies are JSON or forms.
 
 mod body;
-mod deal;
-mod drills;
-mod sessions;
 
+use postern_core::model::typed_text::display_name;
+use postern_core::model::{DrillId, Network, QuorumId, Secret, Timestamp};
+
+use self::body::JsonOrForm;
+use super::deal::{Deal, Dealt};
+use super::drill::{Drill, DrillCustodian};
+use super::error::QuorumRefusal;
+use super::service::{Code, Quorum, SessionRequest, ShareStatus, SubmittedShare};
 use crate::api::prelude::*;
-use crate::quorum::Quorum;
-use crate::quorum::QuorumRefusal;
 
-pub fn routes() -> OpenApiRouter<Quorum> {
-    OpenApiRouter::new().nest("/api/v1/quorum", deal::routes().merge(drills::routes()).merge(sessions::routes()))
+pub(super) fn routes() -> OpenApiRouter<Quorum> {
+    let routes = OpenApiRouter::new()
+        .routes(routes!(deal))
+        .routes(routes!(create_drill))
+        .routes(routes!(get_drill))
+        .routes(routes!(restart_drill))
+        .routes(routes!(answer_drill))
+        .routes(routes!(start_session))
+        .routes(routes!(get_session, end_session))
+        .routes(routes!(submit_share))
+        .routes(routes!(create_code));
+    OpenApiRouter::new().nest("/api/v1/quorum", routes)
+}
+
+/// A secret, and into how many shares it is to be split. `totp_secret_key` and `encryption_keys`, the names of farMFA, are
+/// also accepted for `secret_key` and `recipients`.
+#[derive(Deserialize, ToSchema)]
+struct DealShares {
+    /// A TOTP secret: its key of 10 to 128 bytes in base32 (RFC 4648, 6), in groups or not, or an `otpauth://totp/`
+    /// link. A bare key stands for SHA1, 6 digits and 30 seconds.
+    #[schema(value_type = String, format = "totp-secret", example = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP")]
+    #[serde(alias = "totp_secret_key")]
+    secret_key: Secret<String>,
+    /// How many shares to make: 2 to the limit of this portal, which is 32 unless its operator sets another one.
+    #[serde(deserialize_with = "needed")]
+    #[schema(minimum = 2, maximum = 255, example = 5)]
+    shares: u64,
+    /// How many shares are needed for a code: 2 to `shares`.
+    #[serde(deserialize_with = "needed")]
+    #[schema(minimum = 2, maximum = 255, example = 3)]
+    threshold: u64,
+    /// A public key for each share, in the order of the shares, or none. A form repeats the member.
+    #[schema(value_type = Option<Vec<AgeRecipient>>, max_items = 255)]
+    #[serde(default, alias = "encryption_keys")]
+    recipients: Option<Vec<String>>,
+    /// A note for the reader of the request: 1 to 200 characters, none of them a control character or a change of
+    /// direction. It is not stored.
+    #[schema(
+        pattern = r"^[^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{1,200}$",
+        example = "Root of the cloud account"
+    )]
+    note: Option<String>,
+}
+
+/// A public key of age (`age1…`) or SSH (`ssh-ed25519 …` or `ssh-rsa …`).
+#[derive(ToSchema)]
+#[schema(value_type = String, format = "age-recipient", example = "age19ydt3tz3yc6ayaley5z983ttczanhvmshjlc08yj8p5y3d8jwy9shcl87h")]
+#[expect(dead_code, reason = "for the description of a list's items")]
+struct AgeRecipient(String);
+
+/// The shares. They cannot be requested again.
+#[derive(Serialize, ToSchema)]
+struct DealtShares {
+    /// The prefix of all shares of this group: the first bytes of its id in base32.
+    #[schema(pattern = "^[A-Z2-7]{8}$", example = "XMHPQ3YK")]
+    prefix: String,
+    /// The shares in the order of their numbers. Each is a line `PREFIX$INDEX$DATA`, or an armored age file for its
+    /// recipient.
+    shares: Vec<QuorumShare>,
+    /// For each share the public key with which its custodian answers drills (`POST /drills`).
+    #[schema(example = json!(["11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo"]))]
+    public_keys: Vec<String>,
+}
+
+/// A share for its custodian.
+#[derive(Serialize, ToSchema)]
+#[schema(value_type = String, example = "XMHPQ3YK$1$AbsO-G8KpWdRTTSICU6ISagDBQH4uGMyQHoWI7NFSBaqtvJHI98e0qjYBBd9cZ0kc6009sEiv6fK6F09fB8iSLsTS30eeix5jgEtWBz5VDIHCRLC4Q5Rnmwb43Mc5QQ")]
+struct QuorumShare(Secret<String>);
+
+/// Split a secret into shares
+///
+/// Uses Shamir's secret sharing (over GF(256) with the polynomial 0x11d). Any `threshold` of the shares can create codes
+/// together; fewer reveal nothing about the secret. Nothing is stored: the shares are only in this response. Each network
+/// can send 60 requests within 10 minutes.
+#[utoipa::path(
+    post,
+    path = "/shares",
+    operation_id = "dealShares",
+    tag = tag::QUORUM,
+    security(()),
+    request_body(
+        content((DealShares = "application/json"), (DealShares = "application/x-www-form-urlencoded")),
+        description = "The secret, and its custodians.",
+    ),
+    responses(
+        (status = OK, description = "The shares.", body = DealtShares),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumDeal)>,
+    ),
+)]
+async fn deal(
+    State(quorum): State<Quorum>,
+    Extension(network): Extension<Network>,
+    JsonOrForm(request): JsonOrForm<DealShares>,
+) -> ApiResult<Json<DealtShares>> {
+    let DealShares { secret_key: secret, shares: size, threshold, recipients, note } = request;
+    if note.is_some_and(|note| display_name(&note, 200).is_err()) {
+        return Err(QuorumRefusal::InvalidNote.into());
+    }
+    let recipients = recipients.unwrap_or_default();
+    let Dealt { prefix, shares, public_keys } =
+        quorum.deal(network, Deal { secret, size, threshold, recipients }).await?;
+    Ok(Json(DealtShares { prefix, shares: shares.into_iter().map(QuorumShare).collect(), public_keys }))
+}
+
+/// A group whose custodians are to be remembered. None of this is secret.
+#[derive(Deserialize, ToSchema)]
+struct CreateDrill {
+    /// The prefix of the group's shares.
+    #[schema(pattern = "^[A-Z2-7]{8}$", example = "XMHPQ3YK")]
+    prefix: String,
+    /// How many shares are needed for a code: 2 to the number of custodians.
+    #[serde(deserialize_with = "needed")]
+    #[schema(minimum = 2, maximum = 255, example = 2)]
+    threshold: u64,
+    /// For each custodian the public key of their share, which `POST /shares` returns, a space, and a name of up to 60
+    /// characters. The name can be missing. A form repeats the member.
+    #[schema(value_type = Vec<DrillMember>, min_items = 2, max_items = 255)]
+    custodians: Vec<String>,
+}
+
+/// A public key and a name.
+#[derive(ToSchema)]
+#[schema(value_type = String, pattern = "^[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048]( [A-Za-z]{1,60})?$", example = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo Ada")]
+#[expect(dead_code, reason = "for the description of a list's items")]
+struct DrillMember(String);
+
+/// The last drill of a group.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct QuorumDrill {
+    /// 128 random bits as unpadded base64url. The page of the drill is `/quorum/drills/{id}`.
+    #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
+    pub id: String,
+    #[schema(pattern = "^[A-Z2-7]{8}$", example = "XMHPQ3YK")]
+    pub prefix: String,
+    #[schema(minimum = 2, maximum = 255, example = 2)]
+    pub threshold: u8,
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    pub started_at: String,
+    /// What custodians sign, in the text `postern quorum drill v1 ID CHALLENGE`.
+    #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "Zx0bTqj3Q4uYV5n2mJcE1g")]
+    pub challenge: String,
+    pub custodians: Vec<QuorumDrillCustodian>,
+}
+
+/// A custodian in a drill.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct QuorumDrillCustodian {
+    #[schema(example = "Ada")]
+    pub name: String,
+    #[schema(example = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo")]
+    pub public_key: String,
+    /// Whether they have answered in this drill.
+    pub answered: bool,
+    /// When they last answered, in this drill or an earlier one.
+    #[schema(format = DateTime, example = "2026-11-22T06:05:00Z")]
+    pub answered_at: Option<String>,
+}
+
+fn drill_response(id: &DrillId, drill: Drill) -> Json<QuorumDrill> {
+    let custodian = |custodian: DrillCustodian| QuorumDrillCustodian {
+        name: custodian.name,
+        public_key: custodian.public_key,
+        answered: custodian.has_answered,
+        answered_at: custodian.answered_at.map(Timestamp::rfc3339),
+    };
+    Json(QuorumDrill {
+        id: id.to_string(),
+        prefix: drill.prefix,
+        threshold: drill.threshold,
+        started_at: drill.began_at.rfc3339(),
+        challenge: drill.challenge,
+        custodians: drill.custodians.into_iter().map(custodian).collect(),
+    })
+}
+
+/// Set up drills for a group
+///
+/// Stores the names and public keys of the custodians, and starts the first drill. They are deleted 400 days after the last
+/// drill started or was answered. Each network can set up drills for 10 groups a day.
+#[utoipa::path(
+    post,
+    path = "/drills",
+    operation_id = "createDrill",
+    tag = tag::QUORUM,
+    security(()),
+    request_body(
+        content((CreateDrill = "application/json"), (CreateDrill = "application/x-www-form-urlencoded")),
+        description = "The group and its custodians.",
+    ),
+    responses(
+        (status = OK, description = "The first drill.", body = QuorumDrill),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, NewQuorumDrill)>,
+    ),
+)]
+async fn create_drill(
+    State(quorum): State<Quorum>,
+    Extension(network): Extension<Network>,
+    JsonOrForm(CreateDrill { prefix, threshold, custodians }): JsonOrForm<CreateDrill>,
+) -> ApiResult<Json<QuorumDrill>> {
+    let (id, drill) = quorum.create_drill(network, prefix, threshold, &custodians).await?;
+    Ok(drill_response(&id, drill))
+}
+
+/// Get the last drill of a group
+#[utoipa::path(
+    get,
+    path = "/drills/{id}",
+    operation_id = "showDrill",
+    tag = tag::QUORUM,
+    security(()),
+    params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    responses((status = OK, description = "The drill.", body = QuorumDrill), ErrorResponses<(ApiRoute, QuorumDrillRoute)>),
+)]
+async fn get_drill(State(quorum): State<Quorum>, Path(id): Path<String>) -> ApiResult<Json<QuorumDrill>> {
+    let id = drill_id(&id)?;
+    Ok(drill_response(&id, quorum.drill(&id).await?))
+}
+
+/// Start another drill
+///
+/// All custodians then have to answer a new challenge. Each network can start and answer 120 drills within 10 minutes.
+#[utoipa::path(
+    post,
+    path = "/drills/{id}/restart",
+    operation_id = "restartDrill",
+    tag = tag::QUORUM,
+    security(()),
+    params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    responses(
+        (status = OK, description = "The new drill.", body = QuorumDrill),
+        ErrorResponses<(ApiRoute, StateChange, QuorumDrillRoute, QuorumDrillChange)>,
+    ),
+)]
+async fn restart_drill(
+    State(quorum): State<Quorum>,
+    Extension(network): Extension<Network>,
+    Path(id): Path<String>,
+) -> ApiResult<Json<QuorumDrill>> {
+    let id = drill_id(&id)?;
+    Ok(drill_response(&id, quorum.restart_drill(&id, network).await?))
+}
+
+/// The answer of a custodian, both as unpadded base64url.
+#[derive(Deserialize, ToSchema)]
+struct AnswerDrill {
+    /// The Ed25519 key that is derived from the share: HKDF-SHA-256 of its Shamir bytes, with the group's id as salt and
+    /// `postern quorum drill v1` as info, yields the seed.
+    #[schema(example = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo")]
+    public_key: String,
+    /// The signature of `postern quorum drill v1 ID CHALLENGE`.
+    #[schema(example = "kqL1Y0nJ7cZ0fVbq3m9sP1uXw5tR8eA2dG6hK4jN0oMiUyTrEwQlZxCvBnHgFdSaPoIuYtReWqLkJhGfDsAmNg")]
+    signature: String,
+}
+
+/// Answer a drill
+///
+/// `postern quorum drill answer` does this with a share, which does not leave the custodian's machine.
+#[utoipa::path(
+    post,
+    path = "/drills/{id}/answers",
+    operation_id = "answerDrill",
+    tag = tag::QUORUM,
+    security(()),
+    params(("id" = String, Path, description = "The drill's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    request_body(
+        content((AnswerDrill = "application/json"), (AnswerDrill = "application/x-www-form-urlencoded")),
+        description = "The signature.",
+    ),
+    responses(
+        (status = OK, description = "The drill with this answer.", body = QuorumDrill),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumDrillRoute, QuorumDrillChange, SignatureInput)>,
+    ),
+)]
+async fn answer_drill(
+    State(quorum): State<Quorum>,
+    Extension(network): Extension<Network>,
+    Path(id): Path<String>,
+    JsonOrForm(AnswerDrill { public_key, signature }): JsonOrForm<AnswerDrill>,
+) -> ApiResult<Json<QuorumDrill>> {
+    let id = drill_id(&id)?;
+    Ok(drill_response(&id, quorum.answer_drill(&id, network, &public_key, &signature).await?))
+}
+
+/// Parses the id of a drill. A malformed id gets the same response as an unknown one.
+fn drill_id(id: &str) -> Result<DrillId, QuorumRefusal> {
+    id.parse().map_err(|_| QuorumRefusal::NoDrill)
+}
+
+/// The default duration of a session, in seconds.
+const DEFAULT_TTL_SECS: u64 = 3600;
+
+/// The share of the custodian who starts the session.
+#[derive(Deserialize, ToSchema)]
+struct AskTogether {
+    /// A plain share, `PREFIX$INDEX$DATA`.
+    #[schema(value_type = String, format = "quorum-share", example = "XMHPQ3YK$1$AbsO-G8KpWdRTTSICU6ISagDBQH4uGMyQHoWI7NFSBaqtvJHI98e0qjYBBd9cZ0kc6009sEiv6fK6F09fB8iSLsTS30eeix5jgEtWBz5VDIHCRLC4Q5Rnmwb43Mc5QQ")]
+    first_share: Secret<String>,
+    /// How long the session lasts, in seconds. The default is 3600.
+    #[serde(default, deserialize_with = "whole")]
+    #[schema(minimum = 60, maximum = 86400, example = 3600)]
+    ttl: Option<u64>,
+    /// The number of shares in the group. If given, it has to match the share.
+    #[serde(default, deserialize_with = "whole")]
+    #[schema(minimum = 2, maximum = 255, example = 5)]
+    shares: Option<u64>,
+    /// The number of shares that are needed. If given, it has to match the share.
+    #[serde(default, deserialize_with = "whole")]
+    #[schema(minimum = 2, maximum = 255, example = 3)]
+    threshold: Option<u64>,
+}
+
+/// A session. `id` and `tek` are for the other custodians; `private` must be kept secret.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct QuorumSession {
+    /// 128 random bits as unpadded base64url. Custodians need it to submit a share.
+    #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
+    pub id: String,
+    /// An age X25519 identity, which is needed to create codes and to read encrypted shares. The server does not store
+    /// it.
+    #[schema(value_type = String, pattern = "^AGE-SECRET-KEY-1[A-Z0-9]+$", example = "AGE-SECRET-KEY-1ULWWK29VKXZ9NGX43QHY77YCZ0Z3C60HFTQKXGTRR3WKLR4EULDSKCV95E")]
+    pub private: Secret<String>,
+    /// The prefix of all shares of this group.
+    #[schema(pattern = "^[A-Z2-7]{8}$", example = "XMHPQ3YK")]
+    pub prefix: String,
+    /// The public key of `private`, to which shares can be encrypted.
+    #[schema(pattern = "^age1[a-z0-9]+$", example = "age19ydt3tz3yc6ayaley5z983ttczanhvmshjlc08yj8p5y3d8jwy9shcl87h")]
+    pub tek: String,
+    /// How many custodians have to approve, including the first one.
+    #[schema(minimum = 2, maximum = 255, example = 3)]
+    pub threshold: u8,
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    pub expires_at: String,
+}
+
+/// Start a quorum session
+///
+/// The first custodian sends their own share. It is stored encrypted with the public key of the session. The private key
+/// is only in this response. Each network can start 60 sessions an hour.
+#[utoipa::path(
+    post,
+    path = "/sessions",
+    operation_id = "askTogether",
+    tag = tag::QUORUM,
+    security(()),
+    request_body(
+        content((AskTogether = "application/json"), (AskTogether = "application/x-www-form-urlencoded")),
+        description = "The first share, and how long the session lasts.",
+    ),
+    responses(
+        (status = OK, description = "The session.", body = QuorumSession),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumRequest)>,
+    ),
+)]
+async fn start_session(
+    State(quorum): State<Quorum>,
+    Extension(network): Extension<Network>,
+    JsonOrForm(AskTogether { first_share, ttl, shares, threshold }): JsonOrForm<AskTogether>,
+) -> ApiResult<Json<QuorumSession>> {
+    let (share, secs) = (first_share.expose(), ttl.unwrap_or(DEFAULT_TTL_SECS));
+    let request = SessionRequest { share, secs, reason: "", numbers: (threshold, shares) };
+    let session = quorum.begin_session(network, request).await?;
+    Ok(Json(QuorumSession {
+        id: session.id.to_string(),
+        private: session.private,
+        prefix: session.group.prefix(),
+        tek: session.tek,
+        threshold: session.group.threshold,
+        expires_at: session.ends_at.rfc3339(),
+    }))
+}
+
+/// The state of a session.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct QuorumProgress {
+    /// Whether enough custodians have approved. Encrypted shares count after they were read.
+    pub complete: bool,
+    /// The prefix of all shares of this group.
+    #[schema(pattern = "^[A-Z2-7]{8}$", example = "XMHPQ3YK")]
+    pub prefix: String,
+    /// How many have approved, including the first one.
+    #[schema(example = 2)]
+    pub provided: usize,
+    /// How many encrypted shares are waiting to be read.
+    #[schema(example = 1)]
+    pub waiting: usize,
+    /// How many have to approve.
+    #[schema(minimum = 2, maximum = 255, example = 3)]
+    pub threshold: u8,
+    #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
+    pub expires_at: String,
+}
+
+/// Get the state of a quorum session
+#[utoipa::path(
+    get,
+    path = "/sessions/{id}",
+    operation_id = "showTogether",
+    tag = tag::QUORUM,
+    security(()),
+    params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    responses((status = OK, description = "The state.", body = QuorumProgress), ErrorResponses<(ApiRoute, QuorumRoute)>),
+)]
+async fn get_session(State(quorum): State<Quorum>, Path(id): Path<String>) -> ApiResult<Json<QuorumProgress>> {
+    let progress = quorum.progress(&session_id(&id)?).await?;
+    Ok(Json(QuorumProgress {
+        complete: progress.is_complete(),
+        provided: progress.provided,
+        waiting: progress.waiting,
+        threshold: progress.threshold,
+        expires_at: progress.ends_at.rfc3339(),
+        prefix: progress.prefix,
+    }))
+}
+
+/// The share of another custodian.
+#[derive(Deserialize)]
+struct BringShare {
+    share: Option<Secret<String>>,
+    encrypted_share: Option<Secret<String>>,
+}
+
+/// The share of another custodian, either plain or encrypted.
+#[derive(ToSchema)]
+#[schema(as = BringShare)]
+#[serde(untagged)]
+#[expect(dead_code, reason = "for the description of `BringShare`")]
+enum ShareBody {
+    Plain {
+        /// A plain share, `PREFIX$INDEX$DATA`.
+        #[schema(
+            format = "quorum-share",
+            example = "XMHPQ3YK$2$AbsO-G8KpWdRTTSICU6ISagDBQL4uGMyQHoWI7NFSBaqtvJHI98e0qjYBBd9cZ0kc6009tooNkCNr_cLOeyI4_VVkSbVEPFyI6Ffslm5_mYnEbiTIcCnComc0iUo1oM"
+        )]
+        share: String,
+    },
+    Encrypted {
+        /// The share as an armored age file to the session's `tek`, at most 4 KiB. It is read with the next request for
+        /// a code.
+        #[schema(format = "armored-age-file")]
+        encrypted_share: String,
+    },
+}
+
+/// Submit a share
+///
+/// A plain share is checked at once. An encrypted one is checked with the next request for a code. The number of waiting
+/// encrypted shares is limited to the size of the group, and to 3 for each network. Up to 4 different shares with the same
+/// number are kept until the genuine one is known. Each network can submit 120 shares within 10 minutes, 60 of them to one
+/// session.
+#[utoipa::path(
+    post,
+    path = "/sessions/{id}/shares",
+    operation_id = "bringShare",
+    tag = tag::QUORUM,
+    security(()),
+    params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    request_body(
+        content((ShareBody = "application/json"), (ShareBody = "application/x-www-form-urlencoded")),
+        description = "`share`, or `encrypted_share`.",
+    ),
+    responses(
+        (status = OK, description = "`share joined`: the share was accepted.", body = String, content_type = "text/plain; charset=utf-8"),
+        (status = ACCEPTED, description = "`share waiting`: the share will be checked later.", body = String, content_type = "text/plain; charset=utf-8"),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumRoute, QuorumJoin)>,
+    ),
+)]
+async fn submit_share(
+    State(quorum): State<Quorum>,
+    Extension(network): Extension<Network>,
+    Path(id): Path<String>,
+    JsonOrForm(BringShare { share, encrypted_share }): JsonOrForm<BringShare>,
+) -> ApiResult<(StatusCode, &'static str)> {
+    let share = match (&share, &encrypted_share) {
+        (Some(share), None) => SubmittedShare::Plain(share.expose()),
+        (None, Some(file)) => SubmittedShare::Encrypted(file.expose()),
+        _ => return Err(Problem::new(problem_kind::MALFORMED, "Send either share or encrypted_share.")),
+    };
+    Ok(match quorum.submit_share(&session_id(&id)?, network, share).await? {
+        ShareStatus::Counted => (StatusCode::OK, "share joined"),
+        ShareStatus::Waiting => (StatusCode::ACCEPTED, "share waiting"),
+    })
+}
+
+/// The private key of a session.
+#[derive(Deserialize, ToSchema)]
+struct Private {
+    /// The `private` member of the session.
+    #[schema(value_type = String, example = "AGE-SECRET-KEY-1ULWWK29VKXZ9NGX43QHY77YCZ0Z3C60HFTQKXGTRR3WKLR4EULDSKCV95E")]
+    private: Secret<String>,
+}
+
+/// The current code.
+#[derive(Serialize, Deserialize, ToSchema)]
+pub struct QuorumCode {
+    /// The TOTP code (RFC 6238), by the settings of the secret.
+    #[schema(value_type = String, pattern = "^[0-9]{6,8}$", example = "482913")]
+    pub totp: Secret<String>,
+    /// For how many seconds it is valid.
+    #[schema(minimum = 1, maximum = 255, example = 17)]
+    pub expires_in: u64,
+}
+
+/// Create a code
+///
+/// Can be repeated until the session ends. Waiting encrypted shares are read first. The secret exists only in memory while
+/// this request is processed. Wrong private keys are limited by session and network; the correct one is always accepted.
+/// Each session can create 120 codes within 10 minutes, and each network 300.
+#[utoipa::path(
+    post,
+    path = "/sessions/{id}/totp",
+    operation_id = "makeQuorumCode",
+    tag = tag::QUORUM,
+    security(()),
+    params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    request_body(
+        content((Private = "application/json"), (Private = "application/x-www-form-urlencoded")),
+        description = "The session's private key.",
+    ),
+    responses(
+        (status = OK, description = "A code.", body = QuorumCode),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumRoute, PrivateHalf, QuorumResult)>,
+    ),
+)]
+async fn create_code(
+    State(quorum): State<Quorum>,
+    Extension(network): Extension<Network>,
+    Path(id): Path<String>,
+    JsonOrForm(Private { private }): JsonOrForm<Private>,
+) -> ApiResult<Json<QuorumCode>> {
+    let Code { digits: totp, expires_in, .. } = quorum.code(&session_id(&id)?, network, private.expose()).await?;
+    Ok(Json(QuorumCode { totp, expires_in }))
+}
+
+/// End a quorum session
+///
+/// Deletes all its shares.
+#[utoipa::path(
+    delete,
+    path = "/sessions/{id}",
+    operation_id = "endTogether",
+    tag = tag::QUORUM,
+    security(()),
+    params(("id" = String, Path, description = "The session's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
+    request_body(
+        content((Private = "application/json"), (Private = "application/x-www-form-urlencoded")),
+        description = "The session's private key.",
+    ),
+    responses(
+        (status = NO_CONTENT, description = "The session has ended."),
+        ErrorResponses<(ApiRoute, StateChange, JsonBody, QuorumRoute, PrivateHalf)>,
+    ),
+)]
+async fn end_session(
+    State(quorum): State<Quorum>,
+    Extension(network): Extension<Network>,
+    Path(id): Path<String>,
+    JsonOrForm(Private { private }): JsonOrForm<Private>,
+) -> ApiResult<StatusCode> {
+    quorum.end(&session_id(&id)?, network, private.expose()).await?;
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// Parses the id of a session. A malformed id gets the same response as an unknown one.
+fn session_id(id: &str) -> Result<QuorumId, QuorumRefusal> {
+    id.parse().map_err(|_| QuorumRefusal::NoSession)
 }
 
 impl ToProblem for QuorumRefusal {

@@ -46,7 +46,7 @@ impl TestApp {
 
     async fn new_shares(&self, asked: &NewSession) -> Option<Vec<String>> {
         let progress = self.quorum.progress(&asked.id).await.expect("a session");
-        Some(progress.redeal.expect("new custodians").dealt?.files)
+        Some(progress.redeal.expect("new custodians").dealt?.shares.iter().map(|file| file.expose().clone()).collect())
     }
 }
 

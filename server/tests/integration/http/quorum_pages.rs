@@ -235,14 +235,14 @@ async fn the_private_half_is_in_a_cookie_of_its_own_page_alone() {
     let [cookie] = &asked.cookies()[..] else { panic!("{asked:?}") };
     let (pair, rules) = cookie.split_once("; ").expect("rules");
     assert!(pair.starts_with("__Secure-postern-quorum=AGE-SECRET-KEY-1"), "{pair}");
-    assert_eq!(rules, format!("Path={path}; Max-Age=600; HttpOnly; SameSite=Lax; Secure"));
+    assert_eq!(rules, format!("HttpOnly; SameSite=Lax; Secure; Path={path}; Max-Age=600"));
     let private = pair.split_once('=').expect("a value").1;
     let stored = app.stored();
     assert!(!stored.windows(private.len()).any(|window| window == private.as_bytes()));
     assert!(!holds(&ada.get(&path).await, private));
     // A cookie of another session opens nothing, and what a cookie says is one of a few things.
     eve.cookies.insert("__Secure-postern-quorum".to_owned(), "AGE-SECRET-KEY-1".to_owned());
-    eve.cookies.insert("__Secure-postern-quorum-said".to_owned(), "<b>".to_owned());
+    eve.cookies.insert("__Secure-postern-flash".to_owned(), "<b>".to_owned());
     let seen = eve.get(&path).await;
     seen.page(200, "Someone is requesting a code");
     assert!(seen.note().is_none() && !holds(&seen, "<b>"));

@@ -1,19 +1,17 @@
-//! The refusals of quorums. Their messages are in `pages/views/quorum/note.rs`, their problem documents in
-//! `server/src/api/quorum/errors.rs`.
+//! The errors of quorums.
 
 use serde::{Deserialize, Serialize};
 
-use super::share::ShareFlaw;
-use super::shared_secret::SecretFlaw;
+use super::share::ShareError;
+use super::shared_secret::SecretError;
 use postern_core::engine;
 use postern_core::model::Timestamp;
 
-/// The reason why a use case of quorums was refused. Sessions store the refusals of shares that did not count, under
-/// their `serde` names.
+/// The reason why a use case of quorums was refused. Sessions store it for shares that did not count.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum QuorumRefusal {
     #[error(transparent)]
-    InvalidSecret(#[from] SecretFlaw),
+    InvalidSecret(#[from] SecretError),
     #[error("shares must be 2 to 255, and threshold 2 to shares")]
     InvalidNumbers,
     #[error("this portal allows up to {most} shares (quorum.max_shares)")]
@@ -29,8 +27,7 @@ pub enum QuorumRefusal {
     #[error("send one recipient for each share, or none")]
     RecipientCount,
     #[error(transparent)]
-    #[serde(rename = "Share")]
-    InvalidShare(#[from] ShareFlaw),
+    InvalidShare(#[from] ShareError),
     #[error("the share belongs to a group of {size} with a threshold of {threshold}")]
     OtherNumbers { threshold: u8, size: u8 },
     #[error("ttl must be 60 to 86400 seconds")]
@@ -50,7 +47,6 @@ pub enum QuorumRefusal {
     #[error("this share belongs to another group than the first one")]
     OtherGroup,
     #[error("share {0} was already submitted")]
-    #[serde(rename = "Twice")]
     DuplicateShare(u8),
     #[error("the encrypted share is not an armored age file of up to 4 KiB")]
     NotEncrypted,

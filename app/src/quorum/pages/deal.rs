@@ -1,0 +1,245 @@
+//! `/quorum`: shows a code of a key for comparison, or splits the key into shares. With JavaScript,
+//! `public/quorum/deal.js` does both in the browser, using the templates of this page.
+
+use http::StatusCode;
+use postern_core::model::Secret;
+use serde::{Deserialize, Serialize};
+
+use super::components::{QrUpload, SiteInfo, script_path};
+use super::form::{Field, FormError, parse_lines, parse_names, parse_number, quorum_context};
+use super::shares::{self, ShareCards, SharesView};
+use crate::quorum::deal::Deal;
+use crate::quorum::error::QuorumRefusal;
+use crate::quorum::service::Quorum;
+use crate::quorum::shared_secret::{SecretError, SharedSecret};
+use crate::ui::prelude::*;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .public_page(Page::Quorum, || async { Ok(reply(DealForm::initial(), None, None)) })
+        .public_form::<SplitSecret>()
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct DealForm {
+    pub key: Input,
+    pub size: Input,
+    pub threshold: Input,
+    pub names: Input,
+    /// The custodians' public keys, one per line.
+    pub ages: Input,
+    /// Sent by the button that only shows a code.
+    pub check: Option<String>,
+}
+
+impl DealForm {
+    pub fn initial() -> Self {
+        Self { size: "5".into(), threshold: "3".into(), ..Self::default() }
+    }
+}
+
+/// The current code of the key, and the seconds until it expires.
+type Preview = (Secret<String>, u64);
+
+#[server(prefix = "", endpoint = "quorum")]
+async fn split_secret(#[server(flatten)] form: DealForm) -> UiResult {
+    let (quorum, network) = quorum_context().await?;
+    if form.check.is_some() {
+        return Ok(match form.key.text().parse::<SharedSecret>() {
+            Ok(secret) => reply(form, None, Some(secret.code(site().now()))),
+            Err(error) => reply(form, Some(FormError::new(&error.into(), site().now())), None),
+        });
+    }
+    let (size, threshold) = (parse_number(&form.size), parse_number(&form.threshold));
+    let Some(names) = parse_names(&form.names, size) else {
+        return Ok(reply(form, Some(FormError::invalid_names()), None));
+    };
+    let deal = Deal { secret: form.key.text().to_owned().into(), size, threshold, recipients: parse_lines(&form.ages) };
+    Ok(match quorum.deal(network, deal).await {
+        Ok(dealt) => SharesView::new(dealt, threshold, names, None).reply(),
+        Err(error) => reply(form, Some(FormError::from_use_case(error)?), None),
+    })
+}
+
+fn reply(form: DealForm, error: Option<FormError>, preview: Option<Preview>) -> Reply {
+    let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
+    let max_size = expect_context::<Quorum>().max_shares();
+    let scripts = shares::SCRIPTS.iter().copied().filter_map(script_path).collect::<Vec<_>>().join(" ");
+    let page = view! { <DealPage form error preview max_size scripts site=SiteInfo::current() /> };
+    Reply::page(t!("quorum-deal-title"), &["countdown.js", "quorum.js", "quorum/deal.js"], page).status(status)
+}
+
+#[component]
+pub fn DealPage(
+    form: DealForm,
+    error: Option<FormError>,
+    preview: Option<Preview>,
+    max_size: u8,
+    /// The scripts that the shares need once the browser has created them, separated by spaces.
+    scripts: String,
+    site: SiteInfo,
+) -> impl IntoView {
+    let invalid = error.as_ref().and_then(|error| error.field);
+    let open = invalid == Some(Field::Recipients) || !form.ages.text().is_empty();
+    let (now, qr_reader) = (site.now.unix_secs(), site.qr_reader.clone());
+    let preview = preview.map(|(code, secs)| {
+        view! {
+            <CodePreview code>
+                <p class="quiet" aria-live="off"><Countdown text=countdown!("quorum-checked-left") secs /></p>
+            </CodePreview>
+        }
+    });
+    view! {
+        <Plain class="quorum">
+            <Heading title=t!("quorum-deal-heading") lede=t!("quorum-deal-intro") />
+            {error.map(|error| view! { <Note note=error.note /> })}
+            <section data-stage="deal" data-now=now data-most=max_size>
+                <div class="says" data-says=""></div>
+                <Card>
+                    <PostForm once=true action=SplitSecret::PATH class="stack">
+                        <TextArea
+                            label=t!("quorum-key")
+                            name=field!(DealForm.key)
+                            value=form.key.text()
+                            maxlength=2048
+                            hint=t!("quorum-key-hint")
+                            refused=invalid == Some(Field::Secret)
+                            errors="secret scheme length counter type migration issuer account algorithm digits period"
+                            mono=true
+                        >
+                            {qr_reader.map(|reader| view! { <QrUpload field=field!(DealForm.key) reader /> })}
+                        </TextArea>
+                        <div data-checked="">{preview}</div>
+                        <Submit label=t!("quorum-check") name=field!(DealForm.check) kind=Kind::Outlined />
+                        <NumberFields
+                            size=form.size
+                            threshold=form.threshold
+                            max_size
+                            refused=invalid == Some(Field::Numbers)
+                        />
+                        <TextArea
+                            label=t!("quorum-names")
+                            name=field!(DealForm.names)
+                            value=form.names.text()
+                            rows=5
+                            maxlength=16_000
+                            hint=t!("quorum-names-hint")
+                            refused=invalid == Some(Field::Names)
+                            errors="names"
+                        />
+                        <Disclosure summary=t!("quorum-age") open=open>
+                            <TextArea
+                                label=t!("quorum-age-keys")
+                                name=field!(DealForm.ages)
+                                value=form.ages.text()
+                                rows=5
+                                maxlength=30_000
+                                hint=t!("quorum-age-hint")
+                                refused=invalid == Some(Field::Recipients)
+                                mono=true
+                            />
+                        </Disclosure>
+                        <p class="quiet" role="status" data-by-portal=t!("quorum-by-portal") data-by-browser=t!("quorum-by-browser")>
+                            {t!("quorum-by-portal")}
+                        </p>
+                        <Submit label=t!("quorum-deal") />
+                    </PostForm>
+                </Card>
+            </section>
+            <section class="section" aria-labelledby="ask-title">
+                <h2 id="ask-title">{t!("quorum-ask-instead")}</h2>
+                <div class="actions">
+                    <ButtonLink label=t!("quorum-ask-link") href=Page::AskTogether.path() kind=Kind::Outlined />
+                </div>
+            </section>
+            <section class="section" aria-labelledby="redeal-title">
+                <h2 id="redeal-title">{t!("quorum-redeal-instead")}</h2>
+                <div class="actions">
+                    <ButtonLink label=t!("quorum-redeal-heading") href=Page::Redeal.path() kind=Kind::Outlined />
+                </div>
+            </section>
+            <ScriptTemplates site max_size scripts />
+        </Plain>
+    }
+}
+
+#[component]
+fn NumberFields(size: Input, threshold: Input, max_size: u8, refused: bool) -> impl IntoView {
+    view! {
+        <div class="settings numbers">
+            <TextField
+                label=t!("quorum-size")
+                name=field!(DealForm.size)
+                value=size.text()
+                inputmode="numeric"
+                autocomplete="off"
+                maxlength=3
+                hint=t!("quorum-size-hint", max = max_size)
+                refused=refused
+                errors="numbers too-many"
+            />
+            <TextField
+                label=t!("quorum-threshold")
+                name=field!(DealForm.threshold)
+                value=threshold.text()
+                inputmode="numeric"
+                autocomplete="off"
+                maxlength=3
+                hint=t!("quorum-threshold-hint")
+                refused=refused
+                errors="numbers"
+            />
+        </div>
+    }
+}
+
+#[component]
+fn CodePreview(code: Secret<String>, children: Children) -> impl IntoView {
+    view! {
+        <div class="compare" role="status">
+            <h2>{t!("quorum-checked")}</h2>
+            <p><Digits code=code.expose().clone() /></p>
+            <p>{t!("quorum-checked-text")}</p>
+            {children()}
+        </div>
+    }
+}
+
+/// The templates of the script: a code, the shares, and an error message for each of its error codes.
+#[component]
+fn ScriptTemplates(site: SiteInfo, max_size: u8, scripts: String) -> impl IntoView {
+    let refusals = [
+        ("secret", SecretError::Form.into()),
+        ("scheme", SecretError::Form.into()),
+        ("length", SecretError::Length.into()),
+        ("counter", SecretError::Counter.into()),
+        ("type", SecretError::Type.into()),
+        ("migration", SecretError::Export.into()),
+        ("issuer", SecretError::Name.into()),
+        ("account", SecretError::Name.into()),
+        ("algorithm", SecretError::Algorithm.into()),
+        ("digits", SecretError::Digits.into()),
+        ("period", SecretError::Period.into()),
+        ("numbers", QuorumRefusal::InvalidNumbers),
+        ("too-many", QuorumRefusal::TooManyShares { most: max_size }),
+    ];
+    let notes = refusals.map(|(when, refusal)| (when, FormError::new(&refusal, site.now).note));
+    view! {
+        <template data-code="">
+            <CodePreview code=Secret::default()>
+                <p class="quiet" hidden=true data-expired="">{t!("quorum-checked-left", "elapsed")}</p>
+            </CodePreview>
+        </template>
+        <template
+            data-shares=""
+            data-heading=t!("quorum-shares-heading")
+            data-unnamed=t!("quorum-unnamed", index = "{index}")
+            data-scripts=scripts
+        >
+            <ShareCards view=SharesView::template() site by_browser=true />
+        </template>
+        {notes.map(|(when, note)| view! { <NoteTemplate when note /> }).collect_view()}
+        <NoteTemplate when="names" note=FormError::invalid_names().note />
+        <NoteTemplate when="failed" note=NoteView::refused(message!("quorum-script-failed")) />
+    }
+}

@@ -1,0 +1,191 @@
+//! The forms that begin a session: `/quorum/ask` requests codes, `/quorum/redeal` new shares for other custodians.
+
+use http::StatusCode;
+use serde::{Deserialize, Serialize};
+
+use super::components::{QrUpload, SiteInfo};
+use super::form::{Field, FormError, parse_lines, parse_names, parse_number, quorum_context};
+use super::session::redirect_to_new_session;
+use crate::quorum::service::{RedealRequest, SessionRequest};
+use crate::ui::prelude::*;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .public_page(Page::AskTogether, || async { Ok(ask_reply(RequestForm::initial("3600"), None)) })
+        .public_page(Page::Redeal, || async { Ok(redeal_reply(RequestForm::initial("86400"), None)) })
+        .public_form::<RequestCodes>()
+        .public_form::<RequestRedeal>()
+}
+
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
+pub struct RequestForm {
+    pub share: Input,
+    /// The reason, which the other custodians see.
+    pub why: Input,
+    /// The duration of the session, in seconds.
+    pub lasts: Input,
+    // Only for new shares: the new custodians' names and public keys, and their threshold.
+    pub names: Input,
+    pub ages: Input,
+    pub threshold: Input,
+}
+
+impl RequestForm {
+    pub fn initial(duration_secs: &str) -> Self {
+        Self { lasts: duration_secs.into(), threshold: "3".into(), ..Self::default() }
+    }
+
+    fn session(&self) -> SessionRequest<'_> {
+        let secs = parse_number(&self.lasts);
+        SessionRequest { share: self.share.text(), secs, reason: self.why.text(), numbers: (None, None) }
+    }
+}
+
+#[server(prefix = "/quorum", endpoint = "ask")]
+async fn request_codes(#[server(flatten)] form: RequestForm) -> UiResult {
+    let (quorum, network) = quorum_context().await?;
+    Ok(match quorum.begin_session(network, form.session()).await {
+        Ok(session) => redirect_to_new_session(&session),
+        Err(error) => ask_reply(form, Some(FormError::from_use_case(error)?)),
+    })
+}
+
+#[server(prefix = "/quorum", endpoint = "redeal")]
+async fn request_redeal(#[server(flatten)] form: RequestForm) -> UiResult {
+    let (quorum, network) = quorum_context().await?;
+    let (threshold, recipients) = (parse_number(&form.threshold), parse_lines(&form.ages));
+    let Some(names) = parse_names(&form.names, recipients.len() as u64) else {
+        return Ok(redeal_reply(form, Some(FormError::invalid_names())));
+    };
+    let request = RedealRequest { session: form.session(), threshold, names, recipients };
+    Ok(match quorum.begin_redeal(network, request).await {
+        Ok(session) => redirect_to_new_session(&session),
+        Err(error) => redeal_reply(form, Some(FormError::from_use_case(error)?)),
+    })
+}
+
+fn ask_reply(form: RequestForm, error: Option<FormError>) -> Reply {
+    let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
+    let page = view! { <AskPage form error qr_reader=SiteInfo::current().qr_reader /> };
+    Reply::page(t!("quorum-ask-title"), &["countdown.js", "quorum.js"], page).status(status)
+}
+
+fn redeal_reply(form: RequestForm, error: Option<FormError>) -> Reply {
+    let status = error.as_ref().map_or(StatusCode::OK, |error| error.status);
+    Reply::page(t!("quorum-redeal-title"), &["countdown.js"], view! { <RedealPage form error /> }).status(status)
+}
+
+#[component]
+pub fn AskPage(form: RequestForm, error: Option<FormError>, qr_reader: Option<String>) -> impl IntoView {
+    let invalid = error.as_ref().and_then(|error| error.field);
+    view! {
+        <Plain class="quorum">
+            <Heading title=t!("quorum-ask-heading") lede=t!("quorum-ask-intro") />
+            {error.map(|error| view! { <Note note=error.note /> })}
+            <Card>
+                <PostForm once=true action=RequestCodes::PATH class="stack">
+                    <TextArea
+                        label=t!("quorum-your-share")
+                        name=field!(RequestForm.share)
+                        value=form.share.text()
+                        rows=4
+                        hint=t!("quorum-your-share-hint")
+                        refused=invalid == Some(Field::Share)
+                        mono=true
+                    >
+                        {qr_reader.map(|reader| view! { <QrUpload field=field!(RequestForm.share) reader /> })}
+                    </TextArea>
+                    <SessionFields reason=form.why duration=form.lasts invalid />
+                    <Submit label=t!("quorum-ask") />
+                </PostForm>
+            </Card>
+        </Plain>
+    }
+}
+
+#[component]
+pub fn RedealPage(form: RequestForm, error: Option<FormError>) -> impl IntoView {
+    let invalid = error.as_ref().and_then(|error| error.field);
+    view! {
+        <Plain class="quorum">
+            <Heading title=t!("quorum-redeal-heading") lede=t!("quorum-redeal-intro") />
+            {error.map(|error| view! { <Note note=error.note /> })}
+            <Card>
+                <PostForm once=true action=RequestRedeal::PATH class="stack">
+                    <TextArea
+                        label=t!("quorum-your-share")
+                        name=field!(RequestForm.share)
+                        value=form.share.text()
+                        rows=4
+                        hint=t!("quorum-your-share-hint")
+                        refused=invalid == Some(Field::Share)
+                        mono=true
+                    />
+                    <TextArea
+                        label=t!("quorum-new-names")
+                        name=field!(RequestForm.names)
+                        value=form.names.text()
+                        rows=3
+                        maxlength=16_000
+                        refused=invalid == Some(Field::Names)
+                    />
+                    <TextArea
+                        label=t!("quorum-new-keys")
+                        name=field!(RequestForm.ages)
+                        value=form.ages.text()
+                        rows=3
+                        maxlength=30_000
+                        hint=t!("quorum-new-keys-hint")
+                        refused=invalid == Some(Field::Recipients)
+                        mono=true
+                    />
+                    <TextField
+                        label=t!("quorum-threshold")
+                        name=field!(RequestForm.threshold)
+                        value=form.threshold.text()
+                        inputmode="numeric"
+                        autocomplete="off"
+                        maxlength=3
+                        hint=t!("quorum-threshold-hint")
+                        refused=invalid == Some(Field::Numbers)
+                    />
+                    <SessionFields reason=form.why duration=form.lasts invalid />
+                    <Submit label=t!("quorum-redeal-ask") />
+                </PostForm>
+            </Card>
+        </Plain>
+    }
+}
+
+#[component]
+fn SessionFields(reason: Input, duration: Input, invalid: Option<Field>) -> impl IntoView {
+    let durations = [
+        ("600", t!("quorum-duration-10-minutes")),
+        ("3600", t!("quorum-duration-1-hour")),
+        ("14400", t!("quorum-duration-4-hours")),
+        ("86400", t!("quorum-duration-24-hours")),
+    ];
+    let choices = durations.map(|(secs, label)| {
+        view! {
+            <label class="choice">
+                <input type="radio" name=field!(RequestForm.lasts) value=secs checked=secs == duration.text() />
+                <span>{label}</span>
+            </label>
+        }
+    });
+    view! {
+        <TextField
+            label=t!("quorum-reason-field")
+            name=field!(RequestForm.why)
+            value=reason.text()
+            autocomplete="off"
+            maxlength=200
+            hint=t!("quorum-reason-field-hint")
+            refused=invalid == Some(Field::Reason)
+        />
+        <fieldset>
+            <legend>{t!("quorum-duration")}</legend>
+            <div class="choices">{choices.collect_view()}</div>
+        </fieldset>
+    }
+}

@@ -1,0 +1,688 @@
+//! The use cases of quorums. In a session, a custodian requests codes or new shares, and the others approve by submitting
+//! their shares. Every share is encrypted to the session's own key before it is stored.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use age::secrecy::ExposeSecret as _;
+use age::x25519::Identity;
+use data_encoding::{BASE32, BASE64URL_NOPAD};
+use postern_core::model::{DrillId, Network, QuorumId, Secret, Timestamp};
+use postern_core::port::{Count, Expect, Key, SideEffects, Window, WorkOrder, WorkPriority, Write};
+
+use super::deal::{Deal, Dealt, MAX_NAME_CHARS, create_shares, parse_label, validate_threshold};
+use super::drill::{self, Drill, DrillCustodian};
+use super::error::{Answer, QuorumRefusal};
+use super::pasted::armored_file;
+use super::recipient::{normalize_key, read_recipients};
+use super::records::{NewCustodian, Redeal, Session};
+use super::share::{Group, Share};
+use super::shared_secret::SharedSecret;
+use crate::backend::Backend;
+
+/// The default for the maximum number of shares in a group. The format allows 255, but finding forged shares among that
+/// many takes long.
+pub const MAX_SHARES: u8 = 32;
+/// The maximum length of an encrypted share, in bytes.
+const MAX_ENCRYPTED_SHARE_BYTES: usize = 4096;
+/// How long the store remembers that a session has ended.
+const ENDED_SESSION_RETENTION: Duration = Duration::from_hours(24);
+/// How long the new shares can be fetched.
+const NEW_SHARES_RETENTION: Duration = Duration::from_hours(7 * 24);
+/// How long a group is remembered after its last drill began or was answered.
+const DRILL_RETENTION: Duration = Duration::from_hours(400 * 24);
+
+/// A limit on requests.
+struct Limit {
+    /// The name of its count in the store.
+    name: &'static str,
+    window: Window,
+}
+
+impl Limit {
+    const fn new(name: &'static str, limit: u32, span: Duration) -> Self {
+        Self { name, window: Window { limit, span } }
+    }
+}
+
+const TEN_MINUTES: Duration = Duration::from_mins(10);
+
+const DEALS: Limit = Limit::new("quorum-deals", 60, TEN_MINUTES);
+const SESSIONS: Limit = Limit::new("quorum-sessions", 60, Duration::from_hours(1));
+const SHARES: Limit = Limit::new("quorum-joins", 120, TEN_MINUTES);
+/// Shares from one network in one session.
+const SHARES_PER_SESSION: Limit = Limit::new("quorum-session-joins", 60, TEN_MINUTES);
+/// Requests for codes with the correct private key.
+const CODES: Limit = Limit::new("quorum-codes", 300, TEN_MINUTES);
+/// Requests for codes of one session: one every five seconds, while a code is valid for at least 15 seconds.
+const CODES_PER_SESSION: Limit = Limit::new("quorum-session-codes", 120, TEN_MINUTES);
+/// Requests to replace the shares of a group, which leave a record for ever.
+const REDEALS: Limit = Limit::new("quorum-redeals", 10, Duration::from_hours(24));
+/// Groups that one network has remembered for drills. Their records are kept for long.
+const NEW_DRILLS: Limit = Limit::new("quorum-new-drills", 10, Duration::from_hours(24));
+/// Answers in drills, and new drills of the same groups.
+const DRILLS: Limit = Limit::new("quorum-drills", 120, TEN_MINUTES);
+
+/// Wrong private keys from one network.
+const WRONG_KEYS: Window = Window { limit: 120, span: TEN_MINUTES };
+/// Wrong private keys from one network for one session.
+const WRONG_KEYS_PER_SESSION: Window = Window { limit: 20, span: TEN_MINUTES };
+
+/// The request that begins a session.
+#[derive(Clone, Copy, Debug)]
+pub struct SessionRequest<'a> {
+    /// The custodian's own share.
+    pub share: &'a str,
+    /// The duration of the session in seconds, 60 to 86,400.
+    pub secs: u64,
+    /// The reason, which the other custodians see. At most 200 characters.
+    pub reason: &'a str,
+    /// The expected threshold and size, if they are to be compared with those of the share.
+    pub numbers: (Option<u64>, Option<u64>),
+}
+
+/// A session that has begun. The private key is not stored.
+#[derive(Debug)]
+pub struct NewSession {
+    pub id: QuorumId,
+    pub private: Secret<String>,
+    pub group: Group,
+    /// The public key, for custodians who encrypt their share.
+    pub tek: String,
+    pub ends_at: Timestamp,
+}
+
+/// A share as a custodian submits it.
+#[derive(Clone, Copy)]
+pub enum SubmittedShare<'a> {
+    Plain(&'a str),
+    /// An armored age file, encrypted to the session's key.
+    Encrypted(&'a str),
+}
+
+/// Whether a share counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ShareStatus {
+    Counted,
+    /// The share is read at the next request with the private key.
+    Waiting,
+}
+
+/// The state of a session.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Progress {
+    pub prefix: String,
+    pub reason: String,
+    pub provided: usize,
+    pub waiting: usize,
+    pub threshold: u8,
+    pub size: u8,
+    /// The session's public key, for custodians who encrypt their share.
+    pub tek: String,
+    pub ends_at: Timestamp,
+    /// The reasons why waiting shares did not count, newest last.
+    pub dropped: Vec<QuorumRefusal>,
+    /// The new custodians, if the session replaces the shares. It has the new shares once the old ones are refused.
+    pub redeal: Option<Redeal>,
+}
+
+impl Progress {
+    pub fn is_complete(&self) -> bool {
+        self.provided >= usize::from(self.threshold)
+    }
+
+    /// Returns the JSON of an event for the session's page.
+    pub fn to_json(&self) -> String {
+        let complete = self.is_complete();
+        format!("{{\"provided\":{},\"waiting\":{},\"complete\":{complete}}}", self.provided, self.waiting)
+    }
+}
+
+/// A code of the secret.
+#[derive(Debug)]
+pub struct Code {
+    pub digits: Secret<String>,
+    /// Seconds until the code expires.
+    pub expires_in: u64,
+    /// Seconds for which each code of this secret is valid.
+    pub period: u64,
+}
+
+/// The request to replace the shares of a group.
+#[derive(Clone, Debug)]
+pub struct RedealRequest<'a> {
+    pub session: SessionRequest<'a>,
+    /// How many of the new shares are needed for a code.
+    pub threshold: u64,
+    /// The names of the new custodians, which may be fewer than the keys.
+    pub names: Vec<String>,
+    /// A public key of age or SSH for each new custodian.
+    pub recipients: Vec<String>,
+}
+
+/// The use cases of quorums.
+#[derive(Clone)]
+pub struct Quorum {
+    backend: Arc<Backend>,
+    max_shares: u8,
+}
+
+impl Quorum {
+    pub const fn new(backend: Arc<Backend>) -> Self {
+        Self { backend, max_shares: MAX_SHARES }
+    }
+
+    /// Sets the maximum number of shares in a group.
+    #[must_use]
+    pub fn with_max_shares(self, max_shares: u8) -> Self {
+        Self { max_shares, ..self }
+    }
+
+    pub const fn max_shares(&self) -> u8 {
+        self.max_shares
+    }
+
+    fn check_size(&self, size: usize) -> Result<(), QuorumRefusal> {
+        let most = self.max_shares;
+        if size > most.into() { Err(QuorumRefusal::TooManyShares { most }) } else { Ok(()) }
+    }
+
+    fn now(&self) -> Timestamp {
+        self.backend.clock.now()
+    }
+
+    /// Splits a secret among custodians.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the deal is invalid or too large, or the network is rate limited.
+    pub async fn deal(&self, network: Network, deal: Deal) -> Answer<Dealt> {
+        self.count_request(&DEALS, network).await?;
+        // Sizes above 255 are refused as invalid numbers instead.
+        self.check_size(u8::try_from(deal.size).unwrap_or_default().into())?;
+        let entropy = Arc::clone(&self.backend.entropy);
+        let order = WorkOrder::new(WorkPriority::Creation, network);
+        Ok(self.backend.heavy.answer(order, move || deal.split(&*entropy)).await??)
+    }
+
+    /// Begins a session with the requester's own share.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the request is invalid, the share is retired, or the network is rate limited.
+    pub async fn begin_session(&self, network: Network, request: SessionRequest<'_>) -> Answer<NewSession> {
+        self.begin(network, request, None).await
+    }
+
+    async fn begin(&self, network: Network, request: SessionRequest<'_>, redeal: Option<Redeal>) -> Answer<NewSession> {
+        self.count_request(&SESSIONS, network).await?;
+        let SessionRequest { share, secs, reason, numbers } = request;
+        let share: Share = share.parse().map_err(QuorumRefusal::from)?;
+        let Group { threshold, size, .. } = share.group;
+        self.check_size(size.into())?;
+        let differs = |expected: Option<u64>, is: u8| expected.is_some_and(|expected| expected != u64::from(is));
+        if differs(numbers.0, threshold) || differs(numbers.1, size) {
+            return Err(QuorumRefusal::OtherNumbers { threshold, size }.into());
+        }
+        if !(60..=86_400).contains(&secs) {
+            return Err(QuorumRefusal::InvalidDuration.into());
+        }
+        let reason = parse_label(reason, 200).ok_or(QuorumRefusal::InvalidReason)?;
+        self.check_not_retired(&share.group).await?;
+        let (now, identity) = (self.now(), Identity::generate());
+        let (id, tek): (QuorumId, _) = (self.backend.entropy.id(), identity.to_public());
+        let ends_at = now + Duration::from_secs(secs);
+        let mut session = Session::begin(&share, &self.hash_network(&id, network), &tek, reason, ends_at)?;
+        session.redeal = redeal;
+        let records = &self.backend.records;
+        let effects = SideEffects::default();
+        records.write(&session_key(&id), Expect::Absent, &session, Some(ends_at), effects, now).await?;
+        self.write_tombstone(&id, ends_at).await?;
+        let private = Secret::new(identity.to_string().expose_secret().to_owned());
+        Ok(NewSession { id, private, group: share.group, tek: session.tek, ends_at })
+    }
+
+    /// Submits a share to a session that gives codes.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session has ended, replaces shares or rejects this one, or the network is rate limited.
+    pub async fn submit_share(
+        &self,
+        id: &QuorumId,
+        network: Network,
+        share: SubmittedShare<'_>,
+    ) -> Answer<ShareStatus> {
+        self.submit(id, network, share, false).await
+    }
+
+    /// Submits a share to any session. The custodian has seen whether it replaces the shares, and who gets the new ones.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session has ended or rejects the share, or the network is rate limited.
+    pub async fn submit_share_after_viewing(
+        &self,
+        id: &QuorumId,
+        network: Network,
+        share: SubmittedShare<'_>,
+    ) -> Answer<ShareStatus> {
+        self.submit(id, network, share, true).await
+    }
+
+    async fn submit(
+        &self,
+        id: &QuorumId,
+        network: Network,
+        share: SubmittedShare<'_>,
+        reviewed: bool,
+    ) -> Answer<ShareStatus> {
+        self.count_request(&SHARES, network).await?;
+        let source = self.hash_network(id, network);
+        self.count_in_session(&SHARES_PER_SESSION, &source).await?;
+        match share {
+            SubmittedShare::Plain(line) => {
+                let share: Share = line.parse().map_err(QuorumRefusal::from)?;
+                self.check_not_retired(&share.group).await?;
+                self.update_session(id, |session| session.require_review(reviewed)?.add_share(&share, &source)).await?;
+                Ok(ShareStatus::Counted)
+            }
+            SubmittedShare::Encrypted(file) => {
+                let file = armored_file(file.trim());
+                if file.len() > MAX_ENCRYPTED_SHARE_BYTES || !is_age_file(&file) {
+                    return Err(QuorumRefusal::NotEncrypted.into());
+                }
+                self.update_session(id, |session| {
+                    session.require_review(reviewed)?.add_encrypted_share(&source, &file)
+                })
+                .await?;
+                Ok(ShareStatus::Waiting)
+            }
+        }
+    }
+
+    /// Returns the state of a session.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session has ended or never existed.
+    pub async fn progress(&self, id: &QuorumId) -> Answer<Progress> {
+        let session = self.find(id, self.now()).await?;
+        let provided = session.provided();
+        let Session { group, tek, reason, ends_at, waiting, dropped, mut redeal, .. } = session;
+        // Another session may have replaced the shares first.
+        if let Some(Redeal { dealt: dealt @ Some(_), .. }) = &mut redeal
+            && self.retired_by(&group).await? != Some(*id)
+        {
+            *dealt = None;
+        }
+        Ok(Progress {
+            prefix: group.prefix(),
+            reason,
+            provided,
+            waiting: waiting.len(),
+            threshold: group.threshold,
+            size: group.size,
+            tek,
+            ends_at,
+            dropped,
+            redeal,
+        })
+    }
+
+    /// Returns the current code if enough custodians have approved. Waiting shares are read first, and what is learned
+    /// about the shares is stored.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session has ended, the key is wrong, too few shares are genuine, or a rate limit is reached.
+    pub async fn code(&self, id: &QuorumId, network: Network, private: &str) -> Answer<Code> {
+        let secret = self.recover_secret(id, network, private, false).await?;
+        // Reading the shares may have waited for its turn.
+        let (digits, expires_in) = secret.code(self.now());
+        Ok(Code { digits, expires_in, period: secret.period() })
+    }
+
+    /// Returns the secret, for a code or to replace the shares.
+    async fn recover_secret(
+        &self,
+        id: &QuorumId,
+        network: Network,
+        private: &str,
+        is_redeal: bool,
+    ) -> Answer<SharedSecret> {
+        let (now, key) = (self.now(), session_key(id));
+        let mut is_counted = false;
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let mut session = self.require_session(id, update.load::<Session>().await?, now).await?;
+            let identity = self.authenticate(id, &session, network, private).await?;
+            // Counted once, and only with the correct key, so that nobody else can use up the requester's limit.
+            if !std::mem::replace(&mut is_counted, true) {
+                self.count_request(&CODES, network).await?;
+                self.count_in_session(&CODES_PER_SESSION, &id.to_string()).await?;
+            }
+            if session.redeal.is_some() != is_redeal {
+                return Err(QuorumRefusal::ReplacesShares.into());
+            }
+            self.check_not_retired(&session.group).await?;
+            if let Some(refusal) = session.known_refusal() {
+                return Err(refusal.into());
+            }
+            let read = move || {
+                let before = session.search_state();
+                let secret = session.read_waiting(&identity).and_then(|()| session.recover_secret(&identity));
+                let changed = session.search_state() != before;
+                (session, secret, changed)
+            };
+            let order = WorkOrder::new(WorkPriority::Creation, network).for_subject(format!("quorum {id}"));
+            let (session, secret, changed) = self.backend.heavy.answer(order, read).await?;
+            if !changed || update.write(&session, Some(session.ends_at), SideEffects::default()).await?.is_some() {
+                return secret;
+            }
+        }
+    }
+
+    /// Ends a session immediately.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the session does not exist or the key is wrong.
+    pub async fn end(&self, id: &QuorumId, network: Network, private: &str) -> Answer<()> {
+        let now = self.now();
+        let session = self.find(id, now).await?;
+        self.authenticate(id, &session, network, private).await?;
+        self.backend.store.delete(&session_key(id), Expect::Anything, now).await?;
+        Ok(())
+    }
+
+    /// Returns the private key of a session. A wrong key is counted and refused.
+    async fn authenticate(
+        &self,
+        id: &QuorumId,
+        session: &Session,
+        network: Network,
+        private: &str,
+    ) -> Answer<Identity> {
+        match session.parse_private_key(private) {
+            Some(identity) => Ok(identity),
+            None => self.refuse_key(id, network).await,
+        }
+    }
+
+    async fn find(&self, id: &QuorumId, now: Timestamp) -> Answer<Session> {
+        let found = self.backend.records.load::<Session>(&session_key(id), now).await?;
+        self.require_session(id, found.map(|(session, _)| session), now).await
+    }
+
+    /// Returns the session, or fails depending on whether it has ended or never existed.
+    async fn require_session(&self, id: &QuorumId, found: Option<Session>, now: Timestamp) -> Answer<Session> {
+        if let Some(session) = found {
+            return Ok(session);
+        }
+        let has_ended = self.backend.store.load(&tombstone_key(id), now).await?.is_some();
+        Err(if has_ended { QuorumRefusal::SessionEnded } else { QuorumRefusal::NoSession }.into())
+    }
+
+    async fn update_session(&self, id: &QuorumId, change: impl Fn(&mut Session) -> Answer<()>) -> Answer<()> {
+        let (now, key) = (self.now(), session_key(id));
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let mut session = self.require_session(id, update.load::<Session>().await?, now).await?;
+            change(&mut session)?;
+            if update.write(&session, Some(session.ends_at), SideEffects::default()).await?.is_some() {
+                return Ok(());
+            }
+        }
+    }
+}
+
+/// Replacing the shares of a group. The new shares are encrypted to the new custodians, and written before the old ones
+/// are retired: a failure in between loses nothing, and the request can be repeated.
+impl Quorum {
+    /// Begins a session in which custodians agree to new shares for others.
+    ///
+    /// # Errors
+    ///
+    /// Fails like [`Self::begin_session`], or if the threshold or a recipient is invalid.
+    pub async fn begin_redeal(&self, network: Network, request: RedealRequest<'_>) -> Answer<NewSession> {
+        self.count_request(&REDEALS, network).await?;
+        let RedealRequest { session, threshold, names, recipients } = request;
+        self.check_size(recipients.len())?;
+        let (threshold, size) = validate_threshold(threshold, recipients.len())?;
+        read_recipients(&recipients, size)?;
+        let recipients: Vec<String> = recipients.iter().map(|key| normalize_key(key)).collect();
+        if let Some(at) = (1..recipients.len()).find(|at| recipients[..*at].contains(&recipients[*at])) {
+            return Err(QuorumRefusal::DuplicateRecipient(at + 1).into());
+        }
+        let mut names = names.into_iter();
+        let custodian = |recipient| NewCustodian { name: names.next().unwrap_or_default(), recipient };
+        let custodians = recipients.into_iter().map(custodian).collect();
+        self.begin(network, session, Some(Redeal { threshold, custodians, dealt: None })).await
+    }
+
+    /// Returns whether the shares can be replaced now: enough custodians have agreed, or the new shares are there and the old
+    /// ones are not refused yet.
+    pub(super) async fn check_redeal(&self, id: &QuorumId, network: Network, private: &str) -> Answer<()> {
+        let session = self.find(id, self.now()).await?;
+        self.authenticate(id, &session, network, private).await?;
+        if session.redeal.is_some_and(|redeal| redeal.dealt.is_some()) {
+            return self.check_not_retired(&session.group).await;
+        }
+        self.recover_secret(id, network, private, true).await.map(drop)
+    }
+
+    /// Creates the new shares and retires the old ones. Can be repeated.
+    ///
+    /// # Errors
+    ///
+    /// Fails like [`Self::code`], or if another session has retired the shares first.
+    pub async fn redeal(&self, id: &QuorumId, network: Network, private: &str) -> Answer<()> {
+        let session = self.find(id, self.now()).await?;
+        self.authenticate(id, &session, network, private).await?;
+        let redeal = session.redeal.ok_or(QuorumRefusal::NoSession)?;
+        if redeal.dealt.is_none() {
+            let secret = self.recover_secret(id, network, private, true).await?;
+            let entropy = Arc::clone(&self.backend.entropy);
+            let order = WorkOrder::new(WorkPriority::Creation, network);
+            let keys: Vec<_> = redeal.custodians.into_iter().map(|custodian| custodian.recipient).collect();
+            let numbers = validate_threshold(redeal.threshold.into(), keys.len())?;
+            let split = move || create_shares(&secret, numbers, &keys, &*entropy);
+            let dealt = self.backend.heavy.answer(order, split).await??;
+            let ends_at = self.now() + NEW_SHARES_RETENTION;
+            self.update_session(id, |session| {
+                session.keep_new_shares(&dealt, ends_at);
+                Ok(())
+            })
+            .await?;
+            self.write_tombstone(id, ends_at).await?;
+        }
+        let (key, now) = (retired_key(&session.group), self.now());
+        let effects = SideEffects::default();
+        self.backend.records.write(&key, Expect::Absent, id, None, effects, now).await?;
+        // Another session may have replaced the shares first.
+        if self.retired_by(&session.group).await? == Some(*id) { Ok(()) } else { Err(QuorumRefusal::Retired.into()) }
+    }
+
+    /// Returns the session that replaced the shares of a group.
+    async fn retired_by(&self, group: &Group) -> Answer<Option<QuorumId>> {
+        Ok(self.backend.records.load(&retired_key(group), self.now()).await?.map(|(id, _)| id))
+    }
+
+    /// Fails if the shares of a group were replaced.
+    async fn check_not_retired(&self, group: &Group) -> Answer<()> {
+        if self.retired_by(group).await?.is_some() { Err(QuorumRefusal::Retired.into()) } else { Ok(()) }
+    }
+
+    /// Remembers for a day after its end that there was a session.
+    async fn write_tombstone(&self, id: &QuorumId, ends_at: Timestamp) -> Answer<()> {
+        let ends = Some(ends_at + ENDED_SESSION_RETENTION);
+        let known = Write::new(tombstone_key(id), Expect::Anything, Vec::new(), ends);
+        self.backend.store.write(known, self.now()).await?;
+        Ok(())
+    }
+}
+
+/// Drills.
+impl Quorum {
+    /// Remembers a group and begins its first drill.
+    pub(super) async fn create_drill(
+        &self,
+        network: Network,
+        prefix: String,
+        threshold: u64,
+        custodians: &[String],
+    ) -> Answer<(DrillId, Drill)> {
+        self.count_request(&NEW_DRILLS, network).await?;
+        if BASE32.decode(prefix.as_bytes()).map_or(0, |id| id.len()) != 5 {
+            return Err(QuorumRefusal::InvalidPrefix.into());
+        }
+        let (threshold, _) = validate_threshold(threshold, custodians.len())?;
+        let read = |(at, line): (usize, &String)| parse_custodian(line).ok_or(QuorumRefusal::InvalidCustodian(at + 1));
+        let custodians = custodians.iter().enumerate().map(read).collect::<Result<Vec<_>, _>>()?;
+        let (id, now): (DrillId, _) = (self.backend.entropy.id(), self.now());
+        let drill = Drill { prefix, threshold, custodians, challenge: self.new_challenge(), began_at: now };
+        let (key, ends, effects) = (drill_key(&id), Some(now + DRILL_RETENTION), SideEffects::default());
+        self.backend.records.write(&key, Expect::Absent, &drill, ends, effects, now).await?;
+        Ok((id, drill))
+    }
+
+    /// Returns the last drill of a group.
+    pub(super) async fn drill(&self, id: &DrillId) -> Answer<Drill> {
+        let found = self.backend.records.load(&drill_key(id), self.now()).await?;
+        Ok(found.ok_or(QuorumRefusal::NoDrill)?.0)
+    }
+
+    /// Begins another drill, in which nobody has answered yet.
+    pub(super) async fn restart_drill(&self, id: &DrillId, network: Network) -> Answer<Drill> {
+        let (challenge, now) = (self.new_challenge(), self.now());
+        let restart = |drill: &mut Drill| {
+            drill.challenge.clone_from(&challenge);
+            drill.began_at = now;
+            drill.custodians.iter_mut().for_each(|custodian| custodian.has_answered = false);
+            Ok(())
+        };
+        self.update_drill(id, network, restart).await
+    }
+
+    /// Records the answer of the custodian with this public key.
+    pub(super) async fn answer_drill(
+        &self,
+        id: &DrillId,
+        network: Network,
+        public_key: &str,
+        signature: &str,
+    ) -> Answer<Drill> {
+        let now = self.now();
+        let answer = |drill: &mut Drill| {
+            let custodian = drill.custodians.iter_mut().find(|custodian| custodian.public_key == public_key);
+            let custodian = custodian.ok_or(QuorumRefusal::WrongSignature)?;
+            if !drill::verify(public_key, id, &drill.challenge, signature) {
+                return Err(QuorumRefusal::WrongSignature);
+            }
+            custodian.has_answered = true;
+            custodian.answered_at = Some(now);
+            Ok(())
+        };
+        self.update_drill(id, network, answer).await
+    }
+
+    async fn update_drill(
+        &self,
+        id: &DrillId,
+        network: Network,
+        change: impl Fn(&mut Drill) -> Result<(), QuorumRefusal>,
+    ) -> Answer<Drill> {
+        self.count_request(&DRILLS, network).await?;
+        let (now, key) = (self.now(), drill_key(id));
+        let mut update = self.backend.records.update(&key, now);
+        loop {
+            let mut drill = update.load::<Drill>().await?.ok_or(QuorumRefusal::NoDrill)?;
+            change(&mut drill)?;
+            if update.write(&drill, Some(now + DRILL_RETENTION), SideEffects::default()).await?.is_some() {
+                return Ok(drill);
+            }
+        }
+    }
+
+    fn new_challenge(&self) -> String {
+        let random: [u8; 16] = self.backend.entropy.id();
+        BASE64URL_NOPAD.encode(&random)
+    }
+}
+
+/// Rate limits. Wrong private keys are counted separately, so that nobody else can lock out the requester.
+impl Quorum {
+    /// Counts a request of a network. Fails with [`QuorumRefusal::TooManyRequests`] above the limit.
+    async fn count_request(&self, limit: &Limit, network: Network) -> Answer<()> {
+        check_limit(self.backend.count_by_network(network, limit.name, &limit.window, self.now()).await?)
+    }
+
+    /// Counts a request in the slot of a session, or of a network in a session.
+    async fn count_in_session(&self, limit: &Limit, slot: &str) -> Answer<()> {
+        let key = Key::new(slot, limit.name);
+        check_limit(self.backend.store.count(&key, &limit.window, self.now()).await?)
+    }
+
+    /// Counts a wrong private key and refuses it. A key has 256 random bits, so the limit protects against load, not
+    /// against guessing.
+    async fn refuse_key<T>(&self, id: &QuorumId, network: Network) -> Answer<T> {
+        // The limit for all sessions comes first, so that a network that tries many sessions creates no more records
+        // than that limit allows.
+        let mut count = self.backend.count_by_network(network, "quorum-wrong", &WRONG_KEYS, self.now()).await?;
+        if let Count::Within(_) = count {
+            let key = Key::new(self.hash_network(id, network), "quorum-wrong");
+            count = self.backend.store.count(&key, &WRONG_KEYS_PER_SESSION, self.now()).await?;
+        }
+        if let Count::Over(until) = count {
+            return Err(QuorumRefusal::TooManyWrongKeys { until }.into());
+        }
+        tracing::info!(target: "postern::auth", result = "wrong private key", %network, "quorum");
+        Err(QuorumRefusal::WrongPrivateKey.into())
+    }
+
+    /// Returns a keyed hash of a network, which differs for each session.
+    fn hash_network(&self, id: &QuorumId, network: Network) -> String {
+        self.backend.lookup.name("quorum network", &format!("{id} {network}"))
+    }
+}
+
+fn check_limit(count: Count) -> Answer<()> {
+    match count {
+        Count::Within(_) => Ok(()),
+        Count::Over(until) => Err(QuorumRefusal::TooManyRequests { until }.into()),
+    }
+}
+
+fn session_key(id: &QuorumId) -> Key {
+    Key::new(id, "quorum")
+}
+
+fn tombstone_key(id: &QuorumId) -> Key {
+    Key::new(id, "quorum-over")
+}
+
+/// Names the group by the beginning of its commitment. Everybody who has seen a share knows the id of its group, and could
+/// create and replace other shares with the same id.
+fn retired_key(group: &Group) -> Key {
+    let name: [u8; 16] = std::array::from_fn(|at| group.commitment[at]);
+    Key::new(QuorumId::from(name), "quorum-retired")
+}
+
+fn drill_key(id: &DrillId) -> Key {
+    Key::new(id, "quorum-drill")
+}
+
+/// Returns whether a text looks like an armored age file, as far as that is visible without the key.
+fn is_age_file(text: &str) -> bool {
+    let reader = age::armor::ArmoredReader::new(text.as_bytes());
+    text.starts_with("-----BEGIN AGE ENCRYPTED FILE-----") && age::Decryptor::new(reader).is_ok()
+}
+
+/// Parses a public key, optionally followed by a space and a name.
+fn parse_custodian(line: &str) -> Option<DrillCustodian> {
+    let (key, name) = line.trim().split_once(' ').unwrap_or((line.trim(), ""));
+    let public_key = drill::is_public_key(key).then(|| key.to_owned())?;
+    let name = parse_label(name, MAX_NAME_CHARS)?;
+    Some(DrillCustodian { name, public_key, has_answered: false, answered_at: None })
+}
