@@ -11,7 +11,7 @@ use http::request::Parts;
 use http::{HeaderMap, Method};
 use postern_core::engine::{Answer, InternalError, UseCaseError};
 use postern_core::figures;
-use postern_core::model::{Browser, Elevation, Network, Session, SessionHandle, SessionKind, Visit};
+use postern_core::model::{Browser, Elevation, Network, Session, SessionKind, Visit};
 use postern_core::port::{Expect, Key, StoreFault, Write};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -19,6 +19,7 @@ use tower_sessions::session::{Error, Id};
 use tower_sessions::{Expiry, Session as StoredSession};
 
 use super::store::{EncryptedSessionStore, to_date};
+use super::submissions::{Submissions, Submitter};
 use super::{browser, cookies};
 use crate::backend::Backend;
 use crate::holders::{Holders, SignedIn, VisitState};
@@ -41,6 +42,7 @@ const MAX_IDS: usize = 4;
 
 /// Finds the session of a request.
 pub struct Sessions {
+    pub submissions: Submissions,
     store: Arc<EncryptedSessionStore>,
     holders: Holders,
     backend: Arc<Backend>,
@@ -49,7 +51,8 @@ pub struct Sessions {
 
 impl Sessions {
     pub fn new(store: EncryptedSessionStore, holders: Holders, https: bool) -> Self {
-        Self { store: Arc::new(store), backend: holders.backend.clone(), holders, https }
+        let backend = holders.backend.clone();
+        Self { submissions: Submissions::new(backend.clone()), store: Arc::new(store), backend, holders, https }
     }
 
     /// Returns the distinct, well-formed session ids of a request. There are several if another application has set a
@@ -83,13 +86,30 @@ impl Sessions {
         })))
     }
 
-    /// Returns the first of `ids` whose session exists, with the session's handle.
+    /// Returns whether a request has a stored session; `false` if the store is unavailable.
+    pub async fn exists(&self, headers: &HeaderMap) -> bool {
+        matches!(self.find(&self.ids(headers)).await, Ok(Some(_)))
+    }
+
+    /// Identifies the session that submits a form, even if an earlier submission has rotated its id.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn find_handle(&self, ids: &[Id]) -> Result<Option<(Id, SessionHandle)>, InternalError> {
-        Ok(self.find(ids).await?.and_then(|(stored, session)| Some((stored.id()?, session.handle))))
+    pub async fn submitter(&self, headers: &HeaderMap) -> Result<Option<Submitter>, InternalError> {
+        let ids = self.ids(headers);
+        if let Some((stored, session)) = self.find(&ids).await?
+            && let Some(id) = stored.id()
+        {
+            self.submissions.remember_submitter(&id.to_string(), session.handle).await?;
+            return Ok(Some(Submitter::Session(session.handle)));
+        }
+        for id in ids {
+            if let Some(handle) = self.submissions.recall_submitter(&id.to_string()).await? {
+                return Ok(Some(Submitter::Session(handle)));
+            }
+        }
+        Ok(None)
     }
 
     async fn find(&self, ids: &[Id]) -> Result<Option<(StoredSession, Session)>, InternalError> {

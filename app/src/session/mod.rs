@@ -14,5 +14,6 @@ pub use lifecycle::{CurrentSession, SessionStatus, Sessions};
 pub use notes::Notes;
 pub use store::{EncryptedSessionStore, SessionRecords};
 pub use submissions::{
-    Begun, LARGEST_OUTCOME, Lease, OUTCOME_LASTS, Submission, SubmissionToken, Submissions, Submitter, TOKEN_LASTS,
+    Lease, MAX_OUTCOME_BYTES, OUTCOME_TTL, Submission, SubmissionState, SubmissionToken, Submissions, Submitter,
+    TOKEN_TTL,
 };

@@ -1,6 +1,6 @@
 //! Notes: messages that one request leaves for a later page of the same session. A page has at most one.
 
-use std::fmt;
+use std::fmt::Display;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -28,20 +28,19 @@ impl Notes {
     }
 
     /// Stores a note for a page for 10 minutes, and replaces an earlier one.
-    pub async fn put<T: Serialize>(
-        &self,
-        visit: &Visit,
-        page: impl fmt::Display,
-        note: &T,
-    ) -> Result<(), InternalError> {
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or the note is too large.
+    pub async fn put<T: Serialize>(&self, visit: &Visit, page: impl Display, note: &T) -> Result<(), InternalError> {
         self.put_with_ttl(visit, page, note, NOTE_LIFETIME).await
     }
 
     /// As [`Self::put`], for another lifetime.
-    pub async fn put_with_ttl<T: Serialize>(
+    pub(crate) async fn put_with_ttl<T: Serialize>(
         &self,
         visit: &Visit,
-        page: impl fmt::Display,
+        page: impl Display,
         note: &T,
         lifetime: Duration,
     ) -> Result<(), InternalError> {
@@ -53,27 +52,31 @@ impl Notes {
     }
 
     /// Returns a page's note without deleting it.
-    pub async fn get<T: DeserializeOwned>(
+    pub(crate) async fn get<T: DeserializeOwned>(
         &self,
         visit: &Visit,
-        page: impl fmt::Display,
+        page: impl Display,
     ) -> Result<Option<T>, InternalError> {
         let key = keys::note(visit.session.handle, page);
         Ok(self.backend.records.load(&key, self.backend.now()).await?.map(|(note, _)| note))
     }
 
     /// Deletes a page's note, if there is one.
-    pub async fn delete(&self, visit: &Visit, page: impl fmt::Display) -> Result<(), InternalError> {
+    pub(crate) async fn delete(&self, visit: &Visit, page: impl Display) -> Result<(), InternalError> {
         let key = keys::note(visit.session.handle, page);
         self.backend.store.delete(&key, Expect::Anything, self.backend.now()).await?;
         Ok(())
     }
 
     /// Returns and deletes a page's note, so that at most one request gets it.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or the note is not a `T`.
     pub async fn take<T: DeserializeOwned>(
         &self,
         visit: &Visit,
-        page: impl fmt::Display,
+        page: impl Display,
     ) -> Result<Option<T>, InternalError> {
         self.backend.records.take(&keys::note(visit.session.handle, page), self.backend.now()).await
     }

@@ -20,35 +20,44 @@ use postern_core::port::{Count, Expect, Key, Revision, SideEffects, Window, Writ
 use postern_core::seal::Sealer;
 
 /// How long the outcome of a submission is stored and returned again.
-pub const OUTCOME_LASTS: Duration = Duration::from_mins(2);
+pub const OUTCOME_TTL: Duration = Duration::from_mins(2);
 
 /// How long a submission is remembered as done, and the maximum age of a page's token.
-pub const TOKEN_LASTS: Duration = Duration::from_hours(1);
+pub const TOKEN_TTL: Duration = Duration::from_hours(1);
 
 /// How long a submission may run before another request may take over, because the first one may have crashed.
 const LEASE: Duration = Duration::from_secs(30);
 
 /// The maximum size of a stored outcome, in bytes. For a larger one, only the fact that it was done is stored.
-pub const LARGEST_OUTCOME: usize = 512 * 1024;
+pub const MAX_OUTCOME_BYTES: usize = 512 * 1024;
 
 /// The maximum number of submissions protected for one session, or for one network if there is no session. Further ones
 /// run without protection against repetition.
-const KEPT: Window = Window { limit: 60, span: Duration::from_mins(10) };
+const PROTECTED_SUBMISSIONS: Window = Window { limit: 60, span: Duration::from_mins(10) };
 
 /// The token of a page: when it was created, and random bytes that make it unique.
 #[derive(Clone, Debug)]
 pub struct SubmissionToken {
-    made_at: Timestamp,
+    created_at: Timestamp,
     text: String,
 }
 
 impl SubmissionToken {
     /// Parses a token; `None` if it is malformed.
     pub fn read(text: &str) -> Option<Self> {
-        let (made_at, random) = text.split_once('-')?;
-        let made_at = Timestamp::from_secs(made_at.parse().ok()?);
+        let (created_at, random) = text.split_once('-')?;
+        let created_at = Timestamp::from_secs(created_at.parse().ok()?);
         let bytes = BASE64URL_NOPAD.decode(random.as_bytes()).ok()?;
-        (bytes.len() == 16).then(|| Self { made_at, text: text.to_owned() })
+        (bytes.len() == 16).then(|| Self { created_at, text: text.to_owned() })
+    }
+
+    /// Returns the token in the body of a form; `None` if it is missing, malformed or repeated.
+    pub fn from_form(body: &[u8]) -> Option<Self> {
+        #[derive(Deserialize)]
+        struct Form {
+            submission: String,
+        }
+        Self::read(&serde_html_form::from_bytes::<Form>(body).ok()?.submission)
     }
 
     pub fn as_str(&self) -> &str {
@@ -57,7 +66,7 @@ impl SubmissionToken {
 
     /// Returns whether the page with this token is too old: an earlier submission of it may have been forgotten.
     pub fn is_too_old(&self, now: Timestamp) -> bool {
-        now >= self.made_at + TOKEN_LASTS
+        now >= self.created_at + TOKEN_TTL
     }
 }
 
@@ -79,7 +88,7 @@ pub struct Submission {
 
 /// What to do with a submission.
 #[derive(Debug)]
-pub enum Begun {
+pub enum SubmissionState {
     /// Run it, then call [`Submissions::finish`] or [`Submissions::release`].
     First(Lease),
     /// Another request is running it.
@@ -120,7 +129,7 @@ impl Submissions {
         let mut random = [0; 16];
         self.backend.entropy.fill(&mut random);
         let text = format!("{}-{}", now.unix_secs(), BASE64URL_NOPAD.encode(&random));
-        SubmissionToken { made_at: now, text }
+        SubmissionToken { created_at: now, text }
     }
 
     /// Identifies a form that `by` sent to `path`. `body` contains a token.
@@ -143,46 +152,58 @@ impl Submissions {
     }
 
     /// Records which session has this id, so that its submissions are found after the id has changed.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn remember_submitter(&self, session_id: &str, handle: SessionHandle) -> Result<(), InternalError> {
-        let (key, now) = (self.submitter(session_id), self.backend.now());
+        let (key, now) = (self.submitter_key(session_id), self.backend.now());
         let sealed = self.backend.records.seal(&key, &handle)?;
-        self.backend.store.write(Write::new(key, Expect::Anything, sealed, Some(now + TOKEN_LASTS)), now).await?;
+        self.backend.store.write(Write::new(key, Expect::Anything, sealed, Some(now + TOKEN_TTL)), now).await?;
         Ok(())
     }
 
     /// Returns the session that had this id before its id changed.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn recall_submitter(&self, session_id: &str) -> Result<Option<SessionHandle>, InternalError> {
         let now = self.backend.now();
-        Ok(self.backend.records.load(&self.submitter(session_id), now).await?.map(|(handle, _)| handle))
+        Ok(self.backend.records.load(&self.submitter_key(session_id), now).await?.map(|(handle, _)| handle))
     }
 
-    fn submitter(&self, session_id: &str) -> Key {
+    fn submitter_key(&self, session_id: &str) -> Key {
         Key::new(self.backend.lookup.name("submitter", session_id), "submitter")
     }
 
     /// Takes the lease of a submission, or returns its state if it is running or done.
-    pub async fn begin(&self, submission: &Submission) -> Answer<Begun> {
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable, or every attempt to take the lease conflicts.
+    pub async fn begin(&self, submission: &Submission) -> Answer<SubmissionState> {
         let now = self.backend.now();
         let Submission { marker, by, .. } = submission;
         for _ in 0..TRIES {
             let expect = match self.backend.records.load::<Marker>(marker, now).await? {
                 None => match self.count_submission(*by, now).await? {
                     Count::Within(_) => Expect::Absent,
-                    Count::Over(_) => return Ok(Begun::Unprotected),
+                    Count::Over(_) => return Ok(SubmissionState::Unprotected),
                 },
-                Some((Marker::Done, _)) => return self.outcome(submission, now).await.map(Begun::Done),
+                Some((Marker::Done, _)) => return self.load_outcome(submission, now).await.map(SubmissionState::Done),
                 // A lease that ends later than any lease can was written by a clock that was ahead, and does not count.
                 Some((Marker::Running { until }, _)) if now < until && until <= now + LEASE => {
-                    return Ok(Begun::Running);
+                    return Ok(SubmissionState::Running);
                 }
                 Some((Marker::Running { .. }, revision)) => Expect::Revision(revision),
             };
             let running = Marker::Running { until: now + LEASE };
-            let ends = Some(now + TOKEN_LASTS);
+            let ends = Some(now + TOKEN_TTL);
             if let Some(taken) =
                 self.backend.records.write(marker, expect, &running, ends, SideEffects::default(), now).await?
             {
-                return Ok(Begun::First(Lease(taken)));
+                return Ok(SubmissionState::First(Lease(taken)));
             }
         }
         Err(InternalError::Contended.into())
@@ -190,12 +211,16 @@ impl Submissions {
 
     async fn count_submission(&self, by: Submitter, now: Timestamp) -> Result<Count, InternalError> {
         match by {
-            Submitter::Session(handle) => Ok(self.backend.store.count(&keys::submissions(handle), &KEPT, now).await?),
-            Submitter::Network(network) => self.backend.count_by_network(network, "submissions", &KEPT, now).await,
+            Submitter::Session(handle) => {
+                Ok(self.backend.store.count(&keys::submissions(handle), &PROTECTED_SUBMISSIONS, now).await?)
+            }
+            Submitter::Network(network) => {
+                self.backend.count_by_network(network, "submissions", &PROTECTED_SUBMISSIONS, now).await
+            }
         }
     }
 
-    async fn outcome(&self, submission: &Submission, now: Timestamp) -> Answer<Option<Vec<u8>>> {
+    async fn load_outcome(&self, submission: &Submission, now: Timestamp) -> Answer<Option<Vec<u8>>> {
         let Some((Outcome(sealed), _)) = self.backend.records.load::<Outcome>(&submission.outcome, now).await? else {
             return Ok(None);
         };
@@ -205,6 +230,10 @@ impl Submissions {
     }
 
     /// Marks a submission as done and stores its outcome; `None` if that is too large to be stored.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn finish(
         &self,
         submission: &Submission,
@@ -212,13 +241,16 @@ impl Submissions {
         outcome: Option<&[u8]>,
     ) -> Result<(), InternalError> {
         let now = self.backend.now();
-        let Submission { marker, outcome: place, key, .. } = submission;
-        if let Some(outcome) = outcome.filter(|outcome| outcome.len() <= LARGEST_OUTCOME) {
-            let sealed = Outcome(Sealer::with_key(key).seal(place, outcome, &*self.backend.entropy));
-            let ends = Some(now + OUTCOME_LASTS);
-            self.backend.records.write(place, Expect::Anything, &sealed, ends, SideEffects::default(), now).await?;
+        let Submission { marker, outcome: outcome_key, key, .. } = submission;
+        if let Some(outcome) = outcome.filter(|outcome| outcome.len() <= MAX_OUTCOME_BYTES) {
+            let sealed = Outcome(Sealer::with_key(key).seal(outcome_key, outcome, &*self.backend.entropy));
+            let ends = Some(now + OUTCOME_TTL);
+            self.backend
+                .records
+                .write(outcome_key, Expect::Anything, &sealed, ends, SideEffects::default(), now)
+                .await?;
         }
-        let ends = Some(now + TOKEN_LASTS);
+        let ends = Some(now + TOKEN_TTL);
         // On a conflict, the lease had expired and another request is running the submission.
         self.backend
             .records
@@ -228,6 +260,10 @@ impl Submissions {
     }
 
     /// Releases a submission that had no effect, so that it can be sent again.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn release(&self, submission: &Submission, lease: Lease) -> Result<(), InternalError> {
         let now = self.backend.now();
         self.backend.store.delete(&submission.marker, Expect::Revision(lease.0), now).await?;

@@ -4,7 +4,7 @@ use std::net::IpAddr;
 use std::time::Duration;
 
 use postern_app::session::{
-    Begun, LARGEST_OUTCOME, Lease, OUTCOME_LASTS, Submission, SubmissionToken, Submitter, TOKEN_LASTS,
+    Lease, MAX_OUTCOME_BYTES, OUTCOME_TTL, Submission, SubmissionState, SubmissionToken, Submitter, TOKEN_TTL,
 };
 use postern_core::model::{Network, Timestamp};
 
@@ -23,13 +23,13 @@ fn form(app: &TestApp) -> String {
     format!("submission={}&code=123456", app.portal.submissions.new_token().as_str())
 }
 
-async fn begins(visitor: &Visitor, body: &str) -> Begun {
+async fn begins(visitor: &Visitor, body: &str) -> SubmissionState {
     visitor.app.portal.submissions.begin(&of(visitor, body)).await.done()
 }
 
 async fn leases(visitor: &Visitor, body: &str) -> Lease {
     match begins(visitor, body).await {
-        Begun::First(lease) => lease,
+        SubmissionState::First(lease) => lease,
         other => panic!("not the first: {other:?}"),
     }
 }
@@ -52,8 +52,8 @@ async fn of_equal_submissions_at_once_one_runs_and_all_others_get_its_outcome() 
         let mut leased: Vec<Lease> = Vec::new();
         for begun in begun.await {
             match begun {
-                Begun::First(lease) => leased.push(lease),
-                Begun::Running => {}
+                SubmissionState::First(lease) => leased.push(lease),
+                SubmissionState::Running => {}
                 other => panic!("{other:?}"),
             }
         }
@@ -61,7 +61,7 @@ async fn of_equal_submissions_at_once_one_runs_and_all_others_get_its_outcome() 
         finishes(&first, &body, leased.remove(0)).await;
         for app in [&app, &other] {
             let again = begins(&first.through(app), &body).await;
-            assert!(matches!(&again, Begun::Done(Some(outcome)) if outcome == OUTCOME), "{again:?}");
+            assert!(matches!(&again, SubmissionState::Done(Some(outcome)) if outcome == OUTCOME), "{again:?}");
         }
     }
 }
@@ -73,12 +73,12 @@ async fn the_outcome_is_answered_for_two_minutes_and_then_only_that_it_was_done(
     let body = form(&app);
     let lease = leases(&visitor, &body).await;
     finishes(&visitor, &body, lease).await;
-    app.almost(OUTCOME_LASTS);
-    assert!(matches!(begins(&visitor, &body).await, Begun::Done(Some(_))));
+    app.almost(OUTCOME_TTL);
+    assert!(matches!(begins(&visitor, &body).await, SubmissionState::Done(Some(_))));
     app.advance(MOMENT);
-    assert!(matches!(begins(&visitor, &body).await, Begun::Done(None)));
-    app.almost(TOKEN_LASTS.saturating_sub(OUTCOME_LASTS));
-    assert!(matches!(begins(&visitor, &body).await, Begun::Done(None)), "as long as the token is good");
+    assert!(matches!(begins(&visitor, &body).await, SubmissionState::Done(None)));
+    app.almost(TOKEN_TTL.saturating_sub(OUTCOME_TTL));
+    assert!(matches!(begins(&visitor, &body).await, SubmissionState::Done(None)), "as long as the token is good");
 }
 
 #[tokio::test]
@@ -119,13 +119,13 @@ async fn a_lease_that_ran_out_is_taken_over_and_the_late_one_ends_nothing() {
     let body = form(&app);
     let late = leases(&visitor, &body).await;
     app.almost(Duration::from_secs(30));
-    assert!(matches!(begins(&visitor, &body).await, Begun::Running));
+    assert!(matches!(begins(&visitor, &body).await, SubmissionState::Running));
     app.advance(MOMENT);
     let next = leases(&visitor, &body).await;
     finishes(&visitor, &body, late).await;
-    assert!(matches!(begins(&visitor, &body).await, Begun::Running));
+    assert!(matches!(begins(&visitor, &body).await, SubmissionState::Running));
     finishes(&visitor, &body, next).await;
-    assert!(matches!(begins(&visitor, &body).await, Begun::Done(Some(_))));
+    assert!(matches!(begins(&visitor, &body).await, SubmissionState::Done(Some(_))));
 }
 
 #[tokio::test]
@@ -143,12 +143,12 @@ async fn a_lease_of_a_clock_that_was_ahead_holds_up_nothing_once_the_clock_is_ri
 async fn an_outcome_that_is_too_large_is_done_but_not_kept() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
-    for (size, kept) in [(LARGEST_OUTCOME, true), (LARGEST_OUTCOME + 1, false)] {
+    for (size, kept) in [(MAX_OUTCOME_BYTES, true), (MAX_OUTCOME_BYTES + 1, false)] {
         let body = form(&app);
         let (submission, lease) = (of(&visitor, &body), leases(&visitor, &body).await);
         app.portal.submissions.finish(&submission, lease, Some(&vec![b'x'; size])).await.expect("done");
         let again = begins(&visitor, &body).await;
-        assert!(matches!(again, Begun::Done(outcome) if outcome.is_some() == kept), "{size}");
+        assert!(matches!(again, SubmissionState::Done(outcome) if outcome.is_some() == kept), "{size}");
     }
 }
 
@@ -159,7 +159,7 @@ async fn a_session_and_a_network_have_so_many_submissions_kept_and_no_more() {
     for _ in 0..60 {
         leases(&visitor, &form(&app)).await;
     }
-    assert!(matches!(begins(&visitor, &form(&app)).await, Begun::Unprotected));
+    assert!(matches!(begins(&visitor, &form(&app)).await, SubmissionState::Unprotected));
     app.advance(MINUTE * 10);
     leases(&visitor, &form(&app)).await;
 
@@ -169,9 +169,9 @@ async fn a_session_and_a_network_have_so_many_submissions_kept_and_no_more() {
         app.portal.submissions.begin(&submission).await.done()
     };
     for _ in 0..60 {
-        assert!(matches!(begin(form(&app)).await, Begun::First(_)));
+        assert!(matches!(begin(form(&app)).await, SubmissionState::First(_)));
     }
-    assert!(matches!(begin(form(&app)).await, Begun::Unprotected));
+    assert!(matches!(begin(form(&app)).await, SubmissionState::Unprotected));
 }
 
 #[tokio::test]
@@ -184,10 +184,10 @@ async fn networks_of_one_site_have_ten_times_as_many_submissions_kept_together()
     };
     for number in 0..600 {
         let begun = begin(format!("2001:db8:7:{:x}::1", number % 20)).await;
-        assert!(matches!(begun, Begun::First(_)), "{number}: {begun:?}");
+        assert!(matches!(begun, SubmissionState::First(_)), "{number}: {begun:?}");
     }
-    assert!(matches!(begin("2001:db8:7:ffff::1".to_owned()).await, Begun::Unprotected));
-    assert!(matches!(begin("2001:db8:8::1".to_owned()).await, Begun::First(_)), "another site");
+    assert!(matches!(begin("2001:db8:7:ffff::1".to_owned()).await, SubmissionState::Unprotected));
+    assert!(matches!(begin("2001:db8:8::1".to_owned()).await, SubmissionState::First(_)), "another site");
 }
 
 #[tokio::test]
@@ -210,7 +210,7 @@ async fn whose_a_session_id_was_is_known_for_as_long_as_tokens_are_good() {
     app.portal.submissions.remember_submitter("the old id", handle).await.expect("noted");
     assert_eq!(app.portal.submissions.recall_submitter("the old id").await.expect("a store"), Some(handle));
     assert_eq!(app.portal.submissions.recall_submitter("another").await.expect("a store"), None);
-    app.advance(TOKEN_LASTS);
+    app.advance(TOKEN_TTL);
     assert_eq!(app.portal.submissions.recall_submitter("the old id").await.expect("a store"), None);
 }
 
@@ -223,5 +223,5 @@ fn a_token_reads_back_and_nothing_else_is_one() {
     }
     let token = SubmissionToken::read("1000000000-AAAAAAAAAAAAAAAAAAAAAA").expect("a token");
     let made = Timestamp::from_secs(1_000_000_000);
-    assert!(!token.is_too_old(made + TOKEN_LASTS - MOMENT) && token.is_too_old(made + TOKEN_LASTS));
+    assert!(!token.is_too_old(made + TOKEN_TTL - MOMENT) && token.is_too_old(made + TOKEN_TTL));
 }
