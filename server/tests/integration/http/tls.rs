@@ -65,7 +65,7 @@ async fn portal_with_a_certificate_speaks_tls_and_redirects_what_does_not() {
 
     process.stop();
     let health = process.command(&["health"]).output().expect("it ends");
-    assert!(!health.status.success() && String::from_utf8_lossy(&health.stderr).contains("does not answer"));
+    assert!(!health.status.success() && String::from_utf8_lossy(&health.stderr).contains("does not respond"));
     std::fs::remove_file(certificate).expect("a file");
     let refused = process.command(&["serve"]).output().expect("it ends");
     let said = String::from_utf8_lossy(&refused.stderr);
@@ -86,5 +86,5 @@ fn portal_that_waits_for_its_certificate_is_alive() {
     assert!(health.status.success(), "{}", String::from_utf8_lossy(&health.stderr));
     let doctor = process.command(&["doctor"]).output().expect("it ends");
     let said = String::from_utf8_lossy(&doctor.stdout);
-    assert!(said.contains("PROBLEM  certificate: the authority has issued none yet"), "{said}");
+    assert!(said.contains("PROBLEM  certificate: not issued yet"), "{said}");
 }
