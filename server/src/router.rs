@@ -9,7 +9,7 @@ use axum::routing::{get, post};
 use axum::{Extension, Form, Json, Router};
 use http::{Method, StatusCode};
 use postern_app::admin::api::Operators;
-use postern_app::factors::{FactorModule, FactorModules, email, hotp, totp, webauthn};
+use postern_app::factors::{FactorModule, FactorModules, email, webauthn};
 use postern_app::pages::views::message::Message;
 use postern_app::quorum::{self, Streams};
 use postern_app::session::{CurrentSession, Sessions};
@@ -92,8 +92,7 @@ pub fn router(wiring: RouterConfig) -> Router {
     };
     let visits = |begins| shared(from_fn_with_state(Visits { app: app.clone(), begins }, session::require));
     let is_read = |method: &Method| matches!(*method, Method::GET | Method::HEAD);
-    let factor_api =
-        email::api::routes().merge(totp::api::routes()).merge(hotp::api::routes()).merge(webauthn::api::routes());
+    let factor_api = email::api::routes().merge(webauthn::api::routes());
     let visited = start
         .merge(pages(&factors, app.demo))
         .merge(described.of(account::api::routes()))

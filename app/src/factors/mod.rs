@@ -6,6 +6,7 @@
 
 #![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
 
+mod code_hint;
 pub mod email;
 pub mod hotp;
 pub mod oath;

@@ -3,7 +3,6 @@
 use super::sign_in::{NOT_AN_ADDRESS, address_form, sent, too_many_sends, wrong_code};
 use super::{at, document, label};
 use crate::account::RestoreRequirement;
-use crate::factors::recovery::{self, RecoveryCodesView};
 use crate::holders::ReportEffects;
 use crate::pages::activity::AccountEvent;
 use crate::pages::views::change_address::{self, ChangeAddressView, NewAddressWording};
@@ -15,7 +14,7 @@ use crate::pages::views::not_me::{self, NotMeView};
 use crate::pages::views::remove_factor::{self, RemoveFactorView};
 use crate::web::refusals::describe;
 use postern_core::factor::{hotp, security_key, totp};
-use postern_core::model::{EventKind, FactorKind, Refusal, Secret, Timestamp};
+use postern_core::model::{EventKind, FactorKind, Refusal, Timestamp};
 
 const SUPPORT: &str = "the front desk, extension 12";
 
@@ -67,27 +66,6 @@ pub fn keeps(pages: &mut Vec<(String, String)>) {
     ] {
         let page = KeepView { now: at(), keep: "/forms/keep", back: "/", address, factors, refusal };
         pages.push((format!("keep-{name}"), document("Keep these in an account", "/keep", move || keep::keep(page))));
-    }
-}
-
-pub fn recovery_codes(pages: &mut Vec<(String, String)>) {
-    let replaces = Some(("/forms/account/keep-codes", "s1".to_owned()));
-    let first = Some("Authenticator app".to_owned());
-    for (name, added, keep) in [("recovery-codes", None, replaces), ("recovery-codes-first", first, None)] {
-        let codes = (0..10).map(|n| format!("k{n}qm-x3fp-9t2w-hc4v-b8n{n}")).collect();
-        let page = RecoveryCodesView {
-            codes: Secret::new(codes),
-            portal: "Postern".to_owned(),
-            origin: "http://localhost:3000".to_owned(),
-            address: "ada@example.org".to_owned(),
-            made: at(),
-            added,
-            keep,
-            account: "/account",
-        };
-        let here = "/account/recovery-codes";
-        let html = document("Recovery codes", here, move || recovery::recovery_codes(page));
-        pages.push((name.to_owned(), html));
     }
 }
 

@@ -7,7 +7,6 @@ mod acts;
 pub mod cards;
 mod clients;
 mod keys;
-mod oath;
 pub mod sign_in;
 mod tests;
 mod vault;
@@ -23,12 +22,9 @@ use postern_core::model::FactorKind;
 pub fn all() -> Vec<(String, String)> {
     let mut pages = Vec::new();
     cards::email_codes(&mut pages);
-    oath::totps(&mut pages);
-    oath::hotps(&mut pages);
     keys::security_keys(&mut pages);
     account::accounts(&mut pages);
     acts::keeps(&mut pages);
-    acts::recovery_codes(&mut pages);
     acts::acts(&mut pages);
     acts::addresses(&mut pages);
     acts::not_mes(&mut pages);
@@ -38,6 +34,9 @@ pub fn all() -> Vec<(String, String)> {
     crate::sign_in::samples(&mut samples);
     crate::walkthrough::samples(&mut samples);
     crate::ui::samples::error_pages(&mut samples);
+    crate::factors::totp::samples(&mut samples);
+    crate::factors::hotp::samples(&mut samples);
+    crate::factors::recovery::samples(&mut samples);
     crate::gate::samples(&mut samples);
     crate::quorum::pages::samples::samples(&mut samples);
     samples.0

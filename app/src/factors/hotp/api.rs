@@ -3,13 +3,13 @@
 use postern_core::factor::hotp::Setting;
 use postern_core::model::Visit;
 
+use super::service::HotpService;
 use crate::api::prelude::*;
-use crate::factors::oath::api::{Algorithm, Begun, Otp, code, status_of};
+use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, code, status_of};
 use crate::holders::Passed;
-use crate::web::context::AppState;
 use postern_core::engine::Answer;
 
-pub fn routes() -> OpenApiRouter<AppState> {
+pub fn routes() -> OpenApiRouter<HotpService> {
     OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify)).routes(routes!(resync))
 }
 
@@ -43,9 +43,9 @@ struct BeginHotp {
 /// A new secret that is not confirmed yet, and its first counter.
 #[derive(Serialize, ToSchema)]
 #[schema(as = HotpEnrolment)]
-struct HotpBegun {
+struct HotpEnrolmentResponse {
     #[serde(flatten)]
-    begun: Begun,
+    enrolment: EnrolmentResponse,
     /// The counter of the first code.
     #[schema(minimum = 0, example = 0)]
     counter: u64,
@@ -63,19 +63,22 @@ struct HotpBegun {
     security(("session" = [])),
     request_body(content = BeginHotp, description = "All members are optional, and so is the body."),
     responses(
-        (status = CREATED, description = "The secret, to scan or type into an app.", body = HotpBegun),
+        (status = CREATED, description = "The secret, to scan or type into an app.", body = HotpEnrolmentResponse),
         ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorCreation, UniqueFactor)>,
     ),
 )]
 async fn begin(
-    State(app): State<AppState>,
+    State(service): State<HotpService>,
     Extension(visit): Extension<Visit>,
-    Json(asked): Json<BeginHotp>,
+    Json(request): Json<BeginHotp>,
 ) -> ApiResult<impl IntoResponse> {
-    let BeginHotp { algorithm, digits, initial_count, resync_threshold, account } = asked;
+    let BeginHotp { algorithm, digits, initial_count, resync_threshold, account } = request;
     let setting = Setting::choose(algorithm.as_deref(), digits, initial_count, resync_threshold)?;
-    let begun = app.portal.hotp.begin_enrolment(&visit, setting, account.as_deref()).await?;
-    let body = HotpBegun { begun: Begun::of(&begun.provisioning), counter: begun.setting.initial_count };
+    let enrolment = service.begin_enrolment(&visit, setting, account.as_deref()).await?;
+    let body = HotpEnrolmentResponse {
+        enrolment: EnrolmentResponse::from(&enrolment.provisioning),
+        counter: enrolment.setting.initial_count,
+    };
     Ok((StatusCode::CREATED, Json(body)))
 }
 
@@ -96,8 +99,12 @@ async fn begin(
         ErrorResponses<(SessionRoute, StateChange, JsonBody, CodeInput, FactorCreation, FactorAttempt, EnrolledFactor)>,
     ),
 )]
-async fn verify(State(app): State<AppState>, Extension(visit): Extension<Visit>, Json(otp): Json<Otp>) -> HotpResult {
-    hotp_result(app.portal.hotp.verify(&visit, &otp.code()?).await, &app, &visit).await
+async fn verify(
+    State(service): State<HotpService>,
+    Extension(visit): Extension<Visit>,
+    Json(otp): Json<Otp>,
+) -> HotpResult {
+    respond(service.verify(&visit, &otp.code()?).await, &service, &visit).await
 }
 
 /// Two consecutive codes.
@@ -129,11 +136,11 @@ struct TwoOtps {
     ),
 )]
 async fn resync(
-    State(app): State<AppState>,
+    State(service): State<HotpService>,
     Extension(visit): Extension<Visit>,
     Json(TwoOtps { otp, next_otp }): Json<TwoOtps>,
 ) -> HotpResult {
-    hotp_result(app.portal.hotp.resync(&visit, &code(&otp)?, &code(&next_otp)?).await, &app, &visit).await
+    respond(service.resync(&visit, &code(&otp)?, &code(&next_otp)?).await, &service, &visit).await
 }
 
 /// The result of a verification, and the counter.
@@ -151,9 +158,9 @@ struct Status {
 type HotpResult = ApiResult<Json<Status>>;
 
 /// Responds with 200 for correct and wrong codes alike, with the next expected counter.
-async fn hotp_result(verified: Answer<Passed>, app: &AppState, visit: &Visit) -> HotpResult {
+async fn respond(verified: Answer<Passed>, service: &HotpService, visit: &Visit) -> HotpResult {
     let status = status_of(verified)?;
-    Ok(Json(Status { status, counter: app.portal.hotp.counter(visit).await? }))
+    Ok(Json(Status { status, counter: service.counter(visit).await? }))
 }
 
 /// Remove the counter token
@@ -167,7 +174,7 @@ async fn hotp_result(verified: Answer<Passed>, app: &AppState, visit: &Visit) ->
     security(("session" = [])),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]
-async fn remove(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> ApiResult<StatusCode> {
-    app.portal.hotp.remove(&visit).await?;
+async fn remove(State(service): State<HotpService>, Extension(visit): Extension<Visit>) -> ApiResult<StatusCode> {
+    service.remove(&visit).await?;
     Ok(StatusCode::NO_CONTENT)
 }

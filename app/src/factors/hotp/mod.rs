@@ -1,26 +1,19 @@
-//! Counter tokens: codes that change with each press (HOTP, RFC 4226). [`postern_core::factor::hotp`] verifies the
+//! Hardware tokens: codes that change with each press (HOTP, RFC 4226). [`postern_core::factor::hotp`] verifies the
 //! codes.
 
-pub mod api;
+mod api;
 mod page;
 mod service;
-mod view;
 
-use leptos::prelude::*;
-
-use super::FactorModule;
-use super::oath::challenge::code;
-use crate::holders::FactorMethod;
-use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorLabel};
-use crate::web::form::FormRoute;
-use crate::web::path::Page;
-use postern_core::factor::hotp::Hotp;
-
-pub use service::HotpService;
-pub use service::{HotpEnrolment, HotpStatus};
+use super::oath;
+use crate::holders::{FactorMethod, Holders};
+use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
+use crate::ui::prelude::*;
+use postern_core::factor::hotp::{Hotp, Setting};
 
 #[cfg(test)]
-pub use page::{PAIR, content};
+pub(crate) use page::samples;
+pub use service::{HotpEnrolment, HotpService, HotpStatus};
 
 impl FactorMethod for Hotp {}
 
@@ -38,18 +31,15 @@ impl FactorModule for Hotp {
     }
 
     fn page(&self) -> Option<Page> {
-        Some(page::HERE)
+        Some(Page::Hotp)
     }
 
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
-        code(request, t!("hotp-challenge"), message!("hotp-wrong-challenge"))
+        oath::view::challenge(request, t!("hotp-challenge"), message!("hotp-wrong-challenge"))
     }
 
-    fn view(&self) -> Option<fn() -> AnyView> {
-        Some(|| page::view().into_any())
-    }
-
-    fn forms(&self) -> Vec<FormRoute> {
-        page::forms()
+    fn routes(&self, holders: &Holders) -> Routes {
+        let api = api::routes().with_state(HotpService::new(holders.clone()));
+        oath::page::routes::<Setting>(page::forms(), holders).api(SessionPolicy::Required, api)
     }
 }

@@ -22,14 +22,14 @@ impl Otp {
     }
 }
 
-pub fn code(typed: &str) -> Answer<Code> {
-    typed.parse().map_err(|_| Refusal::NotACode.into())
+pub fn code(input: &str) -> Answer<Code> {
+    input.parse().map_err(|_| Refusal::NotACode.into())
 }
 
 /// A new secret that is not confirmed yet, as a link, a key and an image.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Enrolment)]
-pub struct Begun {
+pub struct EnrolmentResponse {
     /// An `otpauth:` link, as authenticator apps read it.
     #[schema(
         format = "uri",
@@ -65,12 +65,12 @@ pub struct Status {
     pub status: bool,
 }
 
-impl Begun {
-    pub fn of(made: &Provisioning) -> Self {
+impl From<&Provisioning> for EnrolmentResponse {
+    fn from(provisioning: &Provisioning) -> Self {
         Self {
-            uri: made.uri.expose().clone(),
-            secret: made.key.expose().clone(),
-            qr_svg: made.qr_svg().expose().clone(),
+            uri: provisioning.uri.expose().clone(),
+            secret: provisioning.key.expose().clone(),
+            qr_svg: provisioning.qr_svg().expose().clone(),
             confirmed: false,
         }
     }

@@ -1,31 +1,16 @@
-//! The texts that the pages of authenticator apps and counter tokens share.
+//! Messages for refused TOTP and HOTP codes.
 
+use super::service::CodeFormat;
 use crate::i18n::{Message, Pause, time};
-use crate::web::note::NoteText;
-use crate::web::refusals::Wording;
+use crate::ui::components::NoteText;
+use crate::ui::refusals::Wording;
 use postern_core::model::Hint;
 
-/// The settings of codes, as far as messages mention them.
-#[derive(Clone, Copy, Debug)]
-pub struct CodeSettings {
-    pub algorithm: &'static str,
-    pub digits: u8,
-    /// Seconds; `None` where codes change by counter.
-    pub period: Option<u64>,
-}
-
 /// The messages for refused codes. Each kind has its own for wrong codes and settings.
-#[derive(Clone)]
 pub struct CodeWording {
-    pub settings: CodeSettings,
+    pub format: CodeFormat,
     pub wrong: Message,
     pub bad_setting: Message,
-}
-
-impl CodeWording {
-    pub fn new(settings: CodeSettings, wrong: Message) -> Self {
-        Self { settings, wrong, bad_setting: message!("oath-bad-setting") }
-    }
 }
 
 impl Wording for CodeWording {
@@ -34,7 +19,7 @@ impl Wording for CodeWording {
     }
 
     fn malformed(&self) -> Message {
-        Message::new(t!("oath-malformed"), t!("oath-malformed", "text", digits = self.settings.digits))
+        Message::new(t!("oath-malformed"), t!("oath-malformed", "text", digits = self.format.digits))
     }
 
     fn wrong(&self, hint: Option<&Hint>) -> Message {
@@ -56,8 +41,8 @@ impl Wording for CodeWording {
                 ),
             },
             Some(Hint::Setting { algorithm, digits, period }) => {
-                let ignored = self.settings.other_than(algorithm, *digits, *period);
-                let text = if self.settings.period.is_some() {
+                let ignored = self.format.ignored_by_app(algorithm, *digits, *period);
+                let text = if self.format.period.is_some() {
                     t!("oath-setting-ignored", "totp")
                 } else {
                     t!("oath-setting-ignored", "hotp")
@@ -87,11 +72,11 @@ impl Wording for CodeWording {
     }
 }
 
-impl CodeSettings {
+impl CodeFormat {
     /// Lists the settings that differ from those that the app used.
-    fn other_than(self, algorithm: &str, digits: u8, period: Option<u64>) -> String {
+    fn ignored_by_app(self, algorithm: &str, digits: u8, period: Option<u64>) -> String {
         let ignored = [
-            (algorithm != self.algorithm).then(|| self.algorithm.to_owned()),
+            (algorithm != self.algorithm.name()).then(|| self.algorithm.name().to_owned()),
             (digits != self.digits).then(|| t!("oath-count-digits", count = self.digits)),
             self.period.filter(|chosen| period != Some(*chosen)).map(|secs| t!("oath-count-seconds", count = secs)),
         ];

@@ -1,11 +1,11 @@
-//! The parts that authenticator apps (TOTP) and counter tokens (HOTP) share: enrolment of a secret, page and texts.
+//! What authenticator apps (TOTP) and hardware tokens (HOTP) share: the service, the page and its forms, API types.
 
 pub(crate) mod api;
-pub mod challenge;
-pub mod messages;
-pub mod page;
+pub(super) mod messages;
+pub(super) mod page;
+#[cfg(test)]
+pub(super) mod samples;
 mod service;
-pub mod view;
+pub(super) mod view;
 
-pub use service::NewSecret;
-pub use service::OathEnrolments;
+pub use service::{CodeFormat, Enrolment, OathService, OathSetting, Status};

@@ -1,126 +1,148 @@
-//! The parts that the pages of authenticator apps and counter tokens share: loading the page, and common forms.
+//! The loader and the forms that `/totp` and `/hotp` share.
 
-use leptos::prelude::AnyView;
-
-use super::service::only;
-use super::view::Actions;
+use super::service::{OathService, OathSetting, Status};
 use crate::factors::recovery::after_setup;
-use crate::holders::{Passed, VisitState};
+use crate::holders::{Holders, Passed};
 use crate::i18n::Message;
-use crate::pages::confirmations::to_removal;
-use crate::pages::document::{beside, next_step};
-use crate::pages::parts::{Link, NoteView};
-use crate::web::answer::AnswerState;
-use crate::web::context::RequestContext;
-use crate::web::flash::{FlashMessage, Outcome};
-use crate::web::form::{FormResponse, FormRoute};
-use crate::web::path::Page;
-use crate::web::refusals::{Wording, describe};
-use postern_core::engine::Answer;
-use postern_core::model::{FactorKind, NextTry, Refusal, Timestamp};
+use crate::ui::factor::AnswerState;
+use crate::ui::prelude::*;
+use postern_core::factor::Submission;
+use postern_core::model::{FactorKind, Hint, NextTry, Refusal, Timestamp};
 
-/// The state of the page besides the factor itself.
+const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "copy.js", "submit-code.js"];
+
+/// The page of TOTP or HOTP.
+pub trait OathPage: OathSetting {
+    const PAGE: Page;
+
+    /// Returns the message after a successful form.
+    fn success_message(outcome: Outcome) -> Option<Message>;
+
+    fn view(status: Status<Self>, page: PageState) -> AnyView;
+}
+
+/// Tells a shared form which kind it serves.
+#[derive(Clone)]
+struct FormScope {
+    kind: FactorKind,
+    page: Page,
+    holders: Holders,
+}
+
+/// Adds the page and the shared forms to the `forms` of one kind.
+pub fn routes<S: OathPage>(forms: Routes, holders: &Holders) -> Routes {
+    forms
+        .page(S::PAGE, load::<S>)
+        .form_at::<Check>(S::KIND, S::PAGE, &[])
+        .form_at::<StartOver>(S::KIND, S::PAGE, &[])
+        .form_at::<Rename>(S::KIND, S::PAGE, &[field!(Rename.name)])
+        .form_at::<Remove>(S::KIND, S::PAGE, &[])
+        .provide(FormScope { kind: S::KIND, page: S::PAGE, holders: holders.clone() })
+        .provide(OathService::<S>::new(holders.clone()))
+}
+
+/// What the page shows besides the factors.
+#[derive(Clone)]
 pub struct PageState {
-    /// The message of the last form.
-    pub flash: Option<FlashMessage>,
-    /// When the next attempt is allowed.
-    pub next: NextTry,
+    pub kind: FactorKind,
+    pub flash: FlashMessage,
+    pub next_attempt: NextTry,
     pub now: Timestamp,
-    /// Whether the session belongs to an account.
     pub is_account: bool,
-    /// The link to the next step.
     pub next_step: Option<Link>,
 }
 
 impl PageState {
-    /// Returns the text that was entered in a field of a refused form.
-    pub fn typed(&self, field: &str) -> Option<&str> {
-        self.flash.as_ref()?.typed(field)
+    /// Returns what was entered in a field of the refused form, or the default.
+    pub fn value(&self, field: &str, default: impl ToString) -> String {
+        self.flash.typed(field).map_or_else(|| default.to_string(), str::to_owned)
     }
 
-    /// Returns the value of a field: the text that was entered before a refusal, or the default.
-    pub fn typed_or(&self, field: &str, default: impl ToString) -> String {
-        self.typed(field).map_or_else(|| default.to_string(), str::to_owned)
+    /// Returns the name of the setting that was refused.
+    pub fn bad_setting(&self) -> Option<&str> {
+        if let Refusal::BadSetting(name) = self.flash.refusal()? { Some(name) } else { None }
     }
 
-    pub fn refusal(&self) -> Option<&Refusal> {
-        self.flash.as_ref()?.refusal()
+    /// Returns the likely cause of a wrong code during enrolment.
+    pub fn hint(&self) -> Option<&Hint> {
+        if let Refusal::Wrong { hint, .. } = self.flash.refusal()? { hint.as_ref() } else { None }
     }
 
-    /// Returns the state of the forms for codes.
     pub fn answer(&self, wording: &dyn Wording) -> AnswerState {
-        AnswerState::new(self.refusal(), self.next, self.now, wording)
+        AnswerState::new(self.flash.refusal(), self.next_attempt, self.now, wording)
     }
 
-    /// Returns the note of a page without a code field: the refusal or the outcome of the last form.
-    pub fn note(&self, wording: &dyn Wording, outcomes: fn(Outcome) -> Option<Message>) -> Option<NoteView> {
-        let refused = self.refusal().map(|refusal| describe(refusal, self.now, wording));
-        refused.or_else(|| self.outcome(outcomes))
-    }
-
-    /// Returns the note for the outcome of the last form, if it was successful.
-    pub fn outcome(&self, outcomes: fn(Outcome) -> Option<Message>) -> Option<NoteView> {
-        self.flash.as_ref()?.done().and_then(outcomes).map(NoteView::done)
+    /// Returns the note above the card. Rate limits matter only where there is a code field.
+    pub fn note<S: OathPage>(&self, status: &Status<S>, wording: &dyn Wording) -> Option<NoteView> {
+        let refusal = match status {
+            Status::None => self.flash.refusal().map(|refusal| describe(refusal, self.now, wording)),
+            _ => self.answer(wording).note,
+        };
+        refusal.or_else(|| self.flash.done().and_then(S::success_message).map(NoteView::done))
     }
 }
 
-/// Loads the page `here` of a kind of factor. `content` renders the factor.
-pub async fn load(
-    context: RequestContext,
-    here: Page,
-    kind: FactorKind,
-    content: impl FnOnce(&RequestContext, &VisitState, &PageState) -> Answer<AnyView>,
-) -> Answer<AnyView> {
-    let flash = context.message(here).await?;
-    let (state, next) = (context.state().await?, context.portal().holders.next_attempt(&context.visit, &kind).await?);
-    let done = flash.as_ref().and_then(FlashMessage::done);
-    let (is_account, next_step) = (state.account().is_some(), next_step(&context, &state, here));
-    let page = PageState { flash, next, now: state.now, is_account, next_step };
-    let content = content(&context, &state, &page)?;
-    beside(&context, &state, here, done, content)
+async fn load<S: OathPage>() -> UiResult {
+    let (context, service) = context::<OathService<S>>()?;
+    let flash = context.message(S::PAGE).await?.unwrap_or_default();
+    let (state, outcome) = (context.state().await?, flash.done());
+    let page = PageState {
+        next_attempt: service.holders.next_attempt(&context.visit, &S::KIND).await?,
+        kind: S::KIND,
+        flash,
+        now: state.now,
+        is_account: state.account().is_some(),
+        next_step: crate::ui::next_step(&context, &state, S::PAGE),
+    };
+    let content = S::view(service.status(&state)?, page);
+    Ok(Reply::page(S::default_name(), SCRIPTS, crate::ui::beside(&context, &state, S::PAGE, outcome, content)?))
 }
 
-/// Returns the forms that cancel an enrolment, rename a factor and remove it.
-pub fn forms(actions: Actions, here: Page, kind: &FactorKind) -> Vec<FormRoute> {
-    let kinds = [kind.clone(), kind.clone(), kind.clone()];
-    let [dropped, renamed, removed] = kinds;
-    vec![
-        FormRoute::new(actions.start_over, here, move |context: RequestContext, _| {
-            let kind = dropped.clone();
-            async move {
-                context.portal().holders.abandon_enrolment(&context.visit, &kind).await?;
-                Ok((Outcome::NoMessage, here))
-            }
-        }),
-        FormRoute::new(actions.rename, here, move |context: RequestContext, fields| {
-            let kind = renamed.clone();
-            async move {
-                let factor = only(&*context.state().await?, &kind)?;
-                context.portal().holders.rename_factor(&context.visit, factor, fields.text("name")).await?;
-                Ok((Outcome::Renamed, here))
-            }
-        })
-        .echo(&["name"]),
-        FormRoute::new(actions.remove, here, move |context, _| remove(context, here, removed.clone())),
-    ]
+#[server(prefix = "/forms", endpoint = "{kind}/check")]
+pub(super) async fn check(code: Input) -> UiResult {
+    let (context, FormScope { kind, holders, .. }) = context()?;
+    let passed = holders.verify((&context.visit).into(), &kind, &Submission::Code(&code.code()?)).await?;
+    let other_is_pending = !passed.confirmed_now
+        && context
+            .state()
+            .await?
+            .factors()
+            .any(|factor| factor.kind == kind && factor.id != passed.factor && factor.confirmed_at.is_none());
+    after_verification(passed, if other_is_pending { Outcome::OtherAppVerified } else { Outcome::FactorVerified }).await
 }
 
-/// Removes the factor of a visitor. For an account, leads to the page that asks for confirmation.
-async fn remove(context: RequestContext, here: Page, kind: FactorKind) -> Answer<(Outcome, Page)> {
-    let factor = only(&*context.state().await?, &kind)?;
+/// Responds to a correct code. `outcome` applies unless the code confirmed an enrolment.
+pub async fn after_verification(passed: Passed, outcome: Outcome) -> UiResult {
+    let (context, scope) = context::<FormScope>()?;
+    if passed.confirmed_now && context.visit.is_signed_in() {
+        return after_setup(&context, &scope.holders, passed.factor).await;
+    }
+    Ok(Reply::done(if passed.confirmed_now { Outcome::FactorConfirmed } else { outcome }, scope.page))
+}
+
+#[server(prefix = "/forms", endpoint = "{kind}/start-over")]
+pub(super) async fn start_over() -> UiResult {
+    let (context, scope) = context::<FormScope>()?;
+    scope.holders.abandon_enrolment(&context.visit, &scope.kind).await?;
+    Ok(Reply::redirect(scope.page))
+}
+
+#[server(prefix = "/forms", endpoint = "{kind}/rename")]
+pub(super) async fn rename(name: Input) -> UiResult {
+    let (context, scope) = context::<FormScope>()?;
+    let factor = context.state().await?.only(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
+    scope.holders.rename_factor(&context.visit, factor, name.text()).await?;
+    Ok(Reply::done(Outcome::Renamed, scope.page))
+}
+
+/// Removes the factor of a visitor. An account has to confirm first.
+#[server(prefix = "/forms", endpoint = "{kind}/remove")]
+pub(super) async fn remove() -> UiResult {
+    let (context, scope) = context::<FormScope>()?;
+    let factor = context.state().await?.only(&scope.kind).ok_or(Refusal::NotEnrolled)?.id;
     if context.visit.is_signed_in() {
-        return to_removal(&context, factor).await;
+        return Ok(Reply::redirect(Page::RemoveFactor).with("factor", factor.to_string()));
     }
-    context.portal().holders.remove_factor(&context.visit, factor).await?;
-    Ok((Outcome::Removed, here))
-}
-
-/// Returns the response to a correct code: the same page, or that of [`after_setup`] if the code added the factor to an
-/// account.
-pub async fn after_code(context: &RequestContext, here: Page, passed: Passed, again: Outcome) -> Answer<FormResponse> {
-    match (passed.confirmed_now, context.visit.is_signed_in()) {
-        (true, true) => after_setup(context, passed.factor).await,
-        (true, false) => Ok((Outcome::FactorConfirmed, here).into()),
-        (false, _) => Ok((again, here).into()),
-    }
+    scope.holders.remove_factor(&context.visit, factor).await?;
+    Ok(Reply::done(Outcome::Removed, scope.page))
 }

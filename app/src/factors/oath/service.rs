@@ -1,74 +1,163 @@
-//! Use cases of shared secrets: enrol and remove.
+//! Enrols, verifies and removes the shared secrets of TOTP and HOTP.
 
-use std::sync::Arc;
+use std::marker::PhantomData;
 
-use crate::backend::Backend;
-use crate::holders::{Holders, VisitState};
+use crate::holders::{Holders, Passed, VisitState, checked_name};
 use postern_core::engine::Answer;
-use postern_core::factor::email_code;
 use postern_core::factor::oath::Algorithm;
-use postern_core::factor::otpauth::checked_label_name;
-use postern_core::model::{FactorId, FactorKind, FactorRecord, FactorState, Holder, Refusal, Secret, Visit};
+use postern_core::factor::otpauth::{Provisioning, checked_label_name};
+use postern_core::factor::{Submission, email_code};
+use postern_core::model::{
+    Code, FactorId, FactorKind, FactorRecord, FactorState, Holder, Refusal, Secret, Timestamp, Visit,
+};
+use postern_core::rules::limits;
 
-/// A shared secret to be enrolled.
-pub struct NewSecret<'a> {
-    pub kind: FactorKind,
-    /// How many factors of this kind the holder may have.
-    pub most: usize,
-    /// The initial name of the factor.
-    pub name: &'a str,
+/// The settings of TOTP or HOTP, and how they are stored.
+pub trait OathSetting: Copy + Default + Send + Sync + 'static {
+    const KIND: FactorKind;
+    /// How many factors of this kind an account may have.
+    const MAX_FACTORS: usize;
+
+    fn default_name() -> String;
+
+    fn format(self) -> CodeFormat;
+
+    fn new_state(self, secret: Secret<Vec<u8>>, account: String) -> FactorState;
+
+    /// Returns the settings of a stored factor, and its secret as apps read it.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the state cannot be decoded.
+    fn read(state: &FactorState, issuer: &str) -> Answer<(Self, Provisioning)>;
+}
+
+/// The settings that an app has to support.
+#[derive(Clone, Copy, Debug)]
+pub struct CodeFormat {
     pub algorithm: Algorithm,
-    /// The account name in the authenticator app; `None` for the email address.
-    pub account: Option<&'a str>,
+    pub digits: u8,
+    /// Seconds; `None` for HOTP.
+    pub period: Option<u64>,
 }
 
-/// Enrols and removes the shared secrets of TOTP and HOTP.
+/// A secret that waits for its first code.
+#[derive(Debug)]
+pub struct Enrolment<S> {
+    pub id: FactorId,
+    pub setting: S,
+    pub provisioning: Provisioning,
+    pub expires_at: Timestamp,
+}
+
+/// A holder's factors of one kind.
+#[derive(Debug)]
+pub enum Status<S> {
+    None,
+    Pending(Enrolment<S>),
+    /// Oldest first, never empty.
+    Enrolled(Vec<(FactorRecord, S)>),
+}
+
+impl<S: OathSetting> Status<S> {
+    /// Returns the settings of the pending or the oldest factor, or the defaults.
+    pub(crate) fn setting(&self) -> S {
+        match self {
+            Self::None => S::default(),
+            Self::Pending(enrolment) => enrolment.setting,
+            Self::Enrolled(factors) => factors.first().map(|(_, setting)| *setting).unwrap_or_default(),
+        }
+    }
+}
+
 #[derive(Clone)]
-pub struct OathEnrolments {
-    backend: Arc<Backend>,
-    holders: Holders,
+pub struct OathService<S> {
+    pub(in crate::factors) holders: Holders,
+    setting: PhantomData<S>,
 }
 
-impl OathEnrolments {
+impl<S: OathSetting> OathService<S> {
     pub(crate) fn new(holders: Holders) -> Self {
-        Self { backend: Arc::clone(&holders.backend), holders }
+        Self { holders, setting: PhantomData }
     }
 
-    /// Begins an enrolment with a random secret. `state` creates the state of the factor from the secret and the
-    /// account name. Replaces an unconfirmed enrolment. Fails with [`Refusal::AlreadyEnrolled`] if there is no room for
-    /// another.
-    pub(crate) async fn begin(
+    /// Begins an enrolment with a random secret, replacing an unconfirmed one. `account` is the label in the
+    /// authenticator app, by default the email address.
+    ///
+    /// # Errors
+    ///
+    /// Refuses an invalid label, a session that may not add factors, and a holder who has such a factor already.
+    pub async fn begin_enrolment(&self, visit: &Visit, setting: S, account: Option<&str>) -> Answer<Enrolment<S>> {
+        self.begin_named_enrolment(visit, setting, account, None).await
+    }
+
+    /// Like [`Self::begin_enrolment`]. With a name, an account can add up to [`OathSetting::MAX_FACTORS`].
+    ///
+    /// # Errors
+    ///
+    /// Also refuses an invalid name.
+    pub async fn begin_named_enrolment(
         &self,
         visit: &Visit,
-        new: NewSecret<'_>,
-        state: impl Fn(Secret<Vec<u8>>, String) -> FactorState,
-    ) -> Answer<FactorRecord> {
-        let NewSecret { kind, most, name, algorithm, account } = new;
+        setting: S,
+        account: Option<&str>,
+        name: Option<&str>,
+    ) -> Answer<Enrolment<S>> {
+        let limit = if visit.is_signed_in() && name.is_some() { S::MAX_FACTORS } else { 1 };
+        let name = name.map_or_else(|| Ok(S::default_name()), checked_name)?;
         let account = account.map(|account| checked_label_name("account", account)).transpose()?;
-        let secret = algorithm.new_secret(|bytes| self.backend.entropy.fill(bytes));
-        self.holders
-            .begin_enrolment(visit, &kind, most, name, |holder| {
-                let account = account.clone().map_or_else(|| account_of(holder), Ok)?;
-                Ok(state(secret.clone(), account))
-            })
-            .await
+        let secret = setting.format().algorithm.new_secret(|bytes| self.holders.backend.entropy.fill(bytes));
+        let state = |holder: &Holder| {
+            let account = account.clone().map_or_else(|| default_account(holder), Ok)?;
+            Ok(setting.new_state(secret.clone(), account))
+        };
+        self.read(&self.holders.begin_enrolment(visit, &S::KIND, limit, &name, state).await?)
     }
 
-    /// Removes the factor of a kind that was added last, confirmed or not.
-    pub(crate) async fn remove_newest(&self, visit: &Visit, kind: &FactorKind) -> Answer<()> {
+    /// Verifies a code. The first correct one confirms the enrolment.
+    ///
+    /// # Errors
+    ///
+    /// Refuses a wrong or used code, and any code if the factor is missing, rate-limited or locked.
+    pub async fn verify(&self, visit: &Visit, code: &Code) -> Answer<Passed> {
+        self.holders.verify(visit.into(), &S::KIND, &Submission::Code(code)).await
+    }
+
+    /// Removes the factor that was added last, confirmed or not.
+    ///
+    /// # Errors
+    ///
+    /// Refuses if there is none, or if the session needs a step-up.
+    pub async fn remove(&self, visit: &Visit) -> Answer<()> {
         let state = self.holders.load_visit_state(visit).await?;
-        let newest = state.factors().filter(|factor| factor.kind == *kind).last();
+        let newest = state.factors().filter(|factor| factor.kind == S::KIND).last();
         self.holders.remove_factor(visit, newest.ok_or(Refusal::NotEnrolled)?.id).await
     }
+
+    /// Returns the session's pending enrolment, or else the confirmed factors.
+    ///
+    /// # Errors
+    ///
+    /// Fails if a stored factor cannot be decoded.
+    pub fn status(&self, state: &VisitState) -> Answer<Status<S>> {
+        let mut confirmed = Vec::new();
+        for record in state.factors().filter(|factor| factor.kind == S::KIND) {
+            let enrolment = self.read(record)?;
+            if record.confirmed_at.is_none() {
+                return Ok(Status::Pending(enrolment));
+            }
+            confirmed.push((record.clone(), enrolment.setting));
+        }
+        Ok(if confirmed.is_empty() { Status::None } else { Status::Enrolled(confirmed) })
+    }
+
+    fn read(&self, record: &FactorRecord) -> Answer<Enrolment<S>> {
+        let (setting, provisioning) = S::read(&record.state, self.holders.backend.name())?;
+        Ok(Enrolment { id: record.id, setting, provisioning, expires_at: record.added_at + limits::ENROLMENT_LIFETIME })
+    }
 }
 
-/// Returns the id of the only factor of a kind. Fails with [`Refusal::NotEnrolled`] if there is none.
-pub fn only(state: &VisitState, kind: &FactorKind) -> Result<FactorId, Refusal> {
-    Ok(state.only(kind).ok_or(Refusal::NotEnrolled)?.id)
-}
-
-/// Returns the default account name in an authenticator app: the email address, or `visitor` if there is none.
-fn account_of(holder: &Holder) -> Answer<String> {
+fn default_account(holder: &Holder) -> Answer<String> {
     let Some(email) = holder.only(&email_code::KIND) else { return Ok("visitor".to_owned()) };
     Ok(email_code::State::read(&email.state)?.address.to_string())
 }

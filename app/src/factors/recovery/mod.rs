@@ -3,27 +3,22 @@
 
 mod page;
 mod service;
-mod view;
 
 use async_trait::async_trait;
-use leptos::prelude::*;
 
-use super::FactorModule;
-use super::oath::view::code_hint;
+use super::code_hint::code_hint;
 use crate::holders::{FactorMethod, Holders, Passed, VerificationRequest};
 use crate::i18n::Message;
-use crate::pages::parts::{Note, PostForm, Submit, TextField};
-use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorLabel};
-use crate::web::form::FormRoute;
-use crate::web::note::NoteText;
-use crate::web::refusals::Wording;
+use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
+use crate::ui::prelude::*;
 use postern_core::engine::Answer;
 use postern_core::factor::recovery_codes::{RecoveryCode, RecoveryCodes};
 use postern_core::model::{Hint, Refusal};
 
-pub use page::after_setup;
-pub use service::NewRecoveryCodes;
-pub use service::RecoveryCodeService;
+pub(crate) use page::after_setup;
+#[cfg(test)]
+pub(crate) use page::samples;
+pub use service::{NewRecoveryCodes, RecoveryCodeService};
 
 /// The messages for refused recovery codes.
 pub struct RecoveryWording;
@@ -45,9 +40,6 @@ impl Wording for RecoveryWording {
         message!("recovery-codes-used").into()
     }
 }
-
-#[cfg(test)]
-pub use view::{RecoveryCodesView, recovery_codes};
 
 #[async_trait]
 impl FactorMethod for RecoveryCodes {
@@ -101,7 +93,7 @@ impl FactorModule for RecoveryCodes {
         ChallengeForm { above: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }
     }
 
-    fn forms(&self) -> Vec<FormRoute> {
-        page::forms()
+    fn routes(&self, holders: &Holders) -> Routes {
+        page::routes(holders)
     }
 }

@@ -1,73 +1,120 @@
-//! The forms that create recovery codes and activate them. They belong to the account page; the first set is created
-//! together with the first second factor.
+//! The page that shows new recovery codes once. The first set is created together with the first second factor, later
+//! ones from the account page.
 
-use super::view::{self, RecoveryCodesView};
-use crate::pages::document::render_form_page;
-use crate::web::context::RequestContext;
-use crate::web::flash::Outcome;
-use crate::web::form::{FormFields, FormResponse, FormRoute};
-use crate::web::path::{KEEP_RECOVERY_CODES, NEW_RECOVERY_CODES, Page};
-use crate::web::reply::outcome_with_name;
-use leptos::prelude::IntoAny;
-use postern_core::engine::{Answer, UseCaseError};
+use super::service::{NewRecoveryCodes, RecoveryCodeService};
+use crate::holders::Holders;
+use crate::ui::prelude::*;
 use postern_core::figures;
-use postern_core::model::{FactorId, Refusal, Secret};
+use postern_core::model::{FactorId, Refusal};
 
-const HERE: Page = Page::Account;
-
-pub fn forms() -> Vec<FormRoute> {
-    vec![FormRoute::new(NEW_RECOVERY_CODES, HERE, make), FormRoute::new(KEEP_RECOVERY_CODES, HERE, keep).echo(&["set"])]
+pub fn routes(holders: &Holders) -> Routes {
+    Routes::new()
+        .form::<GenerateCodes>(Page::Account, &[])
+        .form::<ActivateCodes>(Page::Account, &[field!(ActivateCodes.set)])
+        .provide(RecoveryCodeService::new(holders.clone()))
 }
 
-async fn make(context: RequestContext, _: FormFields) -> Answer<FormResponse> {
-    show_new_codes(&context, None).await
+#[server(prefix = "/forms", endpoint = "account/recovery-codes")]
+async fn generate_codes() -> UiResult {
+    let (context, service) = context::<RecoveryCodeService>()?;
+    show_new_codes(&context, &service, None).await
 }
 
-/// Creates ten codes and returns the only page that shows them. `added` is the name of the factor that was just added.
-async fn show_new_codes(context: &RequestContext, added: Option<String>) -> Answer<FormResponse> {
-    let renewed = context.portal().recovery_codes.generate(&context.visit).await?;
-    let address = context.state().await?.address()?;
-    let codes = renewed.codes.iter().map(|code| code.expose().clone()).collect();
-    let view = RecoveryCodesView {
-        codes: Secret::new(codes),
-        portal: context.portal().backend.name().to_owned(),
-        origin: context.app.origin.clone(),
-        address: address.map(|address| address.to_string()).unwrap_or_default(),
-        made: renewed.made_at,
-        added,
-        keep: renewed.waits.map(|set| (KEEP_RECOVERY_CODES, set.to_string())),
-        account: HERE.path(),
-    };
-    let inside = move || view::recovery_codes(view).into_any();
-    let html = render_form_page(context, NEW_RECOVERY_CODES, t!("recovery-codes-title"), view::SCRIPTS, inside);
-    Ok(FormResponse::Html(Secret::new(html)))
+/// Replaces the old codes, after the owner has saved the new ones.
+#[server(prefix = "/forms", endpoint = "account/keep-codes")]
+async fn activate_codes(set: Input) -> UiResult {
+    let (context, service) = context::<RecoveryCodeService>()?;
+    service.activate(&context.visit, set.text().parse().map_err(|_| Refusal::NotConfirmed)?).await?;
+    Ok(Reply::done(Outcome::CodesRenewed, Page::Account))
 }
 
-/// Returns the response after a factor was added to an account: the account page, or new recovery codes if there are
-/// none.
-pub async fn after_setup(context: &RequestContext, factor: FactorId) -> Answer<FormResponse> {
-    // Loaded again, because the state of the request does not contain the new factor.
-    let state = context.portal().holders.load_visit_state(&context.visit).await?;
-    let name = state.enrolled().find(|record| record.id == factor).map(|record| record.name.clone());
-    let name = name.unwrap_or_default();
-    let next = outcome_with_name(context, Outcome::FactorAdded, name.clone(), HERE).await;
-    if state.recovery_codes_left()?.is_some() {
-        return Ok(next.into());
-    }
-    // The factor stays added if no codes can be created now. The account page offers to create them later.
-    match show_new_codes(context, Some(name)).await {
-        Ok(shown) => return Ok(shown),
-        Err(UseCaseError::Refused(_)) => {}
-        Err(UseCaseError::InternalError(fault)) => {
-            figures::follow_up("recovery codes", Err::<(), _>(fault));
+/// Responds after a factor was added to an account: with its first recovery codes, or else the account page.
+pub(crate) async fn after_setup(context: &RequestContext, holders: &Holders, factor: FactorId) -> UiResult {
+    // The state of the request does not contain the new factor.
+    let state = holders.load_visit_state(&context.visit).await?;
+    let name = state.enrolled().find(|record| record.id == factor).map_or("", |record| &record.name);
+    let flash = FlashMessage::from(Outcome::FactorAdded).with("name", name);
+    figures::follow_up("message", context.leave_message(Page::Account, &flash).await);
+    if state.recovery_codes_left()?.is_none() {
+        // The factor stays added if this fails. The account page offers to create the codes later.
+        match show_new_codes(context, &RecoveryCodeService::new(holders.clone()), Some(name.to_owned())).await {
+            Ok(page) => return Ok(page),
+            Err(UiError::Internal(error)) => _ = figures::follow_up("recovery codes", Err::<(), _>(error)),
+            Err(_) => {}
         }
     }
-    Ok(next.into())
+    Ok(Reply::redirect(Page::Account))
 }
 
-/// Replaces the old codes with new ones after the owner has confirmed that the new codes are saved.
-async fn keep(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    let set = fields.text("set").parse().map_err(|_| Refusal::NotConfirmed)?;
-    context.portal().recovery_codes.activate(&context.visit, set).await?;
-    Ok((Outcome::CodesRenewed, HERE))
+async fn show_new_codes(context: &RequestContext, service: &RecoveryCodeService, added: Option<String>) -> UiResult {
+    let set = service.generate(&context.visit).await?;
+    let address = context.state().await?.address()?.map(|address| address.to_string()).unwrap_or_default();
+    let page = view! { <RecoveryCodesPage set portal=site().name() origin=&site().origin address added /> };
+    Ok(Reply::page(t!("recovery-codes-title"), &["copy.js", "save.js"], page))
+}
+
+/// The downloaded file contains all elements with `data-line`. The printed sheet also has the logo.
+#[component]
+fn RecoveryCodesPage(
+    set: NewRecoveryCodes,
+    #[prop(into)] portal: String,
+    #[prop(into)] origin: String,
+    address: String,
+    /// The name of the second factor that was just added.
+    added: Option<String>,
+) -> impl IntoView {
+    let NewRecoveryCodes { codes, created_at, pending_set } = set;
+    let lede = added
+        .map_or_else(|| t!("recovery-codes-intro"), |factor| t!("recovery-codes-intro-after-setup", factor = &factor));
+    let items =
+        codes.iter().map(|code| view! { <li><code data-line="">{code.expose().clone()}</code></li> }).collect_view();
+    let (copied, not_copied) = (t!("recovery-codes-copied"), t!("recovery-codes-not-copied"));
+    let label = t!("recovery-codes-saved");
+    let next = match pending_set.map(|set| vec![(field!(ActivateCodes.set), set.to_string())]) {
+        Some(hidden) => view! { <OneButton once=true action=ActivateCodes::PATH label hidden /> }.into_any(),
+        None => view! { <p class="next-step"><ButtonLink label href=Page::Account.path() /></p> }.into_any(),
+    };
+    view! {
+        <Plain class="codes-page">
+            <Heading title=t!("recovery-codes-heading") lede=lede />
+            {pending_set.map(|_| view! { <p><strong>{t!("recovery-codes-old-ones-work")}</strong></p> })}
+            <Card class="sheet">
+                <div class="sheet-head">
+                    <Mark />
+                    <div>
+                        <p class="sheet-title" data-line="">{t!("recovery-codes-sheet-title", portal = &portal)}</p>
+                        <p class="quiet" data-line="">{t!("recovery-codes-of-account", address = &address)}</p>
+                        <Created origin=origin on=created_at />
+                    </div>
+                </div>
+                <ol class="codes" id="codes" aria-label=t!("recovery-codes-list")>{items}</ol>
+                <p class="sheet-for" data-line="">{t!("recovery-codes-purpose")}</p>
+                <div class="keeping">
+                    <p class="copy" hidden=true data-copy="codes" data-copied=copied data-not-copied=not_copied>
+                        <button type="button" class="button outlined">{t!("recovery-codes-copy")}</button>
+                        <span class="copy-said" role="status"></span>
+                    </p>
+                    <p hidden=true data-download=t!("recovery-codes-file") data-of="page">
+                        <button type="button" class="button outlined">{t!("recovery-codes-download")}</button>
+                    </p>
+                    <p hidden=true data-print="">
+                        <button type="button" class="button outlined">{t!("recovery-codes-print")}</button>
+                    </p>
+                </div>
+            </Card>
+            {next}
+        </Plain>
+    }
+}
+
+#[cfg(test)]
+pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
+    for (name, added) in [("recovery-codes", None), ("recovery-codes-first", Some("Authenticator app".to_owned()))] {
+        let codes = (0..10).map(|n| format!("k{n}qm-x3fp-9t2w-hc4v-b8n{n}").into()).collect();
+        let pending_set = added.is_none().then(|| [0; 16].into());
+        let set = NewRecoveryCodes { codes, created_at: crate::ui::samples::at(), pending_set };
+        let (origin, address) = ("http://localhost:3000", "ada@example.org".to_owned());
+        let page = || view! { <RecoveryCodesPage set portal="Postern" origin address added /> };
+        samples.add(name, "/account/recovery-codes", page);
+    }
 }

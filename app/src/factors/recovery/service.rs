@@ -3,7 +3,6 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use crate::backend::Backend;
 use crate::email::AccountChange;
 use crate::holders::{AuthEvent, Holders, Notifications, Passed, VerificationRequest, keys, log, logged};
 use postern_core::assurance::{self, AccountAction};
@@ -16,32 +15,34 @@ use postern_core::rules::limits;
 use postern_core::seal::stretch;
 
 /// The maximum number of new sets for one account. A set takes ten times the work of verifying a code.
-const RENEWALS: Window = Window { limit: 10, span: Duration::from_hours(1) };
+const RENEWAL_LIMIT: Window = Window { limit: 10, span: Duration::from_hours(1) };
 
 /// A set of codes, to be shown once.
 #[derive(Debug)]
 pub struct NewRecoveryCodes {
     pub codes: Vec<Secret<String>>,
-    pub made_at: Timestamp,
+    pub created_at: Timestamp,
     /// Identifies the set for [`RecoveryCodeService::activate`]. Until then the previous codes stay valid. `None` for a
     /// first set, which is valid immediately.
-    pub waits: Option<FactorId>,
+    pub pending_set: Option<FactorId>,
 }
 
 /// Generates and verifies recovery codes.
 #[derive(Clone)]
 pub struct RecoveryCodeService {
-    backend: Arc<Backend>,
     holders: Holders,
 }
 
 impl RecoveryCodeService {
     pub(crate) fn new(holders: Holders) -> Self {
-        Self { backend: Arc::clone(&holders.backend), holders }
+        Self { holders }
     }
 
-    /// Creates a new set. An existing set stays valid until the owner confirms that the new one is saved. Fails with
-    /// [`Refusal::SecondFactorNeeded`] if the account has no other second factor, as recovery codes only replace one.
+    /// Creates a new set. An existing set stays valid until the owner confirms that the new one is saved.
+    ///
+    /// # Errors
+    ///
+    /// Refuses if the account has no other second factor, needs a step-up, or has created too many sets.
     pub async fn generate(&self, visit: &Visit) -> Answer<NewRecoveryCodes> {
         let state = self.holders.load_visit_state(visit).await?;
         state.account().ok_or(Refusal::NoSession)?;
@@ -51,16 +52,16 @@ impl RecoveryCodeService {
             return Err(Refusal::SecondFactorNeeded.into());
         }
         self.count_renewal(visit, state.now).await?;
-        let (entropy, now) = (Arc::clone(&self.backend.entropy), state.now);
+        let (entropy, now) = (Arc::clone(&self.holders.backend.entropy), state.now);
         let work = move || {
             let drawn = draw(|bytes| entropy.fill(bytes));
             let codes = drawn.codes().map(RecoveryCode::grouped).collect();
             drawn.state(stretch, now).map(|state| (codes, state))
         };
         let (codes, state): (Vec<_>, State) =
-            self.backend.heavy.answer(work_of(visit, WorkPriority::Creation), work).await??;
-        let fresh: FactorId = self.backend.entropy.id();
-        let waits = self.holders.update_and_notify(visit, |holder, now| {
+            self.holders.backend.heavy.answer(work_order(visit, WorkPriority::Creation), work).await??;
+        let set_id: FactorId = self.holders.backend.entropy.id();
+        let pending_set = self.holders.update_and_notify(visit, |holder, now| {
             let grade = self.holders.authorize(AccountAction::Manage, visit, holder, now)?;
             if holder.suspended().any(|factor| factor.kind == KIND) {
                 return Err(Refusal::Suspended.into());
@@ -69,13 +70,13 @@ impl RecoveryCodeService {
                 return Err(Refusal::SecondFactorNeeded.into());
             }
             if let Some(record) = holder.only_mut(&KIND) {
-                let mut present = State::read(&record.state)?;
-                let next = NextSet { id: fresh, shown_to: visit.session.handle, set: state.clone() };
-                present.next = Some(Box::new(next));
-                record.state = present.write();
-                return Ok((Some(fresh), SideEffects::default(), Notifications::new()));
+                let mut current = State::read(&record.state)?;
+                let next = NextSet { id: set_id, shown_to: visit.session.handle, set: state.clone() };
+                current.next = Some(Box::new(next));
+                record.state = current.write();
+                return Ok((Some(set_id), SideEffects::default(), Notifications::new()));
             }
-            assurance::add_factor(holder, record(fresh, &state, now), grade, visit.session.handle, now);
+            assurance::add_factor(holder, record(set_id, &state, now), grade, visit.session.handle, now);
             let event = Some(self.holders.activity.event(visit, EventKind::CodesRenewed, &KIND, now)?);
             Ok((
                 None,
@@ -83,24 +84,27 @@ impl RecoveryCodeService {
                 self.holders.notifier.prepare(holder, visit, &AccountChange::CodesRenewed, now)?,
             ))
         });
-        let waits = waits.await?;
-        log(visit, &KIND, if waits.is_some() { AuthEvent::CodesGenerated } else { AuthEvent::CodesRenewed });
-        Ok(NewRecoveryCodes { codes, made_at: now, waits })
+        let pending_set = pending_set.await?;
+        log(visit, &KIND, if pending_set.is_some() { AuthEvent::CodesGenerated } else { AuthEvent::CodesRenewed });
+        Ok(NewRecoveryCodes { codes, created_at: now, pending_set })
     }
 
-    /// Replaces the previous codes with a set that the owner has saved. Fails with [`Refusal::NotConfirmed`] in any
-    /// session but the one that showed the set, or if the set has expired.
+    /// Replaces the previous codes with a set that the owner has saved.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotConfirmed`] if the set has expired or was shown to another session.
     pub async fn activate(&self, visit: &Visit, set: FactorId) -> Answer<()> {
         self.holders
             .update_and_notify(visit, |holder, now| {
-                let present = holder.only(&KIND).ok_or(Refusal::NotConfirmed)?;
-                let next = State::read(&present.state)?.next.filter(|next| {
-                    let is_meant = next.id == set && next.shown_to == visit.session.handle;
-                    is_meant && now < next.set.made_at + limits::UNSAVED_CODES_LIFETIME
+                let current = holder.only(&KIND).ok_or(Refusal::NotConfirmed)?;
+                let next = State::read(&current.state)?.next.filter(|next| {
+                    let matches = next.id == set && next.shown_to == visit.session.handle;
+                    matches && now < next.set.made_at + limits::UNSAVED_CODES_LIFETIME
                 });
                 let next = next.ok_or(Refusal::NotConfirmed)?;
                 // The record keeps its id, so that a session that was opened with an old code stays valid.
-                let renewed = record(present.id, &next.set, now);
+                let renewed = record(current.id, &next.set, now);
                 let grade = self.holders.authorize(AccountAction::Manage, visit, holder, now)?;
                 assurance::add_factor(holder, renewed, grade, visit.session.handle, now);
                 let event = Some(self.holders.activity.event(visit, EventKind::CodesRenewed, &KIND, now)?);
@@ -117,33 +121,33 @@ impl RecoveryCodeService {
 
     async fn count_renewal(&self, visit: &Visit, now: Timestamp) -> Answer<()> {
         let count = keys::recovery_renewals(visit.session.holder);
-        match self.backend.store.count(&count, &RENEWALS, now).await? {
+        match self.holders.backend.store.count(&count, &RENEWAL_LIMIT, now).await? {
             Count::Within(_) => Ok(()),
             Count::Over(until) => Err(Refusal::TooManyRenewals { until }.into()),
         }
     }
 
-    /// Verifies a code: counts the attempt, stretches the entered code with the salt of the stored code that it names,
-    /// judges it and burns it.
-    pub(super) async fn verify(&self, request: VerificationRequest<'_>, typed: &RecoveryCode) -> Answer<Passed> {
-        let outcome = self.try_verify(request, typed).await;
+    /// Verifies a code: counts the attempt, hashes the entered code with the salt of the stored code that it names,
+    /// compares it and consumes it.
+    pub(super) async fn verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Answer<Passed> {
+        let outcome = self.try_verify(request, code).await;
         logged(request.visit, &KIND, AuthEvent::Verified, outcome)
     }
 
-    async fn try_verify(&self, request: VerificationRequest<'_>, typed: &RecoveryCode) -> Answer<Passed> {
-        let now = self.backend.now();
+    async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Answer<Passed> {
+        let now = self.holders.backend.now();
         // Reserved before the attempt is counted, so that a full queue does not count as a failed attempt.
-        let slot = self.backend.heavy.reserve(work_of(request.visit, WorkPriority::Verification))?;
+        let slot = self.holders.backend.heavy.reserve(work_order(request.visit, WorkPriority::Verification))?;
         let context = self.holders.verification(request);
         let counted = engine::count(&context, &KIND, now).await?;
-        let stretching = async {
+        let hashing = async {
             let holder = counted.holder(&context)?;
             let record = holder.as_ref().and_then(|holder| holder.only(&KIND));
             let Some(state) = record.map(|record| State::read(&record.state)).transpose()? else { return Ok(None) };
-            let unstretched = state.unstretched(typed);
+            let unstretched = state.unstretched(code);
             Ok(Some(slot.answer(move || unstretched.stretched(stretch)).await??))
         };
-        let stretched = engine::take_back_if_unjudged(&context, &KIND, &counted, stretching.await, now).await?;
+        let stretched = engine::take_back_if_unjudged(&context, &KIND, &counted, hashing.await, now).await?;
         let Some(stretched) = stretched else {
             return engine::refuse_not_enrolled(&context, &KIND).await;
         };
@@ -152,7 +156,7 @@ impl RecoveryCodeService {
 }
 
 /// Returns the order for heavy work on behalf of the visit's holder.
-fn work_of(visit: &Visit, priority: WorkPriority) -> WorkOrder {
+fn work_order(visit: &Visit, priority: WorkPriority) -> WorkOrder {
     WorkOrder::new(priority, visit.network).for_subject(format!("holder {}", visit.session.holder))
 }
 

@@ -3,11 +3,11 @@
 use postern_core::factor::totp::Setting;
 use postern_core::model::Visit;
 
+use super::service::TotpService;
 use crate::api::prelude::*;
-use crate::factors::oath::api::{Algorithm, Begun, Otp, Status, status_of};
-use crate::web::context::AppState;
+use crate::factors::oath::api::{Algorithm, EnrolmentResponse, Otp, Status, status_of};
 
-pub fn routes() -> OpenApiRouter<AppState> {
+pub fn routes() -> OpenApiRouter<TotpService> {
     OpenApiRouter::new().routes(routes!(begin, remove)).routes(routes!(verify))
 }
 
@@ -53,19 +53,19 @@ struct BeginTotp {
     security(("session" = [])),
     request_body(content = BeginTotp, description = "All members are optional, and so is the body."),
     responses(
-        (status = CREATED, description = "The secret, to scan or type into an app.", body = Begun),
+        (status = CREATED, description = "The secret, to scan or type into an app.", body = EnrolmentResponse),
         ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorCreation, UniqueFactor)>,
     ),
 )]
 async fn begin(
-    State(app): State<AppState>,
+    State(service): State<TotpService>,
     Extension(visit): Extension<Visit>,
-    Json(asked): Json<BeginTotp>,
+    Json(request): Json<BeginTotp>,
 ) -> ApiResult<impl IntoResponse> {
-    let setting = Setting::choose(asked.algorithm.as_deref(), asked.digits, asked.interval)?;
-    let begun =
-        app.portal.totp.begin_named_enrolment(&visit, setting, asked.account.as_deref(), asked.name.as_deref()).await?;
-    Ok((StatusCode::CREATED, Json(Begun::of(&begun.provisioning))))
+    let setting = Setting::choose(request.algorithm.as_deref(), request.digits, request.interval)?;
+    let enrolment =
+        service.begin_named_enrolment(&visit, setting, request.account.as_deref(), request.name.as_deref()).await?;
+    Ok((StatusCode::CREATED, Json(EnrolmentResponse::from(&enrolment.provisioning))))
 }
 
 /// Verify a code of an authenticator app
@@ -86,11 +86,11 @@ async fn begin(
     ),
 )]
 async fn verify(
-    State(app): State<AppState>,
+    State(service): State<TotpService>,
     Extension(visit): Extension<Visit>,
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
-    let verified = app.portal.totp.verify(&visit, &otp.code()?).await;
+    let verified = service.verify(&visit, &otp.code()?).await;
     Ok(Json(Status { status: status_of(verified)? }))
 }
 
@@ -105,7 +105,7 @@ async fn verify(
     security(("session" = [])),
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]
-async fn remove(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> ApiResult<StatusCode> {
-    app.portal.totp.remove(&visit).await?;
+async fn remove(State(service): State<TotpService>, Extension(visit): Extension<Visit>) -> ApiResult<StatusCode> {
+    service.remove(&visit).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -1,25 +1,19 @@
 //! Authenticator apps: codes that change with time (TOTP, RFC 6238). [`postern_core::factor::totp`] verifies the codes.
 
-pub mod api;
+mod api;
 mod page;
 mod service;
 
-use leptos::prelude::*;
-
-use super::FactorModule;
-use super::oath::challenge::code;
-use crate::holders::FactorMethod;
-use crate::web::factor::{ChallengeForm, ChallengeRequest, FactorLabel};
-use crate::web::form::FormRoute;
-use crate::web::path::Page;
-use postern_core::factor::totp::Totp;
+use super::oath;
+use crate::holders::{FactorMethod, Holders};
+use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
+use crate::ui::prelude::*;
+use postern_core::factor::totp::{Setting, Totp};
 use postern_core::rules::limits;
 
-pub use service::TotpService;
-pub use service::{EnrolledApp, TotpEnrolment, TotpStatus};
-
 #[cfg(test)]
-pub use page::content;
+pub(crate) use page::samples;
+pub use service::{TotpEnrolment, TotpService, TotpStatus};
 
 impl FactorMethod for Totp {}
 
@@ -37,7 +31,7 @@ impl FactorModule for Totp {
     }
 
     fn page(&self) -> Option<Page> {
-        Some(page::HERE)
+        Some(Page::Totp)
     }
 
     fn has_room(&self, count: usize) -> bool {
@@ -45,14 +39,11 @@ impl FactorModule for Totp {
     }
 
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
-        code(request, t!("totp-challenge"), message!("totp-wrong"))
+        oath::view::challenge(request, t!("totp-challenge"), message!("totp-wrong"))
     }
 
-    fn view(&self) -> Option<fn() -> AnyView> {
-        Some(|| page::view().into_any())
-    }
-
-    fn forms(&self) -> Vec<FormRoute> {
-        page::forms()
+    fn routes(&self, holders: &Holders) -> Routes {
+        let api = api::routes().with_state(TotpService::new(holders.clone()));
+        oath::page::routes::<Setting>(page::forms(), holders).api(SessionPolicy::Required, api)
     }
 }

@@ -89,6 +89,10 @@ impl FactorModule for SecurityKey {
         Some(|| page::view().into_any())
     }
 
+    fn routes(&self, _: &Holders) -> crate::ui::Routes {
+        crate::ui::Routes::new().form::<page::Register>(page::HERE, &["name"])
+    }
+
     fn forms(&self) -> Vec<FormRoute> {
         page::forms()
     }

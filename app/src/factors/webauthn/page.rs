@@ -11,10 +11,11 @@ use crate::i18n::Message;
 use crate::pages::confirmations::to_removal;
 use crate::pages::document::{self, beside, next_step};
 use crate::pages::parts::NoteView;
+use crate::ui::{Input, Reply, UiResult, request};
 use crate::web::answer::AnswerState;
 use crate::web::context::RequestContext;
 use crate::web::flash::{FlashMessage, Outcome};
-use crate::web::form::{FormFields, FormResponse, FormRoute};
+use crate::web::form::{FormFields, FormRoute};
 use crate::web::path::Page;
 use postern_core::engine::Answer;
 use postern_core::factor::security_key::{AssertionAnswer, KIND, RegistrationAnswer};
@@ -35,7 +36,6 @@ const ACTIONS: Actions = Actions {
 
 pub fn forms() -> Vec<FormRoute> {
     vec![
-        FormRoute::new(ACTIONS.register, HERE, register).echo(&["name"]),
         FormRoute::new(ACTIONS.authenticate, HERE, authenticate),
         FormRoute::new(ACTIONS.rename, HERE, rename).echo(&["key", "name"]),
         FormRoute::new(ACTIONS.remove, HERE, remove),
@@ -115,16 +115,18 @@ fn key_id(fields: &FormFields) -> Result<FactorId, Refusal> {
     fields.text("key").parse().map_err(|_| Refusal::NotEnrolled)
 }
 
-async fn register(context: RequestContext, fields: FormFields) -> Answer<FormResponse> {
-    let name = checked_name(fields.text("name"))?;
+#[server(prefix = "/forms", endpoint = "security-keys/register")]
+pub(super) async fn register(name: Input, answer: Input) -> UiResult {
+    let context = request()?;
+    let name = checked_name(name.text())?;
     // Checked before a missing answer is refused: the script sends no answer if a factor has to be passed first.
     context.portal().holders.check_may_add(&context.visit, &*context.state().await?)?;
-    let answer = RegistrationAnswer::read(fields.required("answer")?.trim()).map_err(Refusal::BadRegistration)?;
+    let answer = RegistrationAnswer::read(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
     let key = context.portal().security_keys.finish_registration(&context.visit, &answer, Some(&name)).await?;
     if context.visit.is_signed_in() {
-        return after_setup(&context, key.id).await;
+        return after_setup(&context, &context.portal().holders, key.id).await;
     }
-    Ok((Outcome::KeyAdded, HERE).into())
+    Ok(Reply::done(Outcome::KeyAdded, HERE))
 }
 
 async fn authenticate(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {

@@ -64,7 +64,7 @@ async fn new_codes_are_saved_in_the_session_that_saw_them_within_an_hour_and_onc
     let (ada, phone, old) = with_paper(&app).await;
     let other = app.visitor().await.signs_in_with_phone(&phone).await;
     let (portal, renew) = (&app.portal, async || app.portal.recovery_codes.generate(&ada.visit).await.done());
-    let (first, second) = (renew().await.waits.expect("it waits"), renew().await.waits.expect("it waits"));
+    let (first, second) = (renew().await.pending_set.expect("it waits"), renew().await.pending_set.expect("it waits"));
     for (visit, set) in [(&other.visit, second), (&ada.visit, first)] {
         assert_eq!(portal.recovery_codes.activate(visit, set).await.refusal(), Refusal::NotConfirmed);
     }
@@ -76,7 +76,7 @@ async fn new_codes_are_saved_in_the_session_that_saw_them_within_an_hour_and_onc
         app.advance(MINUTE * 30);
         assert!(ada.is_admitted().await);
     }
-    let set = late.waits.expect("it waits");
+    let set = late.pending_set.expect("it waits");
     assert_eq!(portal.recovery_codes.activate(&ada.visit, set).await.refusal(), Refusal::NotConfirmed);
     assert_eq!((left(&ada).await, old.len()), (Some((10, 10)), 10));
 }
@@ -86,7 +86,7 @@ async fn a_new_set_that_is_saved_kills_the_old_one() {
     let app = TestApp::open().await;
     let (ada, _, old) = with_paper(&app).await;
     let drawn = app.portal.recovery_codes.generate(&ada.visit).await.done();
-    app.portal.recovery_codes.activate(&ada.visit, drawn.waits.expect("it waits")).await.done();
+    app.portal.recovery_codes.activate(&ada.visit, drawn.pending_set.expect("it waits")).await.done();
     let new = on_paper(&drawn);
     let visitor = app.visitor().await;
     let visitor = visitor.waits(ADA).await;

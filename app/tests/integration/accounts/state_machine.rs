@@ -435,7 +435,7 @@ impl Model {
             }
             _ => {
                 let set = accepted(portal.recovery_codes.generate(visit).await)?;
-                if let Some(id) = set.waits {
+                if let Some(id) = set.pending_set {
                     portal.recovery_codes.activate(visit, id).await.done();
                 }
                 self.set_status(Status::Removed, |it| matches!(it.device, Device::RecoveryCodes(_)));
@@ -584,7 +584,7 @@ impl Model {
         if self.threat == Threat::RelayedCodes && self.first_key == Some(Actor::Owner) {
             assert!(state.level.number() < 3, "G2: relayed codes reached level 3");
         }
-        if matches!(self.app.portal.totp.status(&state).done(), TotpStatus::Waiting(_)) {
+        if matches!(self.app.portal.totp.status(&state).done(), TotpStatus::Pending(_)) {
             assert_eq!(self.enrolling, Some(state.session.handle), "the attacker sees another session's secret");
         }
     }

@@ -44,11 +44,11 @@ async fn an_unconfirmed_secret_lives_for_ten_minutes() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
     let enrolment = ada.tries_to_begin_totp(Setting::default()).await.done();
-    assert_eq!(enrolment.lapses_at, app.now() + TEN_MINUTES);
+    assert_eq!(enrolment.expires_at, app.now() + TEN_MINUTES);
     let phone = Phone::scans(&enrolment);
-    app.clock.set(enrolment.lapses_at - Duration::from_millis(1));
+    app.clock.set(enrolment.expires_at - Duration::from_millis(1));
     ada.mistypes_totp(&phone).await;
-    app.clock.set(enrolment.lapses_at);
+    app.clock.set(enrolment.expires_at);
     assert_eq!(ada.passes_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     let look = app.portal.holders.load_visit_state(&ada.visit).await.done();
     assert!(matches!(app.portal.totp.status(&look).done(), TotpStatus::None));

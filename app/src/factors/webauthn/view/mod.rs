@@ -5,9 +5,8 @@ mod key;
 
 use leptos::prelude::*;
 
-use crate::factors::oath::view::go_on;
 use crate::factors::webauthn::PasskeyDetails;
-use crate::pages::parts::{
+use crate::pages::parts::{ButtonLink, 
     Card, Disclosure, Heading, Kind, Link, NoteView, PASSKEYS_SCRIPT, Passkeys, Submit, TextField,
 };
 use postern_core::model::Timestamp;
@@ -86,7 +85,7 @@ pub fn security_keys(page: SecurityKeysView) -> AnyView {
         let kind = if next.is_some() { Kind::Outlined } else { Kind::Filled };
         let more = More { count: keys.len(), room: room_for_more, bad_name: bad_new_name };
         view! {
-            {next.map(go_on)}
+            {next.map(|next| view! { <p class="next-step"><ButtonLink label=next.label href=next.path /></p> })}
             <CeremonyForm action=actions.authenticate options=actions.authentication_options ceremony="get">
                 <Submit label=if proved { t!("webauthn-verify") } else { t!("webauthn-try-now") } kind=kind />
             </CeremonyForm>

@@ -1,0 +1,84 @@
+//! The states that the samples of both pages share.
+
+use std::time::Duration;
+
+use super::page::{OathPage, PageState};
+use super::service::{Enrolment, Status};
+use crate::samples::cards::{account_session, next_of, session, walk};
+use crate::ui::prelude::*;
+use crate::ui::samples::{Samples, at};
+use postern_core::model::{FactorRecord, Hint, NextTry, Refusal, Secret, Timestamp};
+
+/// Returns a time `secs` after the page is rendered, which is 17 seconds before the next TOTP code.
+fn after(secs: u64) -> Timestamp {
+    at() - Duration::from_secs(7) + Duration::from_secs(secs)
+}
+
+pub fn wrong(attempts_left: u32, hint: Option<Hint>) -> FlashMessage {
+    Refusal::Wrong { next: NextTry::Left(attempts_left), hint }.into()
+}
+
+pub fn replayed(fresh_in_secs: Option<u64>) -> FlashMessage {
+    Refusal::Replayed { fresh_at: fresh_in_secs.map(after), next: NextTry::Left(5) }.into()
+}
+
+pub fn bad_setting(name: &str) -> FlashMessage {
+    Refusal::BadSetting(name.to_owned()).into()
+}
+
+pub fn common() -> Vec<(&'static str, FlashMessage)> {
+    vec![
+        ("choose", FlashMessage::default()),
+        ("choose-bad", bad_setting("digits")),
+        ("choose-expired", Refusal::NotEnrolled.into()),
+        ("choose-removed", Outcome::Removed.into()),
+        ("choose-suspended", Refusal::Suspended.into()),
+        ("scan", FlashMessage::default()),
+        ("scan-missing", Refusal::Missing.into()),
+        ("scan-malformed", Refusal::NotACode.into()),
+        ("scan-wrong", wrong(4, None)),
+        ("scan-throttled", Refusal::Throttled { until: after(30) }.into()),
+        ("scan-ignored", wrong(3, Some(Hint::Setting { algorithm: "SHA256".to_owned(), digits: 6, period: None }))),
+        ("confirmed", Outcome::FactorConfirmed.into()),
+        ("confirmed-later", FlashMessage::default()),
+        ("confirmed-verified", Outcome::FactorVerified.into()),
+        ("confirmed-wrong", wrong(1, None)),
+        ("confirmed-throttled", Refusal::Throttled { until: after(30) }.into()),
+        ("confirmed-blocked", Refusal::Blocked.into()),
+        ("confirmed-renamed", Outcome::Renamed.into()),
+        ("confirmed-name", bad_setting("name").with("name", "x".repeat(50))),
+    ]
+}
+
+/// Adds a sample. The words `choose`, `scan`, `several` and `account` in its name select the state of the holder.
+pub fn add<S: OathPage>(samples: &mut Samples, name: &str, setting: S, flash: FlashMessage) {
+    use FactorCardState::{Closed, Next, Passed};
+    let secret = Secret::new(b"Hello!\xde\xad\xbe\xef".repeat(2));
+    let (id, state) = ([1; 16].into(), setting.new_state(secret, "ada@example.org".to_owned()));
+    let factor = |name| (FactorRecord::confirmed(id, S::KIND, String::from(name), state.clone(), at()), setting);
+    let status = if name.contains("choose") {
+        Status::None
+    } else if name.contains("scan") {
+        let (_, provisioning) = S::read(&state, "Postern").expect("a valid state");
+        Status::Pending(Enrolment { id, setting, provisioning, expires_at: after(9 * 60) })
+    } else {
+        let names = [Some("Ada\u{2019}s phone"), name.contains("several").then_some("Spare phone")];
+        Status::Enrolled(names.into_iter().flatten().map(factor).collect())
+    };
+    let (is_account, is_enrolled) = (name.starts_with("account"), matches!(status, Status::Enrolled(_)));
+    let (here, step) = (S::PAGE.path(), if S::PAGE == Page::Totp { 1 } else { 2 });
+    let mut cards = walk(if name == "totp-confirmed-verified" { Next } else { Passed(at()) }, Passed(at()), Closed);
+    cards[step].state = if is_enrolled && !is_account { Passed(at()) } else { Next };
+    cards[step].just_passed = flash.done() == Some(Outcome::FactorConfirmed);
+    let level = if is_enrolled || step == 2 || name.ends_with("other-app") { 2 } else { 1 };
+    let session = if is_account { account_session(level) } else { session(level) };
+    let next_attempt = match flash.refusal() {
+        Some(Refusal::Wrong { next, .. }) => *next,
+        Some(Refusal::Throttled { until }) => NextTry::At(*until),
+        Some(Refusal::Blocked) => NextTry::Never,
+        _ => NextTry::Left(5),
+    };
+    let next_step = next_of(&cards, here);
+    let page = PageState { kind: S::KIND, flash, next_attempt, now: after(0), is_account, next_step };
+    samples.add(name, here, || view! { <Beside cards session here>{S::view(status, page)}</Beside> });
+}
