@@ -22,7 +22,7 @@ use crate::api::prelude::*;
 use crate::api::schemas::ServiceStatus;
 
 /// The maximum length of a log filter, in bytes.
-const LONGEST: usize = 1_000;
+const MAX_FILTER_BYTES: usize = 1_000;
 
 /// The state of the operator routes. Cheap to clone.
 #[derive(Clone)]
@@ -94,13 +94,13 @@ struct Server {
     security(("operator" = [])),
     responses((status = OK, description = "The server is running.", body = Server), ErrorResponses<AdminRoute>),
 )]
-async fn server(State(Operators(reach)): State<Operators>) -> Json<Server> {
-    let now = reach.clock.now();
+async fn server(State(Operators(state)): State<Operators>) -> Json<Server> {
+    let now = state.clock.now();
     Json(Server {
         status: ServiceStatus::Up,
         version: env!("CARGO_PKG_VERSION"),
         datetime: now.rfc3339(),
-        uptime: reach.started.secs_until(now),
+        uptime: state.started.secs_until(now),
     })
 }
 
@@ -138,10 +138,10 @@ enum Kind {
     security(("operator" = [])),
     responses((status = OK, description = "The status.", body = Database), ErrorResponses<AdminRoute>),
 )]
-async fn database(State(Operators(reach)): State<Operators>) -> Json<Database> {
-    let StoreStatus { is_shared, version, is_up } = reach.process.store_status().await;
+async fn database(State(Operators(state)): State<Operators>) -> Json<Database> {
+    let StoreStatus { is_shared, version, is_up } = state.process.store_status().await;
     let kind = if is_shared { Kind::Redis } else { Kind::Embedded };
-    Json(Database { status: is_up.into(), kind, version, datetime: reach.clock.now().rfc3339() })
+    Json(Database { status: is_up.into(), kind, version, datetime: state.clock.now().rfc3339() })
 }
 
 /// The log level.
@@ -162,8 +162,8 @@ struct Logging {
     security(("operator" = [])),
     responses((status = OK, description = "The log level.", body = Logging), ErrorResponses<AdminRoute>),
 )]
-async fn logging(State(Operators(reach)): State<Operators>) -> Json<Logging> {
-    Json(Logging { level: reach.process.log_filter() })
+async fn logging(State(Operators(state)): State<Operators>) -> Json<Logging> {
+    Json(Logging { level: state.process.log_filter() })
 }
 
 /// Change the log level
@@ -182,16 +182,16 @@ async fn logging(State(Operators(reach)): State<Operators>) -> Json<Logging> {
     ),
 )]
 async fn set_log_filter(
-    State(Operators(reach)): State<Operators>,
+    State(Operators(state)): State<Operators>,
     Json(Logging { level }): Json<Logging>,
 ) -> Result<Json<Logging>, Problem> {
-    let no_filter = |right: &str| Problem::new(problem_kind::BAD_SETTING, format!("level is no log filter. {right}."));
-    if level.len() > LONGEST {
-        return Err(no_filter("It is too long"));
+    let invalid = |hint: &str| Problem::new(problem_kind::BAD_SETTING, format!("level is no log filter. {hint}."));
+    if level.len() > MAX_FILTER_BYTES {
+        return Err(invalid("It is too long"));
     }
-    let level = reach.process.set_log_filter(&level).map_err(|hint| no_filter(&hint))?;
+    let level = state.process.set_log_filter(&level).map_err(|hint| invalid(&hint))?;
     tracing::warn!(filter = level, "an operator changed the log filter");
-    if let Err(error) = reach.portal.admin.save_log_filter(&level).await {
+    if let Err(error) = state.portal.admin.save_log_filter(&level).await {
         tracing::error!(?error, "other instances do not get the log filter");
     }
     Ok(Json(Logging { level }))
@@ -211,16 +211,16 @@ async fn authenticate(
     next: Next,
 ) -> Response {
     // A request without credentials is not an attempt and is not counted.
-    let Some((user, password)) = basic_credentials(request.headers()) else { return not_admitted() };
-    let Operators(reach) = &operators;
-    match reach.admission.admits(network, Login { user, password }).await {
+    let Some((user, password)) = basic_credentials(request.headers()) else { return unauthorized() };
+    let Operators(state) = &operators;
+    match state.admission.admits(network, Login { user, password }).await {
         Ok(true) => next.run(request).await,
-        Ok(false) => not_admitted(),
+        Ok(false) => unauthorized(),
         Err(error) => error.to_problem().into_response(),
     }
 }
 
-fn not_admitted() -> Response {
+fn unauthorized() -> Response {
     let problem = Problem::new(problem_kind::NOT_ADMITTED, "The operators' name or password is missing or wrong.");
     let mut response = problem.into_response();
     response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(CHALLENGE));

@@ -10,7 +10,7 @@ use postern_core::model::Timestamp;
 use postern_core::port::{Expect, Key, PORTAL_SLOT, SideEffects};
 
 /// How long an instance can take to notice the filter.
-const LASTS: Duration = Duration::from_hours(1);
+const TTL: Duration = Duration::from_hours(1);
 
 /// A log filter, and when it was set.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,21 +21,29 @@ pub struct LogFilter {
 
 impl AdminService {
     /// Passes a log filter on to all instances.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn save_log_filter(&self, filter: &str) -> Answer<()> {
         let now = self.backend.now();
-        let set = LogFilter { filter: filter.to_owned(), set_at: now };
+        let record = LogFilter { filter: filter.to_owned(), set_at: now };
         let records = &self.backend.records;
-        records.write(&place(), Expect::Anything, &set, Some(now + LASTS), SideEffects::default(), now).await?;
+        records.write(&key(), Expect::Anything, &record, Some(now + TTL), SideEffects::default(), now).await?;
         Ok(())
     }
 
     /// Returns the log filter that was set last within an hour.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn log_filter(&self) -> Answer<Option<LogFilter>> {
-        let found = self.backend.records.load(&place(), self.backend.now()).await;
-        Ok(InternalError::skip_unreadable(found)?.map(|(set, _)| set))
+        let found = self.backend.records.load(&key(), self.backend.now()).await;
+        Ok(InternalError::skip_unreadable(found)?.map(|(record, _)| record))
     }
 }
 
-fn place() -> Key {
+fn key() -> Key {
     Key::new(PORTAL_SLOT, "log-filter")
 }

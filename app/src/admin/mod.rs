@@ -1,13 +1,14 @@
-//! Operator use cases.
+//! What operators can do: `inspect` and change (`service`) accounts through the command line, and use `/api/v1/admin`
+//! (`api`), for which `auth` checks their password.
 
-mod accounts;
-mod admission;
 pub mod api;
+mod auth;
+mod inspect;
 mod log_filter;
 mod service;
 mod views;
 
-pub use admission::{Admin, Admission, Login};
+pub use auth::{Admin, Admission, Login};
 pub use log_filter::LogFilter;
 pub use service::AdminService;
 pub use views::{

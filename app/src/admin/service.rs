@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use super::views::{self, Invited, IssuedRecoveryLink};
+use super::views::{Invited, IssuedRecoveryLink};
 use crate::backend::Backend;
 use crate::email::{AccountChange, EmailQueue};
 use crate::factors::email::EmailCodes;
@@ -40,6 +40,10 @@ impl AdminService {
     }
 
     /// Resets the counts of wrong answers to the account's factors and of wrong email codes for its address.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotEnrolled`] if no account has this address.
     pub async fn unblock(&self, address: &MailAddress) -> Answer<()> {
         let found = self.find_account(address).await?;
         self.reset_all_attempts(found.id, address).await?;
@@ -48,6 +52,10 @@ impl AdminService {
 
     /// Removes all second factors, recovery codes and app passwords, and ends all sessions. An account that had a second
     /// factor then needs a [recovery link](Self::issue_recovery_link).
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotEnrolled`] if no account has this address.
     pub async fn reset_factors(&self, address: &MailAddress) -> Answer<()> {
         let found = self.find_account(address).await?;
         // Wrong answers were counted for the secrets that are removed.
@@ -94,6 +102,10 @@ impl AdminService {
 
     /// Returns a link that, together with an email code, lets the owner enrol new factors. It works once within 24
     /// hours, replaces an earlier one, and is never emailed.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotEnrolled`] if no account has this address.
     pub async fn issue_recovery_link(&self, address: &MailAddress) -> Answer<IssuedRecoveryLink> {
         let found = self.find_account(address).await?;
         let link = RecoveryLink { nonce: self.backend.entropy.id(), issued_at: self.backend.now() };
@@ -104,7 +116,7 @@ impl AdminService {
             Ok(AccountChange::RecoveryLinkIssued)
         })
         .await?;
-        let expires_at = views::written(link.issued_at + limits::RECOVERY_LINK_LIFETIME);
+        let expires_at = (link.issued_at + limits::RECOVERY_LINK_LIFETIME).rfc3339();
         Ok(IssuedRecoveryLink { url: Secret::new(self.holders.links.recovery_url(found.id, link)?), expires_at })
     }
 
@@ -147,6 +159,10 @@ impl AdminService {
     }
 
     /// Ends all sessions, pending sign-ins and browser trust of the account.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotEnrolled`] if no account has this address.
     pub async fn end_all_sessions(&self, address: &MailAddress) -> Answer<()> {
         self.update_account(&self.find_account(address).await?, "sessions ended", |holder| {
             holder.sessions.clear();
@@ -159,18 +175,22 @@ impl AdminService {
     }
 
     /// Adds an account to a group, or removes it. The gate tells applications the groups, and its rules can name them.
+    ///
+    /// # Errors
+    ///
+    /// Refuses if no account has this address, or if it is in too many groups.
     pub async fn set_group(&self, address: &MailAddress, group: &GroupName, is_member: bool) -> Answer<()> {
         let now = self.backend.now();
         let found = self.find_account(address).await?;
         self.holders
             .update_account(found.id, |holder, _| {
                 let groups = &mut account_mut(holder)?.groups;
-                groups.retain(|own| own != group);
+                groups.retain(|current| current != group);
                 if is_member {
                     if groups.len() == MAX_GROUPS {
                         return Err(Refusal::BadSetting("group".to_owned()).into());
                     }
-                    groups.insert(groups.partition_point(|own| own < group), group.clone());
+                    groups.insert(groups.partition_point(|current| current < group), group.clone());
                 }
                 Ok(((), SideEffects::default(), Notifications::new()))
             })
@@ -180,22 +200,34 @@ impl AdminService {
     }
 
     /// Deletes the account and all data that belongs to it.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotEnrolled`] if no account has this address.
     pub async fn delete_account(&self, address: &MailAddress) -> Answer<()> {
         let now = self.backend.now();
         let found = self.find_account(address).await?;
-        let news = self.holders.notifier.prepare_for_operator(found.id, &found.holder, &AccountChange::Deleted)?;
+        let notification =
+            self.holders.notifier.prepare_for_operator(found.id, &found.holder, &AccountChange::Deleted)?;
         self.holders.index.renew_entries(found.id, &found.holder, now).await?;
-        let deletion_notifications = deletion_notifications(&found.holder, news, now)?;
-        let own = address_of(&found.holder)?.unwrap_or_else(|| address.clone());
+        let deletion_notifications = deletion_notifications(&found.holder, notification, now)?;
+        let current = address_of(&found.holder)?.unwrap_or_else(|| address.clone());
         self.backend.store.delete(&keys::holder(found.id), Expect::Anything, now).await?;
-        figures::follow_up("rest of an account", self.holders.purge_account(found.id, &found.holder, &own, now).await);
+        figures::follow_up(
+            "rest of an account",
+            self.holders.purge_account(found.id, &found.holder, &current, now).await,
+        );
         self.holders.notifier.send(deletion_notifications, now).await;
         log(found.id, "account deleted", now);
         Ok(())
     }
 
     /// Invites an address by an email in `language` to create an account, even if sign-up is closed. A later invitation
-    /// replaces an earlier one. Refuses with [`Refusal::AddressTaken`] if the address has an account.
+    /// replaces an earlier one.
+    ///
+    /// # Errors
+    ///
+    /// Refuses an address that has an account or is reserved.
     pub async fn invite(&self, address: &MailAddress, language: Language) -> Answer<Invited> {
         let now = self.backend.now();
         if self.holders.index.find_by_address(address, now).await?.is_some() {
@@ -205,21 +237,20 @@ impl AdminService {
             return Err(Refusal::AddressReserved.into());
         }
         let until = now + limits::INVITATION_LIFETIME;
-        let place = self.holders.index.invitation_key(address);
-        let sealed = self.backend.records.seal(&place, &until)?;
-        self.backend.store.write(Write::new(place, Expect::Anything, sealed, Some(until)), now).await?;
+        let key = self.holders.index.invitation_key(address);
+        let sealed = self.backend.records.seal(&key, &until)?;
+        self.backend.store.write(Write::new(key, Expect::Anything, sealed, Some(until)), now).await?;
         let email = i18n::write_in(language, || email::invitation(self.emails.sender(), address.clone(), now));
         self.emails.enqueue(Lane::Bulk, &email).await?;
         tracing::info!(target: "postern::auth", result = "invited", at = %now, network = %EventSource::Operator);
-        Ok(Invited { address: address.into(), until: views::written(until) })
+        Ok(Invited { address: address.into(), until: until.rfc3339() })
     }
 
-    async fn find_account(&self, address: &MailAddress) -> Answer<FoundAccount> {
+    pub(super) async fn find_account(&self, address: &MailAddress) -> Answer<FoundAccount> {
         Ok(self.holders.index.find_by_address(address, self.backend.now()).await?.ok_or(Refusal::NotEnrolled)?)
     }
 
-    /// Changes an account, records the change in its activity, notifies its owner and logs `result`. `change` returns
-    /// the name of what it changed, for the notification.
+    /// Changes an account, records the change in its activity, notifies its owner and logs `result`.
     async fn update_account(
         &self,
         found: &FoundAccount,

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use postern_core::model::{GroupName, MailAddress, Secret, SendLimit, Timestamp};
+use postern_core::model::{GroupName, MailAddress, Secret, SendLimit};
 
 /// An address together with its ASCII form. A domain with other letters can look like a different domain; its A-labels
 /// (RFC 5890 2.3.2.1) cannot.
@@ -137,8 +137,4 @@ pub struct Invited {
 pub struct IssuedRecoveryLink {
     pub url: Secret<String>,
     pub expires_at: String,
-}
-
-pub(super) fn written(at: Timestamp) -> String {
-    at.rfc3339()
 }

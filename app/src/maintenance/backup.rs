@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use futures::stream::{self, Stream};
 
-use super::service::{Maintenance, emptied};
-use super::version::{MOVED, STORE_VERSION};
+use super::service::{Maintenance, emptied_key};
+use super::version::{MOVED, STORE_VERSION, write_version};
 use crate::backend::identity_key;
 use crate::holders::keys::HOLDER;
 use postern_core::engine::{Answer, records};
@@ -18,7 +18,7 @@ use postern_core::seal::Sealer;
 pub(super) const MAX_CHECKPOINTS: usize = 10_000;
 
 /// The length of a checkpoint's random id in bytes.
-const CHECKPOINT_ID: usize = 16;
+const CHECKPOINT_ID_BYTES: usize = 16;
 
 /// Seals hashes of backups and journals, which proves that they are complete and of this portal.
 pub struct BackupSealer {
@@ -29,7 +29,7 @@ pub struct BackupSealer {
 impl BackupSealer {
     /// Seals a hash, which [`Restorer::verifies`](super::Restorer::verifies).
     pub fn seal(&self, hash: &[u8; 32]) -> Vec<u8> {
-        self.sealer.seal(&backup_seal(), hash, &*self.entropy)
+        self.sealer.seal(&backup_seal_key(), hash, &*self.entropy)
     }
 
     /// Returns the ids of the master keys, the newest first.
@@ -37,7 +37,7 @@ impl BackupSealer {
         self.sealer.ids()
     }
 
-    /// Returns the number of the master key that a value is sealed with. `None` for other values, among them those that
+    /// Returns the index of the master key that a value is sealed with. `None` for other values, among them those that
     /// are sealed with the API secret of a client.
     pub fn master_key_of(&self, value: &StoredValue) -> Option<usize> {
         match &value.content {
@@ -51,11 +51,15 @@ impl BackupSealer {
 impl Maintenance {
     /// Returns all values that a backup contains, in pages and still encrypted, and their
     /// [position](postern_core::port::Scan::position).
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable, or was emptied or replaced.
     pub async fn backup(&self) -> Answer<(Option<u64>, impl Stream<Item = Answer<Vec<StoredValue>>> + use<>)> {
         let now = self.backend.now();
         // Backups of an emptied store would push the good ones out.
-        self.check_identity().await.map_err(|why| StoreFault(why.to_string()))?;
-        if self.store_emptied_at().is_some() || self.backend.store.load(&emptied(), now).await?.is_some() {
+        self.check_identity().await.map_err(|error| StoreFault(error.to_string()))?;
+        if self.store_emptied_at().is_some() || self.backend.store.load(&emptied_key(), now).await?.is_some() {
             return Err(StoreFault("it was emptied, so it is not backed up: restore it first".to_owned()).into());
         }
         let last_commit = self.backend.store.scan(Scope::Everything, now).await?.position();
@@ -79,31 +83,31 @@ impl Maintenance {
         figures::follow_up("backup checkpoint", self.backend.store.append(checkpoint, self.backend.now()).await);
     }
 
-    /// Returns what seals the hashes of this portal's backups.
     pub fn backup_sealer(&self) -> BackupSealer {
         let records = &self.backend.records;
         BackupSealer { sealer: Arc::clone(&records.sealer), entropy: Arc::clone(&records.entropy) }
     }
 
     /// Marks the store as moved, after a backup that is used elsewhere. No portal opens it any more.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn mark_moved(&self) -> Answer<()> {
-        let (store, now) = (&*self.backend.store, self.backend.now());
-        let mark = Write::new(identity_key("version"), Expect::Anything, MOVED.as_bytes().to_vec(), None);
-        store.write(mark, now).await?;
-        Ok(())
+        Ok(write_version(&*self.backend.store, MOVED, self.backend.now()).await?)
     }
 }
 
 /// Returns a random id, followed by the number of the last commit before it if the store numbers them.
 pub(super) fn new_checkpoint(entropy: &dyn Entropy, position: Option<u64>) -> Vec<u8> {
-    let mut checkpoint = vec![0; CHECKPOINT_ID];
+    let mut checkpoint = vec![0; CHECKPOINT_ID_BYTES];
     entropy.fill(&mut checkpoint);
     checkpoint.extend(position.into_iter().flat_map(u64::to_be_bytes));
     checkpoint
 }
 
 pub(super) fn position_before(checkpoint: &[u8]) -> Option<u64> {
-    checkpoint.get(CHECKPOINT_ID..)?.try_into().ok().map(u64::from_be_bytes)
+    checkpoint.get(CHECKPOINT_ID_BYTES..)?.try_into().ok().map(u64::from_be_bytes)
 }
 
 /// The log of the states that this store descends from: a checkpoint for each backup, each restore, and each start of a
@@ -112,8 +116,8 @@ pub(super) fn checkpoints() -> Key {
     identity_key("checkpoints")
 }
 
-/// The place under which hashes of backups are sealed.
-pub(super) fn backup_seal() -> Key {
+/// The associated data of sealed backup hashes.
+pub(super) fn backup_seal_key() -> Key {
     identity_key("backup")
 }
 
@@ -133,10 +137,14 @@ fn is_account_data(sealer: &Sealer, StoredValue { key, content }: &StoredValue) 
 }
 
 /// Reverses [`Maintenance::mark_moved`].
+///
+/// # Errors
+///
+/// Fails if the store is unavailable.
 pub async fn undo_move(store: &dyn Store, now: Timestamp) -> Result<(), StoreFault> {
-    let place = identity_key("version");
-    let found = store.load(&place, now).await?.filter(|found| found.value == MOVED.as_bytes());
+    let key = identity_key("version");
+    let found = store.load(&key, now).await?.filter(|found| found.value == MOVED.as_bytes());
     let Some(found) = found else { return Ok(()) };
     let version = STORE_VERSION.to_string().into_bytes();
-    store.write(Write::new(place, Expect::Revision(found.revision), version, None), now).await.map(drop)
+    store.write(Write::new(key, Expect::Revision(found.revision), version, None), now).await.map(drop)
 }

@@ -18,15 +18,15 @@ pub const OLDER_KEYS_LAST: Duration = Duration::from_hours(8 * 24);
 const _: () = assert!(OLDER_KEYS_LAST.as_secs() > ADDRESS_RESTORE_PERIOD.as_secs());
 
 /// The kinds of records that are sealed with the API secret of a client, by the first part of their names.
-const OF_CLIENTS: [&str; 4] = ["totp", "keys", "credential", "rotation"];
+const CLIENT_RECORD_KINDS: [&str; 4] = ["totp", "keys", "credential", "rotation"];
 
-pub(super) fn is_of_client(name: &str) -> bool {
-    OF_CLIENTS.contains(&name.split('/').next().unwrap_or(name))
+pub(super) fn is_sealed_by_client(name: &str) -> bool {
+    CLIENT_RECORD_KINDS.contains(&name.split('/').next().unwrap_or(name))
 }
 
 /// Returns whether records and log entries with this name are sealed with a master key.
 pub(super) fn is_sealed_by_portal(name: &str) -> bool {
-    record_sizes::max_bytes(name).is_some() && !is_of_client(name)
+    record_sizes::max_bytes(name).is_some() && !is_sealed_by_client(name)
 }
 
 /// A master key that sealed records.
@@ -38,12 +38,12 @@ pub(super) struct KeyInUse {
     pub until: Option<Timestamp>,
 }
 
-pub(super) fn place() -> Key {
+pub(super) fn list_key() -> Key {
     identity_key("master-keys")
 }
 
 async fn load(store: &dyn Store, now: Timestamp) -> Result<(Vec<KeyInUse>, Expect), StoreFault> {
-    Ok(match store.load(&place(), now).await? {
+    Ok(match store.load(&list_key(), now).await? {
         Some(found) => (serde_json::from_slice(&found.value).unwrap_or_default(), Expect::Revision(found.revision)),
         None => (Vec::new(), Expect::Absent),
     })
@@ -71,7 +71,7 @@ pub(super) async fn update(
             return Ok(());
         }
         let value = serde_json::to_vec(&keys).unwrap_or_default();
-        if let WriteOutcome::Done(_) = store.write(Write::new(place(), expect, value, None), now).await? {
+        if let WriteOutcome::Done(_) = store.write(Write::new(list_key(), expect, value, None), now).await? {
             return Ok(());
         }
     }

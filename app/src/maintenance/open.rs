@@ -5,17 +5,18 @@ use std::sync::Arc;
 use std::sync::atomic::AtomicI64;
 
 use data_encoding::HEXLOWER;
-use zeroize::Zeroize;
+use zeroize::Zeroizing;
 
 use super::master_keys;
 use super::version::{OpenError, STORE_VERSION, check_version};
 use crate::backend::{Adapters, Backend, Settings, identity_key};
 use postern_core::engine::Records;
 use postern_core::model::{Secret, Timestamp};
-use postern_core::port::{Entropy, Expect, Key, LoadedRecord, Store, StoreFault, Write, WriteOutcome};
+use postern_core::port::{Entropy, Expect, Key, LoadedRecord, Store, StoreFault, Write};
 use postern_core::seal::{LookupKey, MasterBytes, Sealer};
 
-const CANARY: &[u8] = b"a bird that sings";
+/// A known plaintext, which shows whether the master key is the right one.
+const CANARY: &[u8] = b"postern canary";
 
 /// Opens a store, and initialises it if it is empty. A store that is refused is not modified.
 pub(crate) async fn open_store(
@@ -30,9 +31,14 @@ pub(crate) async fn open_store(
     let version = load_or_create(store, &version_key, || STORE_VERSION.to_string().into_bytes(), now).await?.value;
     // Another instance may have initialised the store since the check.
     check_version(&version)?;
-    let canary = check_canary(&adapters, &sealer, now).await?;
-    let (lookup, lookup_record) = lookup_key(&adapters, &sealer, now).await?;
-    let identity = StoreIdentity::new([(version_key, version), canary, lookup_record], &lookup);
+    let (canary_record, canary) = open_secret(&adapters, &sealer, "canary", CANARY).await?;
+    // The lookup key never changes, because all indexes and keyed hashes depend on it.
+    let mut random = Zeroizing::new([0; 32]);
+    adapters.entropy.fill(&mut *random);
+    let (lookup_record, lookup) = open_secret(&adapters, &sealer, "lookup-key", &*random).await?;
+    let lookup = lookup_key(&lookup).filter(|_| *canary == CANARY).ok_or(OpenError::WrongMasterKey)?;
+    let records = [(version_key, version), canary_record, lookup_record];
+    let identity = StoreIdentity { records, text: identity_text(&lookup), lost_at: AtomicI64::new(0) };
     master_keys::register_newest(store, &sealer, now).await?;
     let restored_at = restored_at(store, now).await?;
     let Adapters { store, clock, entropy, heavy, .. } = adapters;
@@ -43,44 +49,28 @@ pub(crate) async fn open_store(
 /// The key and the value of a record.
 type StoredRecord = (Key, Vec<u8>);
 
-/// Checks the canary, the first record that is sealed with the master key: if it cannot be decrypted, nothing can.
-async fn check_canary(adapters: &Adapters, sealer: &Sealer, now: Timestamp) -> Result<StoredRecord, OpenError> {
-    let place = identity_key("canary");
-    let canary =
-        load_or_create(&*adapters.store, &place, || sealer.seal(&place, CANARY, &*adapters.entropy), now).await?;
-    match sealer.open(&place, &canary.value) {
-        Ok(song) if song.as_slice() == CANARY => {
-            let value = reseal(adapters, sealer, &place, canary, now).await?;
-            Ok((place, value))
-        }
-        _ => Err(OpenError::WrongMasterKey),
-    }
-}
-
-/// Loads the lookup key, or creates it at the first start. It never changes, because all indexes and keyed hashes
-/// depend on it.
-async fn lookup_key(
+/// Returns a sealed identity record and its plaintext, which is `initial` at the first start. Seals the record again if
+/// an older master key was used.
+async fn open_secret(
     adapters: &Adapters,
     sealer: &Sealer,
-    now: Timestamp,
-) -> Result<(LookupKey, StoredRecord), OpenError> {
-    let place = identity_key("lookup-key");
-    let make = || {
-        let mut bytes = [0; 32];
-        adapters.entropy.fill(&mut bytes);
-        let sealed = sealer.seal(&place, &bytes, &*adapters.entropy);
-        bytes.zeroize();
-        sealed
-    };
-    let stored = load_or_create(&*adapters.store, &place, make, now).await?;
-    let lookup = open_lookup_key(sealer, &place, &stored.value).ok_or(OpenError::WrongMasterKey)?;
-    let value = reseal(adapters, sealer, &place, stored, now).await?;
-    Ok((lookup, (place, value)))
+    name: &str,
+    initial: &[u8],
+) -> Result<(StoredRecord, Zeroizing<Vec<u8>>), OpenError> {
+    let (store, key, now) = (&*adapters.store, identity_key(name), adapters.clock.now());
+    let seal = |plaintext: &[u8]| sealer.seal(&key, plaintext, &*adapters.entropy);
+    let LoadedRecord { mut value, revision } = load_or_create(store, &key, || seal(initial), now).await?;
+    let plaintext = sealer.open(&key, &value).map_err(|_| OpenError::WrongMasterKey)?;
+    if !sealer.is_newest(&value) {
+        value = seal(&plaintext);
+        // After a conflict, another instance has done the same.
+        store.write(Write::new(key.clone(), Expect::Revision(revision), value.clone(), None), now).await?;
+    }
+    Ok(((key, value), plaintext))
 }
 
-fn open_lookup_key(sealer: &Sealer, place: &Key, sealed: &[u8]) -> Option<LookupKey> {
-    let bytes: [u8; 32] = sealer.open(place, sealed).ok()?.as_slice().try_into().ok()?;
-    Some(LookupKey::new(Secret::new(bytes)))
+fn lookup_key(bytes: &[u8]) -> Option<LookupKey> {
+    Some(LookupKey::new(Secret::new(bytes.try_into().ok()?)))
 }
 
 /// Returns the record at `key`, or writes what `make` returns. If several instances start at once, one of them writes.
@@ -98,25 +88,6 @@ async fn load_or_create(
     }
 }
 
-/// Seals an identity record with the newest master key if an earlier one was used, and returns its value. A conflict is
-/// ignored, because another instance has then done the same.
-async fn reseal(
-    adapters: &Adapters,
-    sealer: &Sealer,
-    place: &Key,
-    stored: LoadedRecord,
-    now: Timestamp,
-) -> Result<Vec<u8>, OpenError> {
-    if sealer.is_newest(&stored.value) {
-        return Ok(stored.value);
-    }
-    let Ok(plain) = sealer.open(place, &stored.value) else { return Err(OpenError::WrongMasterKey) };
-    let sealed = sealer.seal(place, &plain, &*adapters.entropy);
-    let write = Write::new(place.clone(), Expect::Revision(stored.revision), sealed.clone(), None);
-    let (WriteOutcome::Done(_) | WriteOutcome::Conflict) = adapters.store.write(write, now).await?;
-    Ok(sealed)
-}
-
 /// The state of a store that can be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Checked {
@@ -127,6 +98,8 @@ pub enum Checked {
 }
 
 /// Checks a store before it is opened. `expected` is the identity of the store that was in use before, if that is known.
+///
+/// # Errors
 ///
 /// Fails if the store has another version, has lost a record that identifies it, is not the expected one, or was sealed
 /// with another master key.
@@ -144,8 +117,8 @@ pub async fn check(
         if let Some(expected) = expected {
             return Err(OpenError::StoreEmptied(expected.to_owned()));
         }
-        let of_first_start = IDENTITY.into_iter().map(identity_key).chain([master_keys::place()]);
-        if store.is_vacant(&of_first_start.collect::<Vec<_>>(), now).await? {
+        let initial_keys = IDENTITY.into_iter().map(identity_key).chain([master_keys::list_key()]);
+        if store.is_vacant(&initial_keys.collect::<Vec<_>>(), now).await? {
             return Ok(Checked::Empty);
         }
         // Another instance may have created them in the meantime. Creating them anew beside other data would give every
@@ -154,7 +127,7 @@ pub async fn check(
     }
     let [_, canary, lookup] = found.map_err(|missing| OpenError::IdentityLost(missing.to_owned()))?;
     let sealer = Sealer::new(masters).ok_or(OpenError::NoMasterKey)?;
-    let lookup = open_lookup_key(&sealer, &identity_key("lookup-key"), &lookup);
+    let lookup = sealer.open(&identity_key("lookup-key"), &lookup).ok().and_then(|bytes| lookup_key(&bytes));
     let Some(lookup) = lookup.filter(|_| is_canary(&sealer, &canary)) else { return Err(OpenError::WrongMasterKey) };
     master_keys::check_keys(store, &sealer, now).await?;
     let identity = identity_text(&lookup);
@@ -185,7 +158,7 @@ pub fn seal_canary(masters: &[MasterBytes], entropy: &dyn Entropy) -> Option<Vec
 }
 
 pub(super) fn is_canary(sealer: &Sealer, sealed: &[u8]) -> bool {
-    sealer.open(&identity_key("canary"), sealed).is_ok_and(|song| song.as_slice() == CANARY)
+    sealer.open(&identity_key("canary"), sealed).is_ok_and(|plaintext| plaintext.as_slice() == CANARY)
 }
 
 /// The records that identify the store of a portal.
@@ -198,20 +171,10 @@ fn identity_text(lookup: &LookupKey) -> String {
 
 /// The identity records of the store that was opened.
 pub(crate) struct StoreIdentity {
-    pub(super) records: [(Key, Vec<u8>); 3],
-    text: String,
+    pub(super) records: [StoredRecord; 3],
+    pub(super) text: String,
     /// When a loss was last noticed, in milliseconds since 1970; 0: never.
     pub(super) lost_at: AtomicI64,
-}
-
-impl StoreIdentity {
-    pub(super) fn new(records: [(Key, Vec<u8>); 3], lookup: &LookupKey) -> Self {
-        Self { records, text: identity_text(lookup), lost_at: AtomicI64::new(0) }
-    }
-
-    pub(super) fn text(&self) -> &str {
-        &self.text
-    }
 }
 
 /// The record that exists while codes from before a restore could be accepted again.

@@ -10,11 +10,11 @@ use std::time::Duration;
 
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 
-use super::backup::{MAX_CHECKPOINTS, backup_seal, checkpoints, new_checkpoint, position_before};
+use super::backup::{MAX_CHECKPOINTS, backup_seal_key, checkpoints, new_checkpoint, position_before};
 use super::master_keys;
 use super::open::restored;
 use super::service::Maintenance;
-use super::version::{MOVED, RESTORING, STORE_VERSION};
+use super::version::{MOVED, RESTORING, STORE_VERSION, write_version};
 use crate::backend::{CODES_LAST, WRITES_AT_ONCE, identity_key};
 use crate::holders::keys::{HOLDER, deletions};
 use crate::holders::{DELETIONS, FactorMethod, address_of, language_of};
@@ -34,12 +34,12 @@ pub const SAME_STORE: u64 = 1 << 40;
 const MOVE_PERIOD: Duration = Duration::from_hours(24);
 
 /// How many values are written at once.
-const PAGE: usize = 1_000;
+const IMPORT_BATCH: usize = 1_000;
 
 /// The name of a vault's main record, and the slot of the values that all vaults share.
 const VAULT: &str = "vault";
 
-const ALL_VAULTS: &str = "vaults";
+const SHARED_VAULT_SLOT: &str = "vaults";
 
 /// Returns the keys of the pages that a vault's record refers to, or `None` if the record is unreadable.
 type VaultPages = fn(&Sealer, &Key, &[u8]) -> Option<Vec<Key>>;
@@ -143,7 +143,7 @@ pub struct Restorer {
 }
 
 impl Restorer {
-    /// The newest version of the stored data that can be restored.
+    /// The version of the stored data that can be restored.
     pub const STORE_VERSION: u32 = STORE_VERSION;
 
     /// Returns `None` if there is no master key.
@@ -160,7 +160,7 @@ impl Restorer {
 
     /// Returns whether a portal with one of the master keys sealed this hash of a backup.
     pub fn verifies(&self, hash: &[u8; 32], sealed: &[u8]) -> bool {
-        self.sealer.open(&backup_seal(), sealed).is_ok_and(|sealed| sealed.as_slice() == hash)
+        self.sealer.open(&backup_seal_key(), sealed).is_ok_and(|sealed| sealed.as_slice() == hash)
     }
 
     /// Merges a snapshot with the store that it replaces, if there is one. Writes nothing.
@@ -168,7 +168,7 @@ impl Restorer {
         let age = snapshot.as_of.until(self.now);
         let mut backup: Values = snapshot.values.into_iter().map(map_entry).collect();
         // These are written anew. Unused vaults are counted from the restore.
-        let obsolete = [identity_key("version"), master_keys::place(), Key::new(ALL_VAULTS, "unused-began")];
+        let obsolete = [identity_key("version"), master_keys::list_key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
         backup.retain(|(key, _), _| !obsolete.contains(key));
         let mut merge = Merge {
             deleted_accounts: take_log(&mut backup, deletions()),
@@ -179,10 +179,10 @@ impl Restorer {
             report: RestoreReport { is_move: snapshot.is_move && age < MOVE_PERIOD, ..RestoreReport::default() },
         };
         if let Some(replaced) = replaced
-            && let Err(fault) = self.carry_over(&mut merge, replaced, !snapshot.rolls_back_vaults).await
+            && let Err(error) = self.carry_over(&mut merge, replaced, !snapshot.rolls_back_vaults).await
         {
             merge.report.is_move = false;
-            merge.report.problems.insert(format!("the store that is replaced cannot be read completely: {fault}"));
+            merge.report.problems.insert(format!("the store that is replaced cannot be read completely: {error}"));
         }
         merge.drop_deleted_accounts();
         let Merge { backup, mut merged, deleted_accounts, checkpoints: mut history, position, mut report } = merge;
@@ -194,8 +194,8 @@ impl Restorer {
                     *report.records_from_backup.entry(record_kind(&key).to_owned()).or_default() += 1;
                 }
                 Ok(None) => report.vaults_from_backup += usize::from(key.name() == VAULT),
-                Err(fault) => {
-                    report.problems.insert(format!("{fault}. Give all master keys that were in use (master_key)"));
+                Err(error) => {
+                    report.problems.insert(format!("{error}. Give all master keys that were in use (master_key)"));
                     continue;
                 }
             }
@@ -258,8 +258,8 @@ impl Restorer {
         let mut kept = BTreeSet::new();
         for (slot, mut values) in vaults {
             let id = (Key::new(&slot, VAULT), ValueKind::Record);
-            if slot == ALL_VAULTS {
-                // Only the total weight. Without the time of the last count, the portal counts it again.
+            if slot == SHARED_VAULT_SLOT {
+                // Only the total size. Without the time of the last count, the portal counts it again.
                 values.retain(|(_, kind), _| *kind == ValueKind::Sum);
             } else if self.is_intact_vault(&id.0, &values) {
                 merge.report.vaults_from_newer_store += 1;
@@ -305,8 +305,8 @@ impl Restorer {
                 let is_new = merge.merged.insert(id, content).is_none();
                 merge.report.accounts_from_newer_store += usize::from(is_new && address.is_some());
             }
-            Err(fault) if is_lasting && !is_in_backup => {
-                merge.report.problems.insert(format!("{fault}, and the backup has no copy of it"));
+            Err(error) if is_lasting && !is_in_backup => {
+                merge.report.problems.insert(format!("{error}, and the backup has no copy of it"));
             }
             _ => {}
         }
@@ -353,7 +353,7 @@ impl Restorer {
                     account.end_sign_ins();
                 }
                 if is_stale {
-                    self.renew_holder(&mut holder)?;
+                    self.void_stale_credentials(&mut holder)?;
                 }
                 record.value = records::seal(&self.sealer, key, &holder, &*self.entropy)?;
                 return Ok(holder.account.as_ref().and(address_of(&holder)?));
@@ -371,7 +371,7 @@ impl Restorer {
     }
 
     /// Prepares an account that is taken from the backup: voids what may have been used or revoked since.
-    fn renew_holder(&self, holder: &mut Holder) -> Result<(), InternalError> {
+    fn void_stale_credentials(&self, holder: &mut Holder) -> Result<(), InternalError> {
         if let Some(account) = &mut holder.account {
             account.forget_devices();
             account.app_passwords.clear();
@@ -399,6 +399,10 @@ impl RestorePlan {
     ///
     /// The store is empty or is the one that is replaced. Records that are carried over are never deleted from it, so an
     /// interrupted restore can be repeated. No portal opens the store until the last write.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or full.
     pub async fn write(self, store: &dyn Store) -> Result<RestoreReport, StoreFault> {
         let Self { mut values, report, now } = self;
         let version = identity_key("version");
@@ -406,7 +410,7 @@ impl RestorePlan {
             // A repeated restore must not mistake the partly overwritten store for a newer one.
             clear_log(store, checkpoints(), now).await?;
         }
-        store.write(Write::new(version.clone(), Expect::Anything, RESTORING.into(), None), now).await?;
+        write_version(store, RESTORING, now).await?;
         let (mut scan, mut seen) = (store.scan(Scope::Everything, now).await?, BTreeSet::new());
         while let Some(page) = scan.next().await? {
             for (id, existing) in page.into_iter().filter(|value| value.key != version).map(map_entry) {
@@ -423,14 +427,14 @@ impl RestorePlan {
         for stage in [values, accounts, history] {
             let mut stage = stage.into_iter().map(|((key, _), content)| StoredValue { key, content });
             while stage.len() > 0 {
-                store.import(stage.by_ref().take(PAGE).collect(), now).await?;
+                store.import(stage.by_ref().take(IMPORT_BATCH).collect(), now).await?;
             }
         }
         if !report.is_move {
             let at = now.as_millis().to_string().into_bytes();
             store.write(Write::new(restored(), Expect::Anything, at, Some(now + CODES_LAST)), now).await?;
         }
-        store.write(Write::new(version, Expect::Anything, STORE_VERSION.to_string().into_bytes(), None), now).await?;
+        write_version(store, &STORE_VERSION.to_string(), now).await?;
         Ok(report)
     }
 }
@@ -438,6 +442,10 @@ impl RestorePlan {
 impl Maintenance {
     /// Adds missing index entries to a restored store and, except after a move, queues an email to every account.
     /// `as_of` is the time of the snapshot.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn complete_restore(&self, report: &RestoreReport, as_of: Timestamp) -> Answer<()> {
         self.holders.index.repair().await?;
         if report.is_move {
@@ -475,7 +483,7 @@ fn record_kind(key: &Key) -> &str {
 }
 
 fn is_vault_data(key: &Key) -> bool {
-    key.slot() == ALL_VAULTS || matches!(record_kind(key), VAULT | "vault-opened")
+    key.slot() == SHARED_VAULT_SLOT || matches!(record_kind(key), VAULT | "vault-opened")
 }
 
 /// Returns whether the newer store's value replaces the backup's. New kinds of record are carried over by default.

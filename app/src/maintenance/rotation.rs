@@ -5,7 +5,7 @@ use std::time::Duration;
 use futures::stream::{self, Stream, StreamExt as _, TryStreamExt as _};
 use serde::{Deserialize, Serialize};
 
-use super::master_keys::{KeyInUse, OLDER_KEYS_LAST, is_of_client, is_sealed_by_portal, update};
+use super::master_keys::{KeyInUse, OLDER_KEYS_LAST, is_sealed_by_client, is_sealed_by_portal, update};
 use super::service::Maintenance;
 use crate::backend::WRITES_AT_ONCE;
 use postern_core::engine::{Answer, InternalError};
@@ -73,21 +73,29 @@ impl Maintenance {
     /// rotation continues where it ended, because records that are sealed already are left as they are.
     ///
     /// Skips records that expire within `grace`, the time for which the older keys are kept.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn reseal(&self, grace: Duration) -> Answer<impl Stream<Item = Answer<Resealed>>> {
         let scan = self.backend.store.scan(Scope::Everything, self.backend.now()).await?;
         Ok(stream::try_unfold(scan, move |mut scan| async move {
             let Some(values) = scan.next().await? else { return Ok(None) };
             let mut resealed =
                 stream::iter(values).map(|value| self.reseal_one(value, grace)).buffer_unordered(WRITES_AT_ONCE);
-            let mut done = Resealed::default();
+            let mut counts = Resealed::default();
             while let Some(one) = resealed.try_next().await? {
-                done += one;
+                counts += one;
             }
-            Ok(Some((done, scan)))
+            Ok(Some((counts, scan)))
         }))
     }
 
     /// Records that the older keys are not needed after `grace`.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn retire_older_keys(&self, grace: Duration) -> Answer<()> {
         let (store, now) = (&*self.backend.store, self.backend.now());
         let newest = self.backend.records.sealer.ids().swap_remove(0);
@@ -101,7 +109,7 @@ impl Maintenance {
     }
 
     async fn reseal_one(&self, value: StoredValue, grace: Duration) -> Result<Resealed, InternalError> {
-        let mut done = Resealed::default();
+        let mut counts = Resealed::default();
         let StoredValue { key, content } = value;
         let (sealed, ends) = match &content {
             Content::Record(record, ends) => (&record.value, *ends),
@@ -110,28 +118,28 @@ impl Maintenance {
                 let is_newest = |entry: &&Vec<u8>| self.backend.records.sealer.is_newest(entry);
                 match entries.iter().find(|entry| !is_newest(entry)).or(entries.first()) {
                     Some(entry) => (entry, *ends),
-                    None => return Ok(done),
+                    None => return Ok(counts),
                 }
             }
-            Content::Attempts(..) | Content::Sum(_) => return Ok(done),
+            Content::Attempts(..) | Content::Sum(_) => return Ok(counts),
         };
         let now = self.backend.now();
-        let is_sealed = is_sealed_by_portal(key.name()) || is_of_client(key.name());
+        let is_sealed = is_sealed_by_portal(key.name()) || is_sealed_by_client(key.name());
         if !is_sealed || ends.is_some_and(|ends| ends <= now + grace) {
-            return Ok(done);
+            return Ok(counts);
         }
         match self.backend.records.sealer.age(sealed) {
-            KeyAge::Newest => done.newest += 1,
+            KeyAge::Newest => counts.newest += 1,
             KeyAge::Older => match self.reseal_content(&key, content, now).await {
-                Ok(true) => done.changed += 1,
-                Ok(false) => done.contended += 1,
-                Err(fault) if fault.is_damage() => done.unreadable += 1,
-                Err(fault) => return Err(fault),
+                Ok(true) => counts.changed += 1,
+                Ok(false) => counts.contended += 1,
+                Err(error) if error.is_damage() => counts.unreadable += 1,
+                Err(error) => return Err(error),
             },
-            KeyAge::Unknown if is_of_client(key.name()) => done.of_clients += 1,
-            KeyAge::Unknown => done.unreadable += 1,
+            KeyAge::Unknown if is_sealed_by_client(key.name()) => counts.of_clients += 1,
+            KeyAge::Unknown => counts.unreadable += 1,
         }
-        Ok(done)
+        Ok(counts)
     }
 
     /// Returns `false` if the value has changed since it was read.

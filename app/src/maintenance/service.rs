@@ -24,7 +24,7 @@ use postern_core::port::{Expect, Key, StoreFault, Write};
 const LOSS_REPORT_PERIOD: Duration = Duration::from_mins(1);
 
 /// How long the record of a readiness check is kept if it cannot be deleted.
-const PROBE_LASTS: Duration = Duration::from_mins(1);
+const PROBE_TTL: Duration = Duration::from_mins(1);
 
 /// For how long no process backs up a store that was emptied, unless it is restored.
 const BACKUP_PAUSE: Duration = Duration::from_hours(24);
@@ -34,11 +34,11 @@ const BACKUP_PAUSE: Duration = Duration::from_hours(24);
 pub enum NotReady {
     #[error("{0}")]
     Store(String),
-    #[error("the store does not give back what was written to it")]
+    #[error("the store did not return a value that was just written")]
     WriteLost,
     #[error("the store lost its records: it was emptied, or it is another one")]
     StoreEmptied,
-    #[error("the store is another one than at the start, or was sealed with another master key")]
+    #[error("the store was replaced, or was sealed with another master key")]
     OtherStore,
     #[error("a newer version of Postern has taken over the store")]
     NewerStore,
@@ -47,8 +47,8 @@ pub enum NotReady {
 }
 
 impl From<StoreFault> for NotReady {
-    fn from(fault: StoreFault) -> Self {
-        Self::Store(fault.0)
+    fn from(error: StoreFault) -> Self {
+        Self::Store(error.0)
     }
 }
 
@@ -72,13 +72,17 @@ impl Maintenance {
     }
 
     /// Checks whether the store responds.
+    ///
+    /// # Errors
+    ///
+    /// Fails if it is unreachable, read-only or full.
     pub async fn ping_store(&self) -> Answer<()> {
         Ok(self.backend.store.ping().await?)
     }
 
     /// Returns a text that identifies the store. It is not secret.
     pub fn store_identity(&self) -> &str {
-        self.identity.text()
+        &self.identity.text
     }
 
     /// Returns when it was last noticed that the store had been emptied, if ever since the start.
@@ -89,33 +93,45 @@ impl Maintenance {
 
     /// Checks whether requests can be served: the store responds, is the one that was opened, and returns what is
     /// written to it.
+    ///
+    /// # Errors
+    ///
+    /// Names the first check that failed.
     pub async fn check_readiness(&self) -> Result<(), NotReady> {
         self.check_store().await?;
         self.probe().await
     }
 
     /// Checks whether the store responds and is the one that was opened. Writes only if such records are missing.
+    ///
+    /// # Errors
+    ///
+    /// Names the first check that failed.
     pub async fn check_store(&self) -> Result<(), NotReady> {
         self.backend.store.ping().await?;
         self.check_identity().await
     }
 
     /// Checks the identity records, and writes those again that are missing. Does the same for the master key in use.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable, was replaced, moved or upgraded, or was emptied within the last minute.
     pub async fn check_identity(&self) -> Result<(), NotReady> {
         let (store, now) = (&*self.backend.store, self.backend.now());
-        for (place, kept) in &self.identity.records {
-            match store.load(place, now).await? {
+        for (key, expected) in &self.identity.records {
+            match store.load(key, now).await? {
                 None => {
-                    store.write(Write::new(place.clone(), Expect::Absent, kept.clone(), None), now).await?;
+                    store.write(Write::new(key.clone(), Expect::Absent, expected.clone(), None), now).await?;
                     self.identity.lost_at.store(now.as_millis().max(1), Ordering::SeqCst);
-                    tracing::error!(record = place.name(), "the store lost an identity record; it was written again");
+                    tracing::error!(record = key.name(), "the store lost an identity record; it was written again");
                     store
-                        .write(Write::new(emptied(), Expect::Anything, vec![1], Some(now + BACKUP_PAUSE)), now)
+                        .write(Write::new(emptied_key(), Expect::Anything, vec![1], Some(now + BACKUP_PAUSE)), now)
                         .await?;
                 }
                 // The values differ if another instance has sealed the record again or has another version.
-                Some(stored) if stored.value == *kept => {}
-                Some(stored) => self.check_changed(place, kept, &stored.value)?,
+                Some(stored) if stored.value == *expected => {}
+                Some(stored) => self.check_changed(key, expected, &stored.value)?,
             }
         }
         // Another instance may have retired the key while this one still uses it.
@@ -124,13 +140,13 @@ impl Maintenance {
         if is_reported { Err(NotReady::StoreEmptied) } else { Ok(()) }
     }
 
-    fn check_changed(&self, place: &Key, kept: &[u8], found: &[u8]) -> Result<(), NotReady> {
-        if place.name() == "version" {
+    fn check_changed(&self, key: &Key, expected: &[u8], found: &[u8]) -> Result<(), NotReady> {
+        if key.name() == "version" {
             return Err(if found == MOVED.as_bytes() { NotReady::Moved } else { NotReady::NewerStore });
         }
-        let open = |sealed: &[u8]| self.backend.records.sealer.open(place, sealed).ok();
-        match (open(kept), open(found)) {
-            (Some(kept), Some(found)) if kept == found => Ok(()),
+        let open = |sealed: &[u8]| self.backend.records.sealer.open(key, sealed).ok();
+        match (open(expected), open(found)) {
+            (Some(expected), Some(found)) if expected == found => Ok(()),
             _ => Err(NotReady::OtherStore),
         }
     }
@@ -140,15 +156,15 @@ impl Maintenance {
         let mut value = [0; 16];
         self.backend.entropy.fill(&mut value);
         // Each check has a key of its own, because several instances check at once.
-        let place = identity_key(&format!("probe:{}", HEXLOWER.encode(&value[..8])));
-        store.write(Write::new(place.clone(), Expect::Anything, value.to_vec(), Some(now + PROBE_LASTS)), now).await?;
-        let found = store.load(&place, now).await?;
-        store.delete(&place, Expect::Anything, now).await?;
+        let key = identity_key(&format!("probe:{}", HEXLOWER.encode(&value[..8])));
+        store.write(Write::new(key.clone(), Expect::Anything, value.to_vec(), Some(now + PROBE_TTL)), now).await?;
+        let found = store.load(&key, now).await?;
+        store.delete(&key, Expect::Anything, now).await?;
         if found.is_some_and(|found| found.value == value) { Ok(()) } else { Err(NotReady::WriteLost) }
     }
 }
 
 /// The record that tells other processes, such as `postern backup`, that the store was emptied.
-pub(super) fn emptied() -> Key {
+pub(super) fn emptied_key() -> Key {
     identity_key("emptied")
 }

@@ -1,9 +1,11 @@
 //! The version stamp of the store, and the reasons why a store is refused.
 
-use postern_core::port::StoreFault;
+use crate::backend::identity_key;
+use postern_core::model::Timestamp;
+use postern_core::port::{Expect, Store, StoreFault, Write};
 
 /// The version of the stored data that this binary writes. Stores of other versions are refused.
-pub(super) const STORE_VERSION: u32 = 3;
+pub(super) const STORE_VERSION: u32 = 4;
 
 /// Error returned when the portal cannot be opened.
 #[derive(Debug, thiserror::Error)]
@@ -13,7 +15,7 @@ pub enum OpenError {
     #[error("no master key is given")]
     NoMasterKey,
     #[error(
-        "the store was sealed with another master key than the one given (master_key): give that one, and a new one only in front of it, with a comma between"
+        "the store was sealed with another master key than the one given (master_key): configure that key; to add a new one, put it first, separated by a comma"
     )]
     WrongMasterKey,
     #[error(
@@ -52,4 +54,8 @@ pub(super) fn check_version(stamp: &[u8]) -> Result<(), OpenError> {
         RESTORING => Err(OpenError::RestoreUnfinished),
         version => Err(OpenError::UnsupportedVersion(version.to_owned())),
     }
+}
+
+pub(super) async fn write_version(store: &dyn Store, stamp: &str, now: Timestamp) -> Result<(), StoreFault> {
+    store.write(Write::new(identity_key("version"), Expect::Anything, stamp.into(), None), now).await.map(drop)
 }

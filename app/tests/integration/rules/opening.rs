@@ -41,7 +41,7 @@ impl Site {
 async fn an_empty_store_is_set_up_and_the_same_key_opens_it_again() {
     let site = Site::default();
     let app = site.opens_with(&[1]).await.expect("open");
-    assert_eq!(site.record("version").await.as_deref(), Some(b"3".as_slice()));
+    assert_eq!(site.record("version").await.as_deref(), Some(b"4".as_slice()));
     let ada = app.visitor().await;
     let phone = ada.enrols_totp().await;
     let records = (site.record("canary").await, site.record("lookup-key").await);
@@ -60,7 +60,7 @@ async fn a_wrong_key_and_no_key_are_refused_and_change_nothing() {
     assert!(matches!(site.opens_with(&[]).await.err(), Some(OpenError::NoMasterKey)));
     assert_eq!(site.identity().await, records);
     site.opens_with(&[1]).await.expect("open");
-    assert_eq!(site.record("version").await.as_deref(), Some(&b"3"[..]));
+    assert_eq!(site.record("version").await.as_deref(), Some(&b"4"[..]));
 }
 
 #[tokio::test]
@@ -86,7 +86,7 @@ async fn the_newest_key_seals_and_the_older_is_needed_until_a_rotation() {
 
 #[tokio::test]
 async fn a_store_of_a_newer_version_or_of_none_we_know_is_refused() {
-    for version in ["1", "4", "10", "two", "", "-1"] {
+    for version in ["1", "5", "10", "two", "", "-1"] {
         let site = Site::default();
         site.opens_with(&[1]).await.expect("open");
         site.puts("version", version.as_bytes()).await;
@@ -226,7 +226,7 @@ async fn another_store_in_place_of_the_one_that_was_opened_is_not_ready() {
     assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::OtherStore));
     site.store.restore_snapshot(&before);
     assert_eq!(app.portal.maintenance.check_readiness().await, Ok(()));
-    site.puts("version", b"4").await;
+    site.puts("version", b"5").await;
     assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::NewerStore));
 }
 

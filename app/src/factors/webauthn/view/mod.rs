@@ -6,8 +6,8 @@ mod key;
 use leptos::prelude::*;
 
 use crate::factors::webauthn::PasskeyDetails;
-use crate::pages::parts::{ButtonLink, 
-    Card, Disclosure, Heading, Kind, Link, NoteView, PASSKEYS_SCRIPT, Passkeys, Submit, TextField,
+use crate::pages::parts::{
+    ButtonLink, Card, Disclosure, Heading, Kind, Link, NoteView, PASSKEYS_SCRIPT, Passkeys, Submit, TextField,
 };
 use postern_core::model::Timestamp;
 

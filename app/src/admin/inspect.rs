@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use futures::stream::{self, Stream};
 
 use super::service::AdminService;
-use super::views::{AccountLine, AccountView, EventView, FactorView, Reason, SessionView, Why, written};
+use super::views::{AccountLine, AccountView, EventView, FactorView, Reason, SessionView, Why};
 use crate::holders::keys::HOLDER;
 use crate::holders::{address_of, is_live};
 use postern_core::assurance;
@@ -19,7 +19,7 @@ use postern_core::port::{Scope, StoredValue};
 use postern_core::rules::limits;
 
 /// The maximum number of events in the details of an account.
-const EVENTS: usize = 10;
+const MAX_EVENTS: usize = 10;
 
 /// The maximum number of events of one kind among them.
 const MAX_EVENTS_PER_KIND: usize = 5;
@@ -27,38 +27,50 @@ const MAX_EVENTS_PER_KIND: usize = 5;
 impl AdminService {
     /// Returns all accounts in pages, in no particular order. Reads the whole store. Accounts with a damaged record are
     /// left out.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
     pub async fn list_accounts(&self) -> Answer<impl Stream<Item = Answer<Vec<AccountLine>>>> {
         let now = self.backend.now();
         let scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
         Ok(stream::try_unfold(scan, move |mut scan| async move {
             let Some(values) = scan.next().await? else { return Ok(None) };
-            let lines = values.into_iter().filter_map(|value| self.line_of(&value, now).transpose());
-            Ok(Some((lines.collect::<Result<_, _>>()?, scan)))
+            let summaries = values.into_iter().filter_map(|value| self.summarize_value(&value, now).transpose());
+            Ok(Some((summaries.collect::<Result<_, _>>()?, scan)))
         }))
     }
 
-    fn line_of(&self, value: &StoredValue, now: Timestamp) -> Result<Option<AccountLine>, InternalError> {
+    fn summarize_value(&self, value: &StoredValue, now: Timestamp) -> Result<Option<AccountLine>, InternalError> {
         let holder: Option<Holder> = self.backend.records.open_scanned(value)?;
-        holder.map_or(Ok(None), |holder| InternalError::skip_unreadable(line(&holder, now)))
+        holder.map_or(Ok(None), |holder| InternalError::skip_unreadable(summarize_account(&holder, now)))
     }
 
-    /// Returns the details of an account. Refuses with [`Refusal::NotEnrolled`] if the address has none.
+    /// Returns the details of an account.
+    ///
+    /// # Errors
+    ///
+    /// [`Refusal::NotEnrolled`] if no account has this address.
     pub async fn account(&self, address: &MailAddress) -> Answer<AccountView> {
         let now = self.backend.now();
-        let found = self.holders.index.find_by_address(address, now).await?.ok_or(Refusal::NotEnrolled)?;
+        let found = self.find_account(address).await?;
         let AccountLine { address, created_at, last_used_at, app_passwords, .. } =
-            line(&found.holder, now)?.ok_or(Refusal::NotEnrolled)?;
+            summarize_account(&found.holder, now)?.ok_or(Refusal::NotEnrolled)?;
         let usable = second_factors(&found.holder).map(|record| factor(record, false));
         let suspended = found.holder.suspended().map(|record| factor(record, true));
         let factors = usable.chain(suspended).collect::<Result<_, InternalError>>()?;
         let sessions = sessions(&found.holder, now).into_iter().map(session).collect();
         let activity = self.holders.activity.list(found.id, now).await?;
-        let activity = summarize(&activity, EVENTS, MAX_EVENTS_PER_KIND).into_iter().map(event).collect();
+        let activity = summarize(&activity, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().map(event).collect();
         Ok(AccountView { address, created_at, last_used_at, factors, sessions, app_passwords, activity })
     }
 
     /// Returns the reasons why somebody cannot sign in, as far as the portal can tell. `from` is the IP address from
     /// which they try, if known.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable or the account is unreadable.
     pub async fn diagnose(&self, address: &MailAddress, from: Option<IpAddr>) -> Answer<Why> {
         let now = self.backend.now();
         let mut reasons = match self.holders.index.find_by_address(address, now).await? {
@@ -74,17 +86,12 @@ impl AdminService {
             return Ok(Reason::AddressReserved);
         }
         if let Some(until) = self.holders.index.invited_until(address, now).await? {
-            return Ok(Reason::Invited { until: written(until) });
+            return Ok(Reason::Invited { until: until.rfc3339() });
         }
         Ok(if self.backend.settings.sign_up.allows(address) { Reason::NoAccount } else { Reason::SignUpClosed })
     }
 
-    async fn reasons_with_account(
-        &self,
-        id: HolderId,
-        holder: &Holder,
-        now: Timestamp,
-    ) -> Result<Vec<Reason>, InternalError> {
+    async fn reasons_with_account(&self, id: HolderId, holder: &Holder, now: Timestamp) -> Answer<Vec<Reason>> {
         let mut reasons = Vec::new();
         for kind in self.holders.factors.kinds() {
             if !second_factors(holder).any(|record| record.kind == kind) {
@@ -92,7 +99,7 @@ impl AdminService {
             }
             let factor = kind.to_string();
             match self.holders.next_try(id, &kind, now).await? {
-                NextTry::At(until) => reasons.push(Reason::FactorWaits { factor, until: written(until) }),
+                NextTry::At(until) => reasons.push(Reason::FactorWaits { factor, until: until.rfc3339() }),
                 NextTry::Never => reasons.push(Reason::FactorBlocked { factor }),
                 NextTry::Left(_) => {}
             }
@@ -122,11 +129,11 @@ impl AdminService {
         address: &MailAddress,
         from: Option<Network>,
         now: Timestamp,
-    ) -> Result<Vec<Reason>, InternalError> {
+    ) -> Answer<Vec<Reason>> {
         let mut reasons = Vec::new();
         for (limit, key, window) in self.emails.send_limits(address, from) {
             if let Some(until) = self.backend.store.full_until(&key, &window, now).await? {
-                reasons.push(Reason::SendsUsedUp { limit, until: written(until) });
+                reasons.push(Reason::SendsUsedUp { limit, until: until.rfc3339() });
             }
         }
         let guesses = self.backend.store.throttle_state(&self.email_codes.failures_key(address), now).await?;
@@ -138,14 +145,14 @@ impl AdminService {
 }
 
 /// Returns the summary of an account; `None` for a visitor.
-fn line(holder: &Holder, now: Timestamp) -> Result<Option<AccountLine>, InternalError> {
+fn summarize_account(holder: &Holder, now: Timestamp) -> Result<Option<AccountLine>, InternalError> {
     let (Some(account), Some(address)) = (&holder.account, address_of(holder)?) else { return Ok(None) };
     let sessions = sessions(holder, now);
     let seen = sessions.iter().map(|opened| opened.seen_at).max();
     Ok(Some(AccountLine {
         address: (&address).into(),
-        created_at: written(account.created_at),
-        last_used_at: written(seen.unwrap_or(account.last_sign_in).max(account.last_sign_in)),
+        created_at: account.created_at.rfc3339(),
+        last_used_at: seen.unwrap_or(account.last_sign_in).max(account.last_sign_in).rfc3339(),
         factors: second_factors(holder).map(|record| record.kind.to_string()).collect(),
         sessions: sessions.len(),
         app_passwords: account.app_passwords.len(),
@@ -172,8 +179,8 @@ fn factor(record: &FactorRecord, suspended: bool) -> Result<FactorView, Internal
         id: record.id.to_string(),
         kind: record.kind.to_string(),
         name: record.name.clone(),
-        added_at: written(record.added_at),
-        last_used_at: record.last_used_at.map(written),
+        added_at: record.added_at.rfc3339(),
+        last_used_at: record.last_used_at.map(Timestamp::rfc3339),
         left: left.map(|codes| codes.remaining()),
         fingerprint: security_key::fingerprint(record),
         needs_approval: record.provenance.needs_approval,
@@ -185,14 +192,14 @@ fn session(opened: &SessionOrigin) -> SessionView {
     SessionView {
         browser: opened.browser.to_string(),
         network: opened.network.clone(),
-        begun_at: written(opened.at),
-        last_seen_at: written(opened.seen_at),
+        begun_at: opened.at.rfc3339(),
+        last_seen_at: opened.seen_at.rfc3339(),
     }
 }
 
 fn event(event: &Event) -> EventView {
     EventView {
-        at: written(event.at),
+        at: event.at.rfc3339(),
         what: event.what.to_string(),
         factor: event.factor.to_string(),
         network: event.source.to_string(),
