@@ -16,8 +16,9 @@ use utoipa_axum::router::OpenApiRouter;
 use super::problem::Body;
 use super::{problem_kind, tag};
 
-/// The licence of the workspace, as in `Cargo.toml`.
-const LICENCE: &str = "MIT OR Apache-2.0";
+type Schemas = BTreeMap<String, RefOr<Schema>>;
+
+const LICENCE: &str = env!("CARGO_PKG_LICENSE");
 
 const ABOUT: &str = "\
 Requests and responses are JSON in UTF-8. Unknown members are ignored, and an optional member can be `null`. Times are \
@@ -51,7 +52,7 @@ impl Description {
             .version(env!("CARGO_PKG_VERSION"))
             .description(Some(format!("{ABOUT}\n\n{}", problems())))
             .license(Some(licence));
-        let here = ServerBuilder::new().url(origin).description(Some("This portal"));
+        let server = ServerBuilder::new().url(origin).description(Some("This portal"));
         let tags = tag::ALL.iter().map(|(name, about)| TagBuilder::new().name(*name).description(Some(*about)).build());
         let components = ComponentsBuilder::new()
             .schema_from::<Body<'_>>()
@@ -61,7 +62,7 @@ impl Description {
             .security_scheme("gateway", header("x-api-key", GATEWAY));
         let document = OpenApiBuilder::new()
             .info(info.build())
-            .servers(Some([here.build()]))
+            .servers(Some([server.build()]))
             .tags(Some(tags))
             .components(Some(components.build()))
             .build();
@@ -78,23 +79,23 @@ impl Description {
 
     /// Returns the complete document. Call it after all routers were added.
     pub fn finish(self) -> OpenApi {
-        let Self { document: mut whole, max_shares } = self;
-        if let Some(components) = &mut whole.components {
-            bound_groups(&mut components.schemas, max_shares);
+        let Self { mut document, max_shares } = self;
+        if let Some(components) = &mut document.components {
+            limit_shares(&mut components.schemas, max_shares);
         }
-        let schemas = whole.components.as_ref().map(|all| all.schemas.clone()).unwrap_or_default();
-        for operation in whole.paths.paths.values_mut().flat_map(operations) {
+        let schemas = document.components.as_ref().map(|all| all.schemas.clone()).unwrap_or_default();
+        for operation in document.paths.paths.values_mut().flat_map(operations) {
             if let Some(RefOr::T(body)) = &mut operation.request_body {
                 body.required = Some(if may_be_empty(body, &schemas) { Required::False } else { Required::True });
                 describe_form(body, &schemas);
             }
         }
-        whole
+        document
     }
 }
 
 /// Limits the numbers of shares and recipients in the schemas to what this portal allows.
-fn bound_groups(schemas: &mut BTreeMap<String, RefOr<Schema>>, max_shares: u8) {
+fn limit_shares(schemas: &mut Schemas, max_shares: u8) {
     for name in ["DealShares", "AskTogether"] {
         let Some(RefOr::T(Schema::Object(body))) = schemas.get_mut(name) else { continue };
         for member in ["shares", "threshold"] {
@@ -127,26 +128,23 @@ fn header(name: &str, about: &str) -> SecurityScheme {
     SecurityScheme::ApiKey(ApiKey::Header(ApiKeyValue::with_description(name, about)))
 }
 
-/// Returns the name of the first schema in `there` that differs from the schema of the same name in `here`. Merging
+/// Returns the name of the first schema in `added` that differs from the schema of the same name in `current`. Merging
 /// would drop it.
-fn conflicting_schema(here: &OpenApi, there: &OpenApi) -> Option<String> {
-    let (here, there) = (here.components.as_ref()?, there.components.as_ref()?);
-    let other = |(name, schema): &(&String, &RefOr<Schema>)| here.schemas.get(*name).is_some_and(|it| it != *schema);
-    there.schemas.iter().find(other).map(|(name, _)| name.clone())
+fn conflicting_schema(current: &OpenApi, added: &OpenApi) -> Option<String> {
+    let (current, added) = (current.components.as_ref()?, added.components.as_ref()?);
+    let other = |(name, schema): &(&String, &RefOr<Schema>)| current.schemas.get(*name).is_some_and(|it| it != *schema);
+    added.schemas.iter().find(other).map(|(name, _)| name.clone())
 }
 
-pub fn operations(path: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
+fn operations(path: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
     let PathItem { get, put, post, delete, patch, .. } = path;
     [get, put, post, delete, patch].into_iter().flatten()
 }
 
 /// Gives a form the schema of the JSON body, without `null`: forms have only text, and omit members without a value.
-fn describe_form(body: &mut RequestBody, schemas: &BTreeMap<String, RefOr<Schema>>) {
+fn describe_form(body: &mut RequestBody, schemas: &Schemas) {
     let Some(RefOr::T(form)) = body.content.get_mut("application/x-www-form-urlencoded") else { return };
-    let Some(RefOr::Ref(named)) = &form.schema else { return };
-    let name = named.ref_location.rsplit('/').next().unwrap_or_default();
-    let Some(RefOr::T(Schema::Object(object))) = schemas.get(name) else { return };
-    let mut object: Object = object.clone();
+    let Some(mut object) = resolve(form.schema.as_ref(), schemas).cloned() else { return };
     for property in object.properties.values_mut() {
         match property {
             RefOr::T(Schema::Object(member)) => without_null(&mut member.schema_type),
@@ -168,15 +166,16 @@ fn without_null(schema_type: &mut SchemaType) {
 
 /// Returns whether all members are optional. The body may then be empty, as [`super::Json`] reads it as an empty
 /// object.
-fn may_be_empty(body: &RequestBody, schemas: &BTreeMap<String, RefOr<Schema>>) -> bool {
-    let needs_nothing = |schema: &RefOr<Schema>| match schema {
-        RefOr::Ref(named) => {
-            let name = named.ref_location.rsplit('/').next().unwrap_or_default();
-            matches!(schemas.get(name), Some(RefOr::T(Schema::Object(object))) if object.required.is_empty())
-        }
-        RefOr::T(schema) => matches!(schema, Schema::Object(object) if object.required.is_empty()),
-    };
-    body.content
-        .values()
-        .all(|content| matches!(content, RefOr::T(content) if content.schema.as_ref().is_some_and(needs_nothing)))
+fn may_be_empty(body: &RequestBody, schemas: &Schemas) -> bool {
+    let is_optional = |schema| resolve(schema, schemas).is_some_and(|object| object.required.is_empty());
+    body.content.values().all(|content| matches!(content, RefOr::T(content) if is_optional(content.schema.as_ref())))
+}
+
+/// Returns the object that a schema is or refers to.
+fn resolve<'a>(schema: Option<&'a RefOr<Schema>>, schemas: &'a Schemas) -> Option<&'a Object> {
+    match schema? {
+        RefOr::Ref(reference) => resolve(schemas.get(reference.ref_location.rsplit('/').next()?), schemas),
+        RefOr::T(Schema::Object(object)) => Some(object),
+        RefOr::T(_) => None,
+    }
 }

@@ -4,12 +4,13 @@ use std::fmt;
 
 use axum::body::Bytes;
 use axum::extract::{FromRequest, Request};
+use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use serde::de::{DeserializeOwned, Error, Visitor};
-use serde::{Deserialize, Deserializer};
+use serde::{Deserialize, Deserializer, Serialize};
 
-use super::Problem;
-use crate::api::media_type;
+use super::problem::Problem;
+use super::{media_type, problem_kind};
 
 /// A JSON body. An empty one is an empty object, for routes where every member is optional.
 pub struct Json<T>(pub T);
@@ -19,29 +20,25 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for Json<T> {
 
     async fn from_request(request: Request, state: &S) -> Result<Self, Problem> {
         let is_json = media_type::is(request.headers(), media_type::JSON);
-        let body = Bytes::from_request(request, state).await.map_err(|rejection| {
-            let status = axum::response::IntoResponse::into_response(rejection).status();
-            Problem::of_status(status)
-        })?;
-        if body.is_empty() {
-            return read("{}").map_err(|problem| *problem);
-        }
-        if !is_json {
+        let body = Bytes::from_request(request, state).await.map_err(|error| Problem::of_status(error.status()))?;
+        if !is_json && !body.is_empty() {
             return Err(Problem::of_status(StatusCode::UNSUPPORTED_MEDIA_TYPE));
         }
-        // serde_json does not check the encoding of members that it ignores, so the whole body is checked (RFC 8259
-        // §8.1).
-        let body = str::from_utf8(&body).map_err(|_| Problem::no_text())?;
+        // serde_json does not check the encoding of members that it ignores (RFC 8259 §8.1).
+        let body = if body.is_empty() { "{}" } else { str::from_utf8(&body).map_err(|_| Problem::no_text())? };
         // serde would also read a struct from an array, by the order of its members.
         if body.trim_ascii_start().starts_with('[') {
-            return Err(Problem::no_object());
+            return Err(Problem::new(problem_kind::MALFORMED, "The body is not a JSON object."));
         }
-        read(body).map_err(|problem| *problem)
+        let mut parser = serde_json::Deserializer::from_str(body);
+        let value = serde_path_to_error::deserialize(&mut parser).map_err(|error| Problem::malformed(&error))?;
+        parser.end().map_err(|error| Problem::invalid_json(&error))?;
+        Ok(Self(value))
     }
 }
 
-impl<T: serde::Serialize> axum::response::IntoResponse for Json<T> {
-    fn into_response(self) -> axum::response::Response {
+impl<T: Serialize> IntoResponse for Json<T> {
+    fn into_response(self) -> Response {
         axum::Json(self.0).into_response()
     }
 }
@@ -61,16 +58,8 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrText<T> {
     }
 }
 
-fn read<T: DeserializeOwned>(body: &str) -> Result<Json<T>, Box<Problem>> {
-    let mut reader = serde_json::Deserializer::from_str(body);
-    let read = serde_path_to_error::deserialize(&mut reader).map_err(|why| Box::new(Problem::malformed(&why)))?;
-    // Fails if anything but white space follows the value.
-    reader.end().map_err(|why| Box::new(Problem::unparsed(&why)))?;
-    Ok(Json(read))
-}
-
 /// 2^53. A double represents every whole number below it exactly (RFC 8259 §6).
-const EXACT: f64 = 9_007_199_254_740_992.0;
+const MAX_EXACT_FLOAT: f64 = 9_007_199_254_740_992.0;
 
 /// Deserializes an optional whole number. Any notation is accepted: `8.0` equals `8`, as for integers in JSON Schema.
 /// Members that may be missing also need `#[serde(default)]`.
@@ -102,7 +91,7 @@ impl Visitor<'_> for WholeNumberVisitor {
     }
 
     fn visit_f64<E: Error>(self, number: f64) -> Result<u64, E> {
-        if number.fract() != 0.0 || !(0.0..EXACT).contains(&number) {
+        if number.fract() != 0.0 || !(0.0..MAX_EXACT_FLOAT).contains(&number) {
             return Err(E::custom("not a whole number"));
         }
         // Whole numbers below 2^53 are formatted exactly. `abs` turns -0.0 into 0.
@@ -112,7 +101,7 @@ impl Visitor<'_> for WholeNumberVisitor {
 
 /// Like [`whole`], for a required member: fails if the value is `null`.
 pub fn needed<'de, D: Deserializer<'de>, T: TryFrom<u64>>(from: D) -> Result<T, D::Error> {
-    whole(from)?.ok_or_else(|| D::Error::custom("a whole number"))
+    whole(from)?.ok_or_else(|| D::Error::custom("expected an integer"))
 }
 
 #[cfg(test)]

@@ -12,7 +12,7 @@ use postern_core::model::{KeyFlaw, Refusal, SendLimit, Timestamp};
 use serde::Serialize;
 use utoipa::ToSchema;
 
-use super::problem_kind::{self, Kind};
+use super::problem_kind::{self as kind, Kind};
 use super::schemas::FactorKind;
 
 #[derive(Debug)]
@@ -61,15 +61,16 @@ pub trait ToProblem {
     fn to_problem(&self) -> Problem;
 }
 
-impl ToProblem for Refusal {
-    fn to_problem(&self) -> Problem {
-        Problem::of_refusal(self)
-    }
-}
-
 impl<E: ToProblem> From<E> for Problem {
     fn from(error: E) -> Self {
         error.to_problem()
+    }
+}
+
+impl ToProblem for &'static Kind {
+    /// Uses the meaning of the kind as the detail.
+    fn to_problem(&self) -> Problem {
+        Problem::new(self, self.meaning)
     }
 }
 
@@ -87,14 +88,14 @@ impl ToProblem for InternalError {
     fn to_problem(&self) -> Problem {
         let FaultReport { kind, reference } = FaultReport::log(self);
         match kind {
-            FaultKind::Unavailable => Problem::away(),
+            FaultKind::Unavailable => Problem::unavailable(),
             FaultKind::ShareExceeded => {
-                Problem::new(problem_kind::BUSY, "Too many of your requests are being processed at the same time.")
+                Problem::new(kind::BUSY, "Too many of your requests are being processed at the same time.")
                     .after(FaultKind::RETRY_AFTER)
             }
             FaultKind::Overloaded => {
                 let detail = "The service is busy. Nothing was saved or counted. Try again in a few seconds.";
-                Problem::new(problem_kind::OVERLOADED, detail).after(FaultKind::RETRY_AFTER)
+                Problem::new(kind::OVERLOADED, detail).after(FaultKind::RETRY_AFTER)
             }
             FaultKind::Internal => Problem::fault(kind.status(), &reference),
         }
@@ -151,10 +152,11 @@ impl Problem {
 
     /// Returns a problem whose detail is the message of `error` as a sentence.
     pub fn about(kind: &'static Kind, error: &impl Display) -> Self {
-        let message = error.to_string();
-        let mut letters = message.chars();
-        let first = letters.next().map(|first| first.to_ascii_uppercase());
-        Self::new(kind, first.into_iter().chain(letters).chain(['.']).collect::<String>())
+        let mut detail = format!("{error}.");
+        if let Some(first) = detail.get_mut(..1) {
+            first.make_ascii_uppercase();
+        }
+        Self::new(kind, detail)
     }
 
     #[must_use]
@@ -171,7 +173,7 @@ impl Problem {
     /// Returns the same problem with status 401, for clients that know no other status of a refused code.
     #[must_use]
     pub fn as_unauthorized(self) -> Self {
-        let same = [problem_kind::NOT_A_CODE_401, problem_kind::THROTTLED_401];
+        let same = [kind::NOT_A_CODE_401, kind::THROTTLED_401];
         let kind = same.into_iter().find(|kind| kind.code == self.kind.code).unwrap_or(self.kind);
         Self { kind, status: kind.status, ..self }
     }
@@ -186,24 +188,25 @@ impl Problem {
 
     pub fn no_session() -> Self {
         let detail = "There is no session, or it has ended. To start one, send GET /api/v1/session without a cookie.";
-        Self::new(problem_kind::NO_SESSION, detail)
+        Self::new(kind::NO_SESSION, detail)
     }
 
     /// Returns the problem for a body that is not valid JSON, or has a member that is missing, repeated or of the wrong
     /// type. The detail names the member and its position, but never its value, which may be a code.
-    pub fn malformed(why: &serde_path_to_error::Error<serde_json::Error>) -> Self {
-        let error = why.inner();
+    pub fn malformed(located: &serde_path_to_error::Error<serde_json::Error>) -> Self {
+        let error = located.inner();
         if error.classify() != serde_json::error::Category::Data {
-            return Self::unparsed(error);
+            return Self::invalid_json(error);
         }
         let (line, column) = (error.line(), error.column());
-        let path = why.path().to_string();
+        let path = located.path().to_string();
         // The error message quotes values of the body. Only names of members, which the API defines, are taken from it.
-        let told = error.to_string();
-        let named = |start: &str| told.strip_prefix(start).and_then(|rest| rest.split('`').next()).map(str::to_owned);
-        let said = if let Some(member) = named("missing field `") {
+        let message = error.to_string();
+        let member_after =
+            |start: &str| message.strip_prefix(start).and_then(|rest| rest.split('`').next()).map(str::to_owned);
+        let detail = if let Some(member) = member_after("missing field `") {
             format!("The member {member} is missing")
-        } else if let Some(member) = named("duplicate field `") {
+        } else if let Some(member) = member_after("duplicate field `") {
             format!("The member {member} is repeated")
         } else if path == "." {
             "The body is of the wrong type".to_owned()
@@ -212,165 +215,133 @@ impl Problem {
         };
         // Errors in forms have no position.
         let at = if line > 0 { format!(" (line {line}, column {column})") } else { String::new() };
-        Self::new(problem_kind::MALFORMED, format!("{said}{at}."))
+        Self::new(kind::MALFORMED, format!("{detail}{at}."))
     }
 
-    pub fn unparsed(why: &serde_json::Error) -> Self {
-        let detail = format!("The body is not valid JSON (line {}, column {}).", why.line(), why.column());
-        Self::new(problem_kind::MALFORMED, detail)
+    pub fn invalid_json(error: &serde_json::Error) -> Self {
+        let detail = format!("The body is not valid JSON (line {}, column {}).", error.line(), error.column());
+        Self::new(kind::MALFORMED, detail)
     }
 
     pub fn no_text() -> Self {
-        Self::new(problem_kind::MALFORMED, "The body is not UTF-8.")
-    }
-
-    pub fn no_object() -> Self {
-        Self::new(problem_kind::MALFORMED, "The body is not a JSON object.")
+        Self::new(kind::MALFORMED, "The body is not UTF-8.")
     }
 
     /// Returns the problem for a request that was refused before it reached a use case.
     pub fn of_status(status: StatusCode) -> Self {
         let (kind, detail) = match status {
-            StatusCode::NOT_FOUND => (problem_kind::NOT_FOUND, "There is no resource at this path."),
+            StatusCode::NOT_FOUND => (kind::NOT_FOUND, kind::NOT_FOUND.meaning),
             StatusCode::METHOD_NOT_ALLOWED => {
-                (problem_kind::METHOD, "This path does not support the method. See the Allow header.")
+                (kind::METHOD, "This path does not support the method. See the Allow header.")
             }
-            StatusCode::PAYLOAD_TOO_LARGE => (problem_kind::TOO_LARGE, "The body is larger than this route allows."),
-            StatusCode::UNSUPPORTED_MEDIA_TYPE => (problem_kind::MEDIA_TYPE, "Send application/json."),
-            StatusCode::FORBIDDEN => (problem_kind::ORIGIN, "Requests from pages of another origin are not allowed."),
-            StatusCode::REQUEST_TIMEOUT => (problem_kind::TOO_SLOW, "The body did not arrive within 30 seconds."),
-            StatusCode::URI_TOO_LONG => (problem_kind::ADDRESS_TOO_LONG, "Path and query are longer than 8,000 bytes."),
-            StatusCode::SERVICE_UNAVAILABLE => return Self::away(),
-            _ => (problem_kind::MALFORMED, "The request could not be read."),
+            StatusCode::PAYLOAD_TOO_LARGE => (kind::TOO_LARGE, kind::TOO_LARGE.meaning),
+            StatusCode::UNSUPPORTED_MEDIA_TYPE => (kind::MEDIA_TYPE, "Send application/json."),
+            StatusCode::FORBIDDEN => (kind::ORIGIN, "Requests from pages of another origin are not allowed."),
+            StatusCode::REQUEST_TIMEOUT => (kind::TOO_SLOW, kind::TOO_SLOW.meaning),
+            StatusCode::URI_TOO_LONG => (kind::ADDRESS_TOO_LONG, "Path and query are longer than 8,000 bytes."),
+            StatusCode::SERVICE_UNAVAILABLE => return Self::unavailable(),
+            _ => (kind::MALFORMED, "The request could not be read."),
         };
         Self { status, ..Self::new(kind, detail) }
     }
 
     /// Returns the problem for a request whose `Host` is not the one of this portal.
     pub fn other_host(origin: &str) -> Self {
-        Self::new(problem_kind::HOST, format!("The address of this portal is {origin}."))
+        Self::new(kind::HOST, format!("The address of this portal is {origin}."))
     }
 
     /// Returns the problem for an internal error. The log has the same reference.
     pub fn fault(status: StatusCode, reference: &str) -> Self {
         let detail = format!("An internal error occurred. Its reference is {reference}.");
-        Self { status, ..Self::new(problem_kind::FAULT, detail) }
+        Self { status, ..Self::new(kind::FAULT, detail) }
     }
 
-    fn away() -> Self {
+    fn unavailable() -> Self {
         let detail = "Service temporarily unavailable. The last change may have been saved.";
-        Self::new(problem_kind::AWAY, detail).after(FaultKind::RETRY_AFTER)
+        Self::new(kind::AWAY, detail).after(FaultKind::RETRY_AFTER)
     }
+}
 
-    fn of_refusal(refusal: &Refusal) -> Self {
-        match refusal {
-            Refusal::NoSession => Self::no_session(),
-            Refusal::Missing => Self::new(problem_kind::MISSING, "A required member is empty."),
-            Refusal::NotACode => Self::new(problem_kind::NOT_A_CODE, "A code has 6 or 8 digits."),
-            Refusal::NotAnAddress(why) => Self::new(problem_kind::NOT_AN_ADDRESS, why.to_string()),
-            Refusal::BadSetting(field) => Self::new(problem_kind::BAD_SETTING, format!("{field} is out of range.")),
-            Refusal::Throttled { until } => {
-                Self::new(problem_kind::THROTTLED, "Too many failed attempts in a row.").retry_at(*until)
-            }
-            Refusal::Blocked => {
-                let detail = "This factor is locked after too many failed attempts. Verify another factor, use a recovery code, or ask the operator of the portal to unlock it.";
-                Self::new(problem_kind::BLOCKED, detail)
-            }
-            Refusal::CodeVoid { resend_at } => Self::new(
-                problem_kind::CODE_VOID,
-                "This code can no longer be used after too many failed attempts. Request a new one.",
-            )
-            .retry_at(*resend_at),
-            Refusal::NoCodeAsked => {
-                Self::new(problem_kind::NO_CODE, "This session has no pending code. Request one first.")
-            }
-            Refusal::NotEnrolled => {
-                Self::new(problem_kind::NOT_ENROLLED, "The factor does not exist or belongs to someone else.")
-            }
-            Refusal::AlreadyEnrolled => {
-                Self::new(problem_kind::ALREADY_ENROLLED, "A confirmed factor already exists. Remove it first.")
-            }
-            Refusal::BadRegistration(flaw @ KeyFlaw::Malformed) | Refusal::BadAssertion(flaw @ KeyFlaw::Malformed) => {
-                Self::new(problem_kind::MALFORMED, refused_answer(*flaw))
-            }
-            Refusal::BadRegistration(flaw) => Self::new(problem_kind::KEY_NOT_REGISTERED, refused_answer(*flaw)),
-            Refusal::BadAssertion(flaw) => Self::new(problem_kind::KEY_NOT_PASSED, refused_answer(*flaw)),
-            Refusal::Cloned { .. } => {
-                let detail = "The signature counter of the key did not increase. The key may have been copied.";
-                Self::new(problem_kind::KEY_CLONED, detail)
-            }
-            Refusal::TooManyKeys => Self::new(
-                problem_kind::TOO_MANY_KEYS,
-                "The limit of security keys is reached. Remove one to register another.",
-            ),
-            Refusal::TooManyChallenges { until } => {
-                let detail = "Too many challenges were requested.";
-                Self::new(problem_kind::TOO_MANY_CHALLENGES, detail).retry_at(*until)
-            }
-            Refusal::TooManyRenewals { until } => {
-                let detail = "Recovery codes were replaced too often.";
-                Self::new(problem_kind::TOO_MANY_REQUESTS, detail).retry_at(*until)
-            }
-            Refusal::SendTooSoon { until } => {
-                Self::new(problem_kind::TOO_MANY_SENDS, "An email was sent a moment ago.").retry_at(*until)
-            }
-            Refusal::TooManySends { until, limit } => {
-                Self::new(problem_kind::TOO_MANY_SENDS, which_sends(*limit)).retry_at(*until)
-            }
-            Refusal::ApprovedKeyNeeded => {
-                Self::new(problem_kind::APPROVED_KEY_NEEDED, "Ask an operator to approve a key.")
-            }
-            Refusal::Suspended => Self::new(problem_kind::SUSPENDED, "Review suspended factors on the account page."),
-            Refusal::LastUsableFactor => Self::new(problem_kind::SECOND_FACTOR_NEEDED, "Add another factor first."),
-            Refusal::SecondFactorNeeded => {
-                let detail = "Every account of this portal needs a second factor. Add one first.";
-                Self::new(problem_kind::SECOND_FACTOR_NEEDED, detail)
-            }
-            Refusal::AddressOfAccount => {
-                let detail = "The email address of an account can only be changed on its page.";
-                Self::new(problem_kind::ADDRESS_OF_ACCOUNT, detail)
-            }
-            Refusal::FixedName => {
-                Self::new(problem_kind::FIXED_NAME, "Email factors and recovery codes can't be renamed.")
-            }
-            Refusal::AddressTaken => Self::new(problem_kind::ADDRESS_TAKEN, "Another account uses this email address."),
-            Refusal::StepUp { with } => {
-                let detail = "This change needs one of these factors, verified within the last 10 minutes.";
-                let factors = with.iter().map(ToString::to_string).collect();
-                Self { factors, ..Self::new(problem_kind::STEP_UP, detail) }
-            }
-            Refusal::SignUpClosed
-            | Refusal::NoSignIn
-            | Refusal::TicketOver
-            | Refusal::TicketUsed
-            | Refusal::AddressReplaced { .. }
-            | Refusal::AddressReserved
-            | Refusal::AddressNotReserved
-            | Refusal::NotPassedLately
-            | Refusal::NotARecoveryCode
-            | Refusal::NotConfirmed
-            | Refusal::TooManyAppPasswords => {
-                Self::new(problem_kind::NOT_POSSIBLE, "This can only be done on the pages of the portal.")
-            }
-            Refusal::TooManySessions { until } => {
-                let detail = "Too many sessions were started from this network.";
-                Self::new(problem_kind::TOO_MANY_SESSIONS, detail).retry_at(*until)
-            }
+impl ToProblem for Refusal {
+    fn to_problem(&self) -> Problem {
+        let new = |kind, detail: &str| Problem::new(kind, detail);
+        let wait = |kind, until: &Timestamp, detail| new(kind, detail).retry_at(*until);
+        let invalid_key = |kind, flaw: &KeyFlaw| {
+            let kind = if *flaw == KeyFlaw::Malformed { kind::MALFORMED } else { kind };
+            Problem::new(kind, format!("The response of the security key was refused: {flaw}."))
+        };
+        match self {
+            Self::NoSession => Problem::no_session(),
+            Self::Missing => kind::MISSING.into(),
+            Self::NotACode => new(kind::NOT_A_CODE, "A code has 6 or 8 digits."),
+            Self::NotAnAddress(error) => new(kind::NOT_AN_ADDRESS, &error.to_string()),
+            Self::BadSetting(field) => new(kind::BAD_SETTING, &format!("{field} is out of range.")),
             // The routes of browser sessions respond with 200 and `status: false` instead.
-            Refusal::Wrong { .. } | Refusal::Replayed { .. } => {
-                Self::new(problem_kind::WRONG, "The value is wrong or was already used.")
+            Self::Wrong { .. } | Self::Replayed { .. } => kind::WRONG.into(),
+            Self::Throttled { until } => wait(kind::THROTTLED, until, "Too many failed attempts in a row."),
+            Self::Blocked => new(
+                kind::BLOCKED,
+                "This factor is locked after too many failed attempts. Verify another factor, use a recovery code, \
+                 or ask the operator of the portal to unlock it.",
+            ),
+            Self::CodeVoid { resend_at } => {
+                let detail = "This code can no longer be used after too many failed attempts. Request a new one.";
+                wait(kind::CODE_VOID, resend_at, detail)
             }
+            Self::NoCodeAsked => new(kind::NO_CODE, "This session has no pending code. Request one first."),
+            Self::NotEnrolled => kind::NOT_ENROLLED.into(),
+            Self::AlreadyEnrolled => new(kind::ALREADY_ENROLLED, "A confirmed factor already exists. Remove it first."),
+            Self::BadRegistration(flaw) => invalid_key(kind::KEY_NOT_REGISTERED, flaw),
+            Self::BadAssertion(flaw) => invalid_key(kind::KEY_NOT_PASSED, flaw),
+            Self::Cloned { .. } => new(
+                kind::KEY_CLONED,
+                "The signature counter of the key did not increase. The key may have been copied.",
+            ),
+            Self::TooManyKeys => {
+                new(kind::TOO_MANY_KEYS, "The limit of security keys is reached. Remove one to register another.")
+            }
+            Self::TooManyChallenges { until } => {
+                wait(kind::TOO_MANY_CHALLENGES, until, "Too many challenges were requested.")
+            }
+            Self::TooManyRenewals { until } => {
+                wait(kind::TOO_MANY_REQUESTS, until, "Recovery codes were replaced too often.")
+            }
+            Self::TooManySessions { until } => {
+                wait(kind::TOO_MANY_SESSIONS, until, "Too many sessions were started from this network.")
+            }
+            Self::SendTooSoon { until } => wait(kind::TOO_MANY_SENDS, until, "An email was sent a moment ago."),
+            Self::TooManySends { until, limit } => wait(kind::TOO_MANY_SENDS, until, describe_limit(*limit)),
+            Self::ApprovedKeyNeeded => new(kind::APPROVED_KEY_NEEDED, "Ask an operator to approve a key."),
+            Self::Suspended => new(kind::SUSPENDED, "Review suspended factors on the account page."),
+            Self::LastUsableFactor => new(kind::SECOND_FACTOR_NEEDED, "Add another factor first."),
+            Self::SecondFactorNeeded => {
+                new(kind::SECOND_FACTOR_NEEDED, "Every account of this portal needs a second factor. Add one first.")
+            }
+            Self::AddressOfAccount => {
+                new(kind::ADDRESS_OF_ACCOUNT, "The email address of an account can only be changed on its page.")
+            }
+            Self::FixedName => new(kind::FIXED_NAME, "Email factors and recovery codes can't be renamed."),
+            Self::AddressTaken => kind::ADDRESS_TAKEN.into(),
+            Self::StepUp { with } => Problem {
+                factors: with.iter().map(ToString::to_string).collect(),
+                ..new(kind::STEP_UP, "This change needs one of these factors, verified within the last 10 minutes.")
+            },
+            Self::SignUpClosed
+            | Self::NoSignIn
+            | Self::TicketOver
+            | Self::TicketUsed
+            | Self::AddressReplaced { .. }
+            | Self::AddressReserved
+            | Self::AddressNotReserved
+            | Self::NotPassedLately
+            | Self::NotARecoveryCode
+            | Self::NotConfirmed
+            | Self::TooManyAppPasswords => kind::NOT_POSSIBLE.into(),
         }
     }
 }
 
-/// Returns a sentence that says why the response of a security key was refused.
-pub fn refused_answer(flaw: KeyFlaw) -> String {
-    format!("The response of the security key was refused: {flaw}.")
-}
-
-/// Returns a sentence that names the limit for emails that was reached.
-const fn which_sends(limit: SendLimit) -> &'static str {
+const fn describe_limit(limit: SendLimit) -> &'static str {
     match limit {
         SendLimit::Address => "Too many emails were sent to this address within an hour.",
         SendLimit::Network => "Too many emails were requested from this network within an hour.",

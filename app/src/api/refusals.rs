@@ -23,7 +23,7 @@ pub trait Refusals {
 /// The error responses of a route.
 pub struct ErrorResponses<T>(PhantomData<T>);
 
-/// `Name: KIND, KIND;` with a comment that says which routes it is for.
+/// `Name: KIND, KIND;` declares a set.
 macro_rules! refusals {
     ($($(#[$doc:meta])* $name:ident: $($kind:ident),*;)*) => {
         $($(#[$doc])*
@@ -52,107 +52,70 @@ refusals! {
     ProgramLimit: TOO_MANY_REFUSALS;
     /// Routes that change something.
     StateChange: ORIGIN;
-    /// Routes that read a JSON body.
     JsonBody: MEDIA_TYPE;
     /// Routes whose body has a code.
     CodeInput: NOT_A_CODE;
     /// Routes that have a member or header with a limited range.
     BoundedInput: BAD_SETTING;
-    /// Routes that add a factor.
     FactorCreation: STEP_UP, SUSPENDED;
-    /// Routes that sign in with a passkey.
     PasskeySignIn: SUSPENDED;
-    /// Routes that rename or remove a factor.
     FactorChange: STEP_UP, APPROVED_KEY_NEEDED, SECOND_FACTOR_NEEDED;
-    /// Routes that rename a factor.
     FactorRename: FIXED_NAME;
-    /// Routes that refer to an existing factor.
     EnrolledFactor: NOT_ENROLLED;
-    /// Routes that verify a factor of a session.
     FactorAttempt: THROTTLED, BLOCKED;
     /// Routes that verify a factor of a client's user. Such a factor is never locked.
     ClientAttempt: THROTTLED;
-    /// Routes that add a factor of which there can be only one.
     UniqueFactor: ALREADY_ENROLLED;
-    /// Routes that can start a session.
     SessionStart: TOO_MANY_SESSIONS;
     /// Routes that only a session without an account can use.
     VisitorAlone: SIGNED_IN;
-    /// Routes that send an email code.
     EmailRequest: NOT_AN_ADDRESS, ADDRESS_OF_ACCOUNT, TOO_MANY_SENDS;
-    /// Routes that verify an email code.
     EmailCodeAttempt: NO_CODE, CODE_VOID, ADDRESS_OF_ACCOUNT;
-    /// Routes that create a challenge for a security key.
     ChallengeRequest: TOO_MANY_CHALLENGES;
-    /// Routes that register a security key.
     KeyRegistration: KEY_NOT_REGISTERED, ALREADY_ENROLLED, TOO_MANY_KEYS;
-    /// Routes that verify a security key.
     KeyAssertion: KEY_NOT_PASSED, KEY_CLONED;
-    /// Routes that begin the registration of another key.
     KeyCapacity: TOO_MANY_KEYS;
     /// Routes that authenticate a client by its headers.
     ClientRoute: MALFORMED, TOO_SLOW, TOO_LARGE, ADDRESS_TOO_LONG, HOST, AWAY, NO_CLIENT, TOO_MANY_REFUSALS;
-    /// Routes that request an API key.
     ApiKeyRequest: GATEWAY, NO_CLIENT, TOO_MANY_REFUSALS, NOT_AN_ADDRESS, TOO_MANY_SENDS;
-    /// Routes that activate an API key.
     ApiKeyActivation: GATEWAY, NO_CLIENT, NOT_AN_ADDRESS, NO_API_KEY, ALREADY_ACTIVATED, TOO_MANY_API_KEYS, TOO_MANY_REFUSALS;
-    /// Routes that rotate an API key. Both keys with their secrets are in the body.
     ApiKeyRotation: NO_CLIENT, TOO_MANY_REFUSALS, ROTATED_ELSEWHERE;
     /// Routes that respond to a wrong code with 401, and to others too if the client has chosen that.
     CodeVerdict: WRONG, NOT_A_CODE_401, THROTTLED_401;
-    /// Routes that register a U2F key.
     U2fKeyRegistration: U2F_REFUSED, ALREADY_ENROLLED, TOO_MANY_KEYS;
-    /// Routes that verify a U2F key.
     U2fKeyAssertion: U2F_REFUSED, U2F_CLONED;
-    /// Routes of vaults.
     VaultRoute: BAD_SETTING;
-    /// Routes that read a vault.
     VaultRead: NO_VAULT, TOO_MANY_UNKNOWN;
     /// Routes with bodies or responses that may be larger than elsewhere.
     LargeBody: BUSY;
-    /// Routes that add entries to a vault.
     VaultWrite: TOO_MANY_ENTRIES, TOO_MANY_VAULTS, VAULT_GROWTH, TOO_MANY_UNKNOWN, VAULTS_FULL;
-    /// Routes that replace an entry of a vault.
     VaultReplace: ENTRY_GONE, VAULT_GROWTH, VAULTS_FULL;
-    /// Routes that split a secret.
     QuorumDeal: NOT_A_SECRET, NOT_A_RECIPIENT, BAD_SETTING, TOO_MANY_REQUESTS, BUSY, OVERLOADED;
-    /// Routes that start a quorum session.
     QuorumRequest: NOT_A_SHARE, BAD_SETTING, OTHER_NUMBERS, SHARES_REPLACED, TOO_MANY_REQUESTS;
-    /// Routes that remember the custodians of a group for drills.
     NewQuorumDrill: BAD_SETTING, TOO_MANY_REQUESTS;
-    /// Routes that refer to the drills of a group.
     QuorumDrillRoute: NO_DRILL;
-    /// Routes that change a drill.
     QuorumDrillChange: TOO_MANY_REQUESTS;
-    /// Routes that verify a signature.
     SignatureInput: WRONG;
-    /// Routes that refer to a quorum session.
     QuorumRoute: NO_QUORUM_SESSION, QUORUM_OVER;
-    /// Routes that submit a share.
     QuorumJoin: NOT_A_SHARE, OTHER_GROUP, SHARES_REPLACED, SHARE_TWICE, FORGED, WAITING_FULL, NOT_POSSIBLE, TOO_MANY_REQUESTS;
-    /// Routes that need the private key of a quorum session.
     PrivateHalf: WRONG, TOO_MANY_REFUSALS;
-    /// Routes that create a code from the shares.
     QuorumResult: INCOMPLETE, FORGED, SHARES_REPLACED, NOT_POSSIBLE, TOO_MANY_REQUESTS, BUSY, OVERLOADED;
 }
 
-macro_rules! refusals_together {
-    ($($part:ident)*) => {
-        impl<$($part: Refusals),*> Refusals for ($($part,)*) {
+/// Implements [`Refusals`] for tuples of all lengths up to the given one.
+macro_rules! impl_for_tuples {
+    () => {};
+    ($first:ident $($rest:ident)*) => {
+        impl<$first: Refusals, $($rest: Refusals),*> Refusals for ($first, $($rest,)*) {
             fn kinds() -> Vec<Kind> {
-                [$($part::kinds()),*].concat()
+                [$first::kinds(), $($rest::kinds()),*].concat()
             }
         }
+        impl_for_tuples!($($rest)*);
     };
 }
 
-refusals_together!(A);
-refusals_together!(A B);
-refusals_together!(A B C);
-refusals_together!(A B C D);
-refusals_together!(A B C D E);
-refusals_together!(A B C D E F);
-refusals_together!(A B C D E F G);
+impl_for_tuples!(A B C D E F G);
 
 impl<T: Refusals> IntoResponses for ErrorResponses<T> {
     fn responses() -> BTreeMap<String, RefOr<Response>> {
@@ -169,14 +132,14 @@ impl<T: Refusals> IntoResponses for ErrorResponses<T> {
 
 /// Returns the response for one status, which lists the given kinds of problem.
 fn response(kinds: &[Kind]) -> Response {
-    let said: Vec<String> = kinds.iter().map(|kind| format!("`{}`: {}", kind.urn(), kind.meaning)).collect();
+    let lines: Vec<String> = kinds.iter().map(|kind| format!("`{}`: {}", kind.urn(), kind.meaning)).collect();
     let urns = kinds.iter().map(|kind| kind.urn());
     let types = ObjectBuilder::new().schema_type(Type::String).enum_values(Some(urns));
-    let one_of_these = ObjectBuilder::new().property("type", types);
-    let schema = AllOfBuilder::new().item(Ref::from_schema_name(Body::name())).item(one_of_these);
+    let constraint = ObjectBuilder::new().property("type", types);
+    let schema = AllOfBuilder::new().item(Ref::from_schema_name(Body::name())).item(constraint);
     let examples = kinds.iter().map(|kind| (kind.code, ExampleBuilder::new().value(Some(example(*kind)))));
     let content = Content::builder().schema(Some(schema)).examples_from_iter(examples).build();
-    let response = ResponseBuilder::new().description(said.join("\n\n")).content("application/problem+json", content);
+    let response = ResponseBuilder::new().description(lines.join("\n\n")).content("application/problem+json", content);
     if !kinds.iter().any(|kind| kind.waits) {
         return response.build();
     }
@@ -203,16 +166,16 @@ mod tests {
     fn kinds_of_one_status_share_a_response_and_only_those_that_pass_say_when() {
         let responses =
             ErrorResponses::<(SessionRoute, StateChange, FactorCreation, FactorAttempt, EnrolledFactor)>::responses();
-        let told = serde_json::to_value(&responses).expect("JSON");
+        let json = serde_json::to_value(&responses).expect("JSON");
         let statuses: Vec<&str> = responses.keys().map(String::as_str).collect();
         assert_eq!(statuses, ["400", "401", "403", "404", "408", "413", "414", "421", "429", "503"]);
-        let types = |status: &str| told[status]["content"]["application/problem+json"]["schema"]["allOf"][1].clone();
+        let types = |status: &str| json[status]["content"]["application/problem+json"]["schema"]["allOf"][1].clone();
         assert_eq!(
             types("403")["properties"]["type"]["enum"],
             json!(["urn:postern:origin", "urn:postern:step-up", "urn:postern:suspended", "urn:postern:blocked"])
         );
         for (status, waits) in [("401", false), ("403", false), ("404", false), ("429", true), ("503", true)] {
-            assert_eq!(told[status]["headers"]["Retry-After"].is_object(), waits, "{status}");
+            assert_eq!(json[status]["headers"]["Retry-After"].is_object(), waits, "{status}");
         }
     }
 }

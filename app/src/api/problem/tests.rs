@@ -67,5 +67,5 @@ fn locked_factor_is_403_with_what_unlocks_it_and_without_a_time() {
 
 #[test]
 fn message_of_an_error_is_told_as_a_sentence() {
-    assert_eq!(Problem::about(problem_kind::QUORUM_OVER, &"this session is over").detail, "This session is over.");
+    assert_eq!(Problem::about(kind::QUORUM_OVER, &"this session is over").detail, "This session is over.");
 }
