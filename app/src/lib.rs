@@ -39,6 +39,7 @@ pub mod holders;
 pub mod maintenance;
 pub mod pages;
 pub mod quorum;
+pub mod reference;
 #[cfg(test)]
 mod samples;
 mod services;

@@ -147,7 +147,7 @@ pub fn router(wiring: RouterConfig) -> Router {
         .route(arrival::PATH, get(arrival::answer).with_state(arrivals))
         .merge(described.of(health::routes(health)))
         // The last one, as it tells of all the others.
-        .merge(api::reference::routes(described).layer(compression::without_secrets()))
+        .merge(postern_app::reference::routes(described).layer(compression::without_secrets()))
         .fallback(slash::redirect)
         .layer(DefaultBodyLimit::max(BODY))
         .layer(body_limit)

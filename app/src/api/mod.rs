@@ -4,16 +4,17 @@
 mod description;
 pub mod header;
 mod input;
+mod internal_error;
 pub mod media_type;
 mod problem;
 pub mod problem_kind;
-pub mod reference;
 pub mod refusals;
 pub mod schemas;
 pub mod tag;
 
 pub use description::Description;
 pub use input::Json;
+pub use internal_error::{FaultKind, FaultReport, REFERENCE, next_reference};
 pub use problem::{Problem, ToProblem, set_retry_after};
 
 /// What every file with handlers needs.

@@ -4,7 +4,6 @@
 
 use std::fmt::Display;
 
-use crate::web::reply::{FaultKind, FaultReport};
 use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use postern_core::engine::{InternalError, UseCaseError};
@@ -12,6 +11,7 @@ use postern_core::model::{KeyFlaw, Refusal, SendLimit, Timestamp};
 use serde::Serialize;
 use utoipa::ToSchema;
 
+use super::internal_error::{FaultKind, FaultReport};
 use super::problem_kind::{self as kind, Kind};
 use super::schemas::FactorKind;
 

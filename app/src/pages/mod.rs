@@ -17,7 +17,6 @@ mod keep;
 mod not_me;
 pub mod parts;
 mod recovery;
-pub mod reference;
 mod vault;
 pub mod views;
 

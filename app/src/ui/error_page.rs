@@ -8,8 +8,8 @@ use super::context::Site;
 use super::document::render_document;
 use super::path::{BEGIN_SESSION, NEW_RECOVERY_CODES, Page};
 use super::reply::Reply;
+use crate::api::{FaultKind, FaultReport};
 use crate::i18n::{Message, SLOT, time};
-use crate::web::reply::{FaultKind, FaultReport};
 use postern_core::engine::UseCaseError;
 use postern_core::model::Refusal;
 

@@ -1,7 +1,6 @@
 //! The previous form mechanism and module paths, until all pages use [`crate::ui`].
 
 pub mod form;
-pub mod reference;
 pub mod reply;
 
 pub use crate::ui::{components as note, factor, factor as answer, flash, path, refusals};

@@ -1,7 +1,7 @@
 //! How forms and pages respond: with a message for the next page and a redirect to it, or with an internal error that
 //! is logged once.
 
-use http::{HeaderName, HeaderValue, StatusCode, header};
+use http::{HeaderValue, StatusCode, header};
 use leptos::prelude::use_context;
 use leptos_axum::ResponseOptions;
 
@@ -11,10 +11,8 @@ use super::path::Page;
 pub use crate::ui::{INTENT, Intent, RefusedForm, refused};
 use postern_core::engine::InternalError;
 use postern_core::figures;
-use postern_core::port::WorkError;
 
-/// The response header with the reference of an internal error. The log contains the same reference.
-pub const REFERENCE: HeaderName = HeaderName::from_static("x-postern-reference");
+pub use crate::api::{FaultKind, FaultReport, REFERENCE};
 
 /// Stores a message about something that was done. A failure is logged and not returned, because the action is
 /// complete.
@@ -70,61 +68,5 @@ pub fn broken(fault: &InternalError) {
         if let Ok(reference) = HeaderValue::from_str(&report.reference) {
             response.insert_header(REFERENCE, reference);
         }
-    }
-}
-
-/// What an internal error means for the client.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum FaultKind {
-    /// The store is unavailable, or a record is damaged or contended. The request may succeed later.
-    Unavailable,
-    /// The client already has too much expensive work in the queue.
-    ShareExceeded,
-    /// The queue for expensive work is full.
-    Overloaded,
-    /// A defect of the portal.
-    Internal,
-}
-
-impl FaultKind {
-    /// Seconds after which a request can be repeated if the portal was unavailable or busy.
-    pub const RETRY_AFTER: u64 = WorkError::RETRY_AFTER;
-
-    const fn of(fault: &InternalError) -> Self {
-        match fault {
-            InternalError::Work(WorkError::ShareExceeded) => Self::ShareExceeded,
-            InternalError::Work(WorkError::QueueFull) => Self::Overloaded,
-            fault if fault.is_outage() => Self::Unavailable,
-            _ => Self::Internal,
-        }
-    }
-
-    pub const fn status(self) -> StatusCode {
-        match self {
-            Self::Unavailable | Self::Overloaded => StatusCode::SERVICE_UNAVAILABLE,
-            Self::ShareExceeded => StatusCode::TOO_MANY_REQUESTS,
-            Self::Internal => StatusCode::INTERNAL_SERVER_ERROR,
-        }
-    }
-}
-
-/// An internal error as the client sees it, without its cause.
-#[derive(Clone, Debug)]
-pub struct FaultReport {
-    pub kind: FaultKind,
-    pub reference: String,
-}
-
-impl FaultReport {
-    /// Logs an internal error once, with the reference that the client gets.
-    pub fn log(fault: &InternalError) -> Self {
-        let reference = super::reference::next();
-        let kind = FaultKind::of(fault);
-        if matches!(kind, FaultKind::ShareExceeded | FaultKind::Overloaded) {
-            tracing::warn!(%reference, %fault, "expensive work refused");
-        } else {
-            tracing::error!(%reference, %fault, "fault");
-        }
-        Self { kind, reference }
     }
 }

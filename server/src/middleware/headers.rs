@@ -4,7 +4,7 @@ use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
 use http::{HeaderMap, HeaderName, HeaderValue, header};
-use postern_app::pages::reference::DOCS;
+use postern_app::ui::path::API_REFERENCE;
 use postern_app::web::path::{DELETE_ACCOUNT, Page, SIGN_OUT, VAULT_OFFLINE, VAULT_WORKER};
 
 use crate::connections::OF_PROXIES;
@@ -30,7 +30,8 @@ pub fn policy_of_styled_page(style_source: &str) -> HeaderValue {
 }
 
 /// The pages and the worker with [`POLICY_WITH_CONNECTIONS`].
-const CONNECTED: [&str; 5] = [Page::SecurityKeys.path(), Page::SignIn.path(), Page::StepUp.path(), VAULT_WORKER, DOCS];
+const CONNECTED: [&str; 5] =
+    [Page::SecurityKeys.path(), Page::SignIn.path(), Page::StepUp.path(), VAULT_WORKER, API_REFERENCE];
 
 /// The path prefix of quorum sessions, whose pages update themselves and have [`POLICY_WITH_CONNECTIONS`] too.
 const BELOW_QUORUM: &str = "/quorum/";

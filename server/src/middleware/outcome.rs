@@ -8,11 +8,11 @@ use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{Html, IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
+use postern_app::api::{FaultKind, REFERENCE};
 use postern_app::api::{Problem, set_retry_after};
 use postern_app::pages::views::message::Message;
 use postern_app::pages::{self, StyledPage};
 use postern_app::web::context::AppState;
-use postern_app::web::reply::{FaultKind, REFERENCE};
 use postern_core::engine::UseCaseError;
 use postern_core::model::Network;
 use tracing::Instrument as _;
@@ -124,7 +124,7 @@ fn reference(response: &Response) -> String {
 }
 
 fn unexplained() -> String {
-    let reference = postern_app::web::reference::next();
+    let reference = postern_app::api::next_reference();
     tracing::error!(%reference, "an answer failed without a reason");
     reference
 }
@@ -155,7 +155,7 @@ pub fn error_page(error: &UseCaseError, app: &AppState, path: &str) -> Response 
 #[expect(clippy::needless_pass_by_value, reason = "shaped for the layer")]
 pub fn panicked(why: Box<dyn Any + Send>) -> Response {
     let why = why.downcast_ref::<&str>().map(|why| (*why).to_owned()).or_else(|| why.downcast_ref::<String>().cloned());
-    let reference = postern_app::web::reference::next();
+    let reference = postern_app::api::next_reference();
     tracing::error!(%reference, why = why.unwrap_or_default(), "panic");
     let mut response = StatusCode::INTERNAL_SERVER_ERROR.into_response();
     if let Ok(reference) = HeaderValue::from_str(&reference) {

@@ -12,6 +12,5 @@ pub mod message {
     pub use crate::ui::ErrorPage as Message;
 }
 pub mod not_me;
-pub mod reference;
 pub mod remove_factor;
 pub mod vault;

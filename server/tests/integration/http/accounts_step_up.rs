@@ -27,7 +27,13 @@ async fn passed(app: &TestApp, owner: &mut Owner, refused: Answer, action: &str)
 }
 
 /// As [`passed`], for a form that can be sent again as it was: one press does that, and says what it will do.
-async fn confirmed(app: &TestApp, owner: &mut Owner, refused: Answer, form: &str, [action, button]: [&str; 2]) -> Answer {
+async fn confirmed(
+    app: &TestApp,
+    owner: &mut Owner,
+    refused: Answer,
+    form: &str,
+    [action, button]: [&str; 2],
+) -> Answer {
     let page = passed(app, owner, refused, action).await;
     page.page(200, "Identity confirmed");
     assert_eq!(page.texts(&format!("form[action='{form}'] button")), [button]);

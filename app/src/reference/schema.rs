@@ -1,10 +1,19 @@
 //! Describes the JSON schemas of an OpenAPI document in words, and creates examples for them.
 
-use crate::pages::views::reference::MemberView;
 use serde_json::{Map, Value};
 
 /// The maximum depth of nested schemas. Deeper ones are left out.
-const DEEPEST: usize = 6;
+const MAX_DEPTH: usize = 6;
+
+/// A member of a JSON object, or a parameter.
+pub struct Member {
+    pub name: String,
+    /// Type and limits, in words.
+    pub kind: String,
+    pub is_required: bool,
+    pub description: String,
+    pub members: Vec<Member>,
+}
 
 /// An OpenAPI document, with methods that resolve the references in its schemas.
 #[derive(Clone, Copy)]
@@ -31,33 +40,34 @@ impl<'a> Document<'a> {
         self.parts(schema).into_iter().map(|part| &part[name]).find(|value| !value.is_null()).unwrap_or(&Value::Null)
     }
 
-    pub fn members(self, schema: &'a Value) -> Vec<MemberView> {
+    pub fn members(self, schema: &'a Value) -> Vec<Member> {
         self.members_at(schema, 0)
     }
 
-    fn members_at(self, schema: &'a Value, depth: usize) -> Vec<MemberView> {
+    fn members_at(self, schema: &'a Value, depth: usize) -> Vec<Member> {
         let parts = self.parts(schema);
         let items = parts.iter().map(|part| &part["items"]).find(|items| items.is_object());
-        if depth >= DEEPEST {
+        if depth >= MAX_DEPTH {
             return Vec::new();
         }
         if let Some(items) = items {
             return self.members_at(items, depth + 1);
         }
         let required: Vec<_> = parts.iter().flat_map(|part| list(&part["required"])).collect();
-        let each = parts.iter().filter_map(|part| part["properties"].as_object()).flatten();
-        each.map(|(name, member)| MemberView {
-            name: name.clone(),
-            kind: self.kind(member),
-            is_required: required.iter().any(|one| *one == name),
-            about: text(if member["description"].is_string() {
-                &member["description"]
-            } else {
-                self.find(member, "description")
-            }),
-            members: self.members_at(member, depth + 1),
-        })
-        .collect()
+        let properties = parts.iter().filter_map(|part| part["properties"].as_object()).flatten();
+        properties
+            .map(|(name, member)| Member {
+                name: name.clone(),
+                kind: self.kind(member),
+                is_required: required.iter().any(|one| *one == name),
+                description: text(if member["description"].is_string() {
+                    &member["description"]
+                } else {
+                    self.find(member, "description")
+                }),
+                members: self.members_at(member, depth + 1),
+            })
+            .collect()
     }
 
     /// Returns type and limits of a schema, such as `integer, 6 to 8` or `array of string`.
@@ -91,7 +101,7 @@ impl<'a> Document<'a> {
             .iter()
             .filter_map(|part| part["properties"].as_object())
             .flatten()
-            .filter(|_| depth < DEEPEST)
+            .filter(|_| depth < MAX_DEPTH)
             .map(|(name, member)| (name.clone(), self.example_at(member, depth + 1)))
             .collect();
         let items = self.find(schema, "items");
@@ -101,7 +111,7 @@ impl<'a> Document<'a> {
             Some("array") if items.is_object() => vec![self.example_at(items, depth + 1)].into(),
             Some("integer" | "number") => match self.find(schema, "minimum") {
                 Value::Null => 0.into(),
-                least => least.clone(),
+                min => min.clone(),
             },
             Some("boolean") => true.into(),
             _ => "".into(),
@@ -125,12 +135,12 @@ fn type_name(kind: &Value) -> String {
     }
 }
 
-fn range(least: &Value, most: &Value, unit: &str) -> Option<String> {
-    match (least.as_f64(), most.as_f64()) {
-        (Some(least), Some(most)) if least < most => Some(format!("{least} to {most}{unit}")),
+fn range(min: &Value, max: &Value, unit: &str) -> Option<String> {
+    match (min.as_f64(), max.as_f64()) {
+        (Some(min), Some(max)) if min < max => Some(format!("{min} to {max}{unit}")),
         (Some(exactly), Some(_)) => Some(format!("{exactly}{unit}")),
-        (Some(least), None) => Some(format!("at least {least}{unit}")),
-        (None, Some(most)) => Some(format!("at most {most}{unit}")),
+        (Some(min), None) => Some(format!("at least {min}{unit}")),
+        (None, Some(max)) => Some(format!("at most {max}{unit}")),
         (None, None) => None,
     }
 }
@@ -160,16 +170,17 @@ mod tests {
     fn members_have_type_limits_and_whether_they_are_required() {
         let (document, body) = (document(), json!({ "$ref": "#/components/schemas/Body" }));
         let members = Document(&document).members(&body);
-        let told: Vec<_> = members.iter().map(|one| (one.name.as_str(), one.kind.as_str(), one.is_required)).collect();
+        let actual: Vec<_> =
+            members.iter().map(|one| (one.name.as_str(), one.kind.as_str(), one.is_required)).collect();
         assert_eq!(
-            told,
+            actual,
             [
                 ("algorithm", "string, \"SHA1\" or \"SHA256\"", false),
                 ("digits", "integer, 6 to 8", true),
                 ("names", "array of string, at most 3 items", false),
             ]
         );
-        assert_eq!(members[1].about, "Of a code.");
+        assert_eq!(members[1].description, "Of a code.");
     }
 
     #[test]
