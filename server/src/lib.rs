@@ -19,7 +19,6 @@
 //! | [`http`] | middleware, in the order in which a request meets it |
 //! | [`render`] | handlers for pages and forms |
 //! | `offline_vault` | the vault's page, service worker and manifest for use without a network |
-//! | [`gate`] | what reverse proxies ask about requests to other applications |
 //! | [`router`] | the whole URL table |
 //! | [`metrics_listener`] | `/metrics` |
 //! | `shared_log_filter` | the log filter of all instances |
@@ -42,7 +41,6 @@ pub mod assets;
 pub mod backup;
 pub mod cli;
 pub mod config;
-pub mod gate;
 pub mod health;
 pub mod listener;
 pub mod mail;

@@ -10,6 +10,7 @@ use axum::{Extension, Form, Json, Router};
 use http::{Method, StatusCode};
 use postern_app::admin::api::Operators;
 use postern_app::factors::{FactorModule, FactorModules, email, webauthn};
+use postern_app::gate::{self, api::ForwardAuth};
 use postern_app::pages::views::message::Message;
 use postern_app::quorum::{self, Streams};
 use postern_app::session::{CurrentSession, Sessions};
@@ -25,7 +26,6 @@ use tower::ServiceBuilder;
 use tower_http::catch_panic::CatchPanicLayer;
 
 use crate::config::PublicOrigin;
-use crate::gate::{self, Gatekeeper};
 use crate::http::body::BodyLimit;
 use crate::http::guard::{self, Guard};
 use crate::http::headers::Https;
@@ -73,7 +73,7 @@ fn features(app: &AppState) -> Routes {
         postern_app::walkthrough::routes(app.portal.holders.clone(), app.demo.then(|| app.portal.demo.clone())),
         // One line for each feature.
         app.factors.routes(&app.portal.holders),
-        postern_app::gate::routes(app.gate.clone()),
+        gate::routes(app.gate.clone()),
     ])
 }
 
@@ -99,16 +99,12 @@ pub fn router(wiring: RouterConfig) -> Router {
         .layer(visits(is_read))
         .merge(start_on_post.layer(visits(|method| *method == Method::POST)))
         .merge(required.merge(forms(&factors, app.demo)).merge(described.of(factor_api)).layer(visits(|_| false)));
-    let with_session = visited
-        .merge(optional)
-        .route(CHOOSE_LANGUAGE, post(language::choose))
-        .route(Page::Gate.path(), get(gate::open_application))
-        .layer(
-            ServiceBuilder::new()
-                .layer(shared(from_fn_with_state(of_sessions(true), submission::layer)))
-                .layer(shared(from_fn_with_state((app.clone(), sessions.clone()), session::layer))),
-        );
     let quorums = anonymous.layer(shared(from_fn_with_state(of_sessions(false), submission::layer)));
+    let with_session = visited.merge(optional).route(CHOOSE_LANGUAGE, post(language::choose)).layer(
+        ServiceBuilder::new()
+            .layer(shared(from_fn_with_state(of_sessions(true), submission::layer)))
+            .layer(shared(from_fn_with_state((app.clone(), sessions.clone()), session::layer))),
+    );
     let vaults = described
         .of(vault::api::routes().with_state(app.vaults.clone()))
         .layer(DefaultBodyLimit::max(VAULT))
@@ -118,7 +114,8 @@ pub fn router(wiring: RouterConfig) -> Router {
         )));
     let for_operators = operators.map(|operators| described.of(admin::api::routes(operators)));
     let arrivals = (app.clone(), proxies.trusted());
-    let gatekeeper = Gatekeeper::new(app.clone(), proxies.clone());
+    let forward_auth =
+        Arc::new(ForwardAuth { gate: app.gate.clone(), site: app.clone(), proxies: Box::new(proxies.clone()) });
     // One service for all of them: each call of `Router::layer` would box what is below it for every request.
     let middleware = ServiceBuilder::new()
         .layer(shared(from_fn(unread::layer)))
@@ -129,11 +126,15 @@ pub fn router(wiring: RouterConfig) -> Router {
         .layer(shared(from_fn_with_state(app.clone(), outcome::layer)))
         .layer(shared(CatchPanicLayer::custom(outcome::panicked)))
         .layer(shared(from_fn_with_state(Guard::new(origin, client_hosts), guard::layer)));
-    let let_through = ServiceBuilder::new()
+    let fast_path = ServiceBuilder::new()
         .layer(shared(CatchPanicLayer::custom(outcome::panicked)))
-        .layer(shared(from_fn_with_state(gatekeeper, gate::let_through)));
+        .layer(shared(from_fn_with_state(Arc::clone(&forward_auth), gate::api::fast_path)));
     let body_limit = shared(from_fn_with_state(BodyLimit(BODY as u64), body::layer));
-    let gate = described.of(gate::routes()).layer(body_limit.clone()).layer(middleware.clone()).layer(let_through);
+    let gate = described
+        .of(gate::api::routes().with_state(forward_auth))
+        .layer(body_limit.clone())
+        .layer(middleware.clone())
+        .layer(fast_path);
     Router::new()
         .merge(with_session)
         .merge(sessionless)

@@ -2,7 +2,8 @@
 
 use std::time::Duration;
 
-use super::{Gate, ProgramAccess};
+use super::app_passwords::ProgramAccess;
+use super::service::Gate;
 use crate::holders::{NAME_MEMBER, checked_name};
 use crate::i18n::Message;
 use crate::ui::prelude::*;

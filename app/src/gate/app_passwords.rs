@@ -3,40 +3,102 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::Gate;
+use super::error::ProgramRefusal;
+use super::service::{Gate, GateRequest, Identity, check_each, check_session};
 use crate::email::AccountChange;
 use crate::holders::{AuthEvent, VisitState, checked_name, keys, log};
 use postern_core::assurance::AccountAction;
-use postern_core::engine::{Answer, InternalError};
+use postern_core::engine::{Answer, InternalError, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
     AppPassword, AppPasswordValue, EventKind, LastUse, Network, Refusal, Secret, Session, SessionHandle, SessionKind,
     Timestamp, Visit,
 };
-use postern_core::port::{Expect, SideEffects};
+use postern_core::port::{Count, Expect, SideEffects};
+use postern_core::rules::gate::{Access, HostPattern};
 use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 
+/// The maximum number of hosts of one app password.
+const MAX_HOSTS: usize = 10;
+
+/// A host, or all below a domain, that an app password can open.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OfferedHost {
+    /// `wiki.example.org` or `*.example.org`
+    pub host: String,
+    /// The lowest level that opens something there.
+    pub lowest_level: u8,
+    /// The level that opens everything there that the session can open.
+    pub highest_level: u8,
+}
+
 /// What the owner of an account chose for a new app password.
-#[derive(Clone, Debug)]
-pub struct NewAppPassword<'a> {
+#[derive(Clone, Copy, Debug)]
+pub struct ProgramAccess<'a> {
     pub name: &'a str,
-    /// The level for each host, as [`AppPassword::levels`].
-    pub levels: BTreeMap<String, u8>,
+    /// Of the hosts that are offered.
+    pub hosts: &'a [String],
+    /// Whether it also opens what needs more than the lowest level.
+    pub has_highest_level: bool,
     /// For how long it can be used; `None`: forever.
     pub lasts: Option<Duration>,
 }
 
 impl Gate {
-    /// Creates an app password and returns its value, which is not stored. Refuses with
-    /// [`Refusal::TooManyAppPasswords`] if the account has 20 that can still be used.
-    pub(crate) async fn store_app_password(&self, visit: &Visit, new: &NewAppPassword<'_>) -> Answer<Secret<String>> {
-        let name = checked_name(new.name)?;
+    /// Returns whether there are applications that need a sign-in.
+    pub fn has_applications(&self) -> bool {
+        self.settings().rules.iter().any(|rule| matches!(rule.access, Access::Restricted(_)))
+    }
+
+    /// Returns the hosts that an app password of this account can open: those at which the session can open something
+    /// that does not need a fresh factor.
+    pub fn offered_hosts(&self, state: &VisitState) -> Vec<OfferedHost> {
+        let mut offered: Vec<OfferedHost> = Vec::new();
+        for rule in self.settings().rules.iter() {
+            let Access::Restricted(requirement) = &rule.access else { continue };
+            if requirement.fresh.is_some() || check_session(requirement, state, state.level, state.now).is_err() {
+                continue;
+            }
+            let level = requirement.level;
+            for host in rule.hosts.iter().map(HostPattern::to_string) {
+                match offered.iter_mut().find(|known| known.host == host) {
+                    Some(known) => {
+                        known.lowest_level = known.lowest_level.min(level);
+                        known.highest_level = known.highest_level.max(level);
+                    }
+                    None => offered.push(OfferedHost { host, lowest_level: level, highest_level: level }),
+                }
+            }
+        }
+        offered
+    }
+
+    /// Creates an app password and returns its value, which is not stored.
+    ///
+    /// # Errors
+    ///
+    /// `BadSetting` for an invalid name or not 1 to 10 offered hosts; `TooManyAppPasswords` after 20; `StepUp`.
+    pub async fn create_app_password(
+        &self,
+        visit: &Visit,
+        state: &VisitState,
+        access: ProgramAccess<'_>,
+    ) -> Answer<Secret<String>> {
+        let mut hosts = self.offered_hosts(state);
+        hosts.retain(|offered| access.hosts.contains(&offered.host));
+        let level_at =
+            |host: &OfferedHost| if access.has_highest_level { host.highest_level } else { host.lowest_level };
+        let levels: BTreeMap<_, _> = hosts.iter().map(|offered| (offered.host.clone(), level_at(offered))).collect();
+        if !(1..=MAX_HOSTS).contains(&levels.len()) || !access.hosts.iter().all(|host| levels.contains_key(host)) {
+            return Err(Refusal::BadSetting("host".to_owned()).into());
+        }
+        let name = checked_name(access.name)?;
         let entropy = &*self.backend.entropy;
         let value = AppPasswordValue::new(visit.session.holder, entropy.id(), entropy.id());
         self.holders
             .update_and_notify(visit, |holder, now| {
-                let level = new.levels.values().copied().max().unwrap_or_default();
+                let level = levels.values().copied().max().unwrap_or_default();
                 self.holders.authorize(AccountAction::CreateAppPassword(level), visit, holder, now)?;
                 let account = holder.account.as_mut().ok_or(Refusal::NoSession)?;
                 let passwords = &mut account.app_passwords;
@@ -47,8 +109,8 @@ impl Gate {
                     return Err(Refusal::TooManyAppPasswords.into());
                 }
                 let mut password = AppPassword::new(&value, name.clone(), now);
-                password.levels.clone_from(&new.levels);
-                password.expires_at = new.lasts.map(|lasts| now + lasts);
+                password.levels.clone_from(&levels);
+                password.expires_at = access.lasts.map(|lasts| now + lasts);
                 passwords.push(password);
                 let what = EventKind::AppPasswordCreated;
                 let event = Some(self.holders.activity.event(visit, what, &EMAIL, now)?);
@@ -68,13 +130,42 @@ impl Gate {
         Ok(value.to_text())
     }
 
+    /// As [`check`](Self::check), for a program that sends an app password. Cookies do not count then. Reads
+    /// the store once, and writes at most once a minute for each app password.
+    ///
+    /// # Errors
+    ///
+    /// A [`ProgramRefusal`] if the password is wrong or does not meet the rule.
+    pub async fn check_program(&self, request: GateRequest<'_>, password: &str) -> Answer<Identity, ProgramRefusal> {
+        let settings = self.settings();
+        let checked = self.requirements(&settings, request.target, request.method);
+        let Some((requirements, _)) = checked.map_err(|error| error.map_refusal(ProgramRefusal::Gate))? else {
+            return Ok(Identity::default());
+        };
+        let (network, value) = (request.network, password.parse::<AppPasswordValue>().ok());
+        if let Some(value) = &value
+            && let Some(state) = self.admit_program(value, network, request.target.host()).await?
+        {
+            let checked = check_each(&requirements, |it| check_session(it, &state, state.level, state.now));
+            let address = checked.map_err(|error| error.map_refusal(ProgramRefusal::Gate))?;
+            return Ok(self.identity(&state, state.level, &address));
+        }
+        let id = value.map(|value| value.id.to_string()).unwrap_or_default();
+        let count = self.backend.count_refusal(network, "app-password-refusals", &id, self.backend.now()).await?;
+        if let Count::Over(until) = count {
+            return Err(UseCaseError::Refused(ProgramRefusal::TooMany { until }));
+        }
+        tracing::info!(target: "postern::auth", result = "refused", %network, "app password");
+        Err(UseCaseError::Refused(ProgramRefusal::Wrong))
+    }
+
     /// Returns the state of the account whose app password a program sends; `None` if the password is wrong, has
-    /// expired or was removed, or if `level_of` gives it no level. Records at most once a minute that it is used.
-    pub(crate) async fn admit_program(
+    /// expired or was removed, or is not for `host`. Records at most once a minute that it is used.
+    async fn admit_program(
         &self,
         value: &AppPasswordValue,
         network: Network,
-        level_of: impl Fn(&AppPassword) -> Option<u8> + Send + Sync,
+        host: &str,
     ) -> Result<Option<VisitState>, InternalError> {
         let now = self.backend.now();
         let Some((mut holder, revision)) = self.holders.repository.load(value.holder, now).await? else {
@@ -83,7 +174,7 @@ impl Gate {
         let mut passwords = holder.account.iter_mut().flat_map(|account| &mut account.app_passwords);
         let found = passwords.find(|password| password.is(value) && password.is_live(now));
         let Some(password) = found else { return Ok(None) };
-        let Some(level) = level_of(password).map(Level::of_program) else { return Ok(None) };
+        let Some(level) = level_for_host(password, host).map(Level::of_program) else { return Ok(None) };
         let last = password.last_use.as_ref().map(|last| last.at);
         if !last.is_some_and(|last| last <= now + limits::CLOCK_SKEW && now < last + limits::LAST_SEEN_PRECISION) {
             password.last_use = Some(LastUse { at: now, network: network.to_string() });
@@ -92,9 +183,9 @@ impl Gate {
                 self.holders.index.renew_entries(value.holder, &holder, now).await?;
             }
             // On a conflict, the next request records it.
-            let (place, ends) = (keys::holder(value.holder), self.holders.repository.account_expiry(now));
+            let (key, expires_at) = (keys::holder(value.holder), self.holders.repository.account_expiry(now));
             let expect = Expect::Revision(revision);
-            self.backend.records.write(&place, expect, &holder, ends, SideEffects::default(), now).await?;
+            self.backend.records.write(&key, expect, &holder, expires_at, SideEffects::default(), now).await?;
         }
         // The account's record has no session with this handle, so it has proved nothing that could be fresh.
         let session = Session {
@@ -112,4 +203,14 @@ impl Gate {
 /// Returns the number of the day, in UTC.
 const fn day(at: Timestamp) -> i64 {
     at.as_millis().div_euclid(24 * 60 * 60 * 1000)
+}
+
+/// Returns the level of an app password at a host: that of the most specific pattern that covers it.
+fn level_for_host(password: &AppPassword, host: &str) -> Option<u8> {
+    let patterns =
+        password.levels.iter().filter_map(|(pattern, level)| Some((HostPattern::read(pattern).ok()?, *level)));
+    patterns
+        .filter(|(pattern, _)| pattern.covers(host))
+        .max_by_key(|(pattern, _)| pattern.name().len())
+        .map(|(_, level)| level)
 }

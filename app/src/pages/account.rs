@@ -6,7 +6,6 @@ use leptos::prelude::*;
 
 use super::activity::AccountEvent;
 use super::document::{cards, page, session_of};
-use super::gate::waiting_application;
 use super::views::account::{
     AccountView, Actions, AddLink, ApplicationLink, BadName, CodesView, EventView, FactorView, RequiredView, SCRIPTS,
     SessionRow, TrustedRow, account, required,
@@ -64,7 +63,7 @@ async fn load(context: RequestContext) -> Answer<AnyView> {
         return Ok(required(view).into_any());
     }
     // After a message, as then the sign-in or the new factor led here and not back to the application.
-    let application = if note.is_some() { waiting_application(&context).await? } else { None };
+    let application = if note.is_some() { context.waiting_application().await? } else { None };
     let events = portal.holders.activity.list(visit.session.holder, state.now).await?;
     let codes = state.recovery_codes_left()?;
     let factors = &context.app.factors;

@@ -38,7 +38,7 @@ async fn load() -> UiResult {
     }
     let step = load_step(&context, &sign_in).await?;
     let is_from_gate = context.session.return_page().await? == Some(Page::Gate);
-    let application = if is_from_gate { crate::pages::gate::waiting_application(&context).await? } else { None };
+    let application = if is_from_gate { context.waiting_application().await? } else { None };
     Ok(Reply::page(t!("sign-in-title"), SCRIPTS, view! { <SignInPage application step /> }))
 }
 

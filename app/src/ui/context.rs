@@ -184,6 +184,13 @@ impl RequestContext {
         Ok(found.filter(|(named, _)| *named == page).map(|(_, message)| message))
     }
 
+    /// Returns the host of the application behind the gate that the browser has yet to return to. The gate stores it
+    /// first in the note of its page.
+    pub(crate) async fn waiting_application(&self) -> Result<Option<String>, InternalError> {
+        let note = self.portal().notes.get(&self.visit, Page::Gate).await?;
+        Ok(note.map(|(host, serde::de::IgnoredAny)| host))
+    }
+
     /// Deletes the message of an earlier form.
     pub(crate) async fn clear_message(&self) -> Result<(), InternalError> {
         if self.has_left_message.load(Ordering::Relaxed) {

@@ -26,7 +26,7 @@ pub use document::{render_document, render_in};
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
 pub use form::{Input, TOKEN_FIELD, action};
-pub use notice::{Notice, StyledPage, other_host, render_notice};
+pub use notice::{Notice, other_host};
 pub use rail::{beside, cards, next_step, session_of};
 pub use refused_form::{INTENT, Intent, RefusedForm, refused};
 pub use reply::{Reply, UiError, UiResult, extract};

@@ -2,9 +2,11 @@
 
 use askama::Template;
 use data_encoding::BASE64;
+use http::{StatusCode, header};
 use sha2::{Digest, Sha256};
 
 use super::context::Site;
+use super::reply::Reply;
 use crate::i18n;
 
 /// What the page says, and its only link.
@@ -27,25 +29,23 @@ struct Document<'a> {
     notice: &'a Notice,
 }
 
-/// A page with an inline style element.
-pub struct StyledPage {
-    pub html: String,
-    /// The only source of styles that the page's content security policy allows: the hash of its style (CSP Level 3
-    /// §2.3.1).
-    pub style_source: String,
-}
-
-pub fn render_notice(site: &Site, notice: &Notice) -> StyledPage {
-    let page = Document { language: i18n::current().tag(), portal: site.name(), notice };
-    let html = page.render().unwrap_or_default();
-    // The text between the tags of the template's only style element.
-    let style = html.split("style>").nth(1).and_then(|inside| inside.strip_suffix("</")).unwrap_or_default();
-    let style_source = format!("'sha256-{}'", BASE64.encode(&Sha256::digest(style)));
-    StyledPage { html, style_source }
+impl Notice {
+    /// Renders the page, with a content security policy that allows only its inline style (CSP Level 3 §2.3.1).
+    pub fn reply(&self, site: &Site) -> Reply {
+        let page = Document { language: i18n::current().tag(), portal: site.name(), notice: self };
+        let html = page.render().unwrap_or_default();
+        // The text between the tags of the template's only style element.
+        let style = html.split("style>").nth(1).and_then(|inside| inside.strip_suffix("</")).unwrap_or_default();
+        let hash = BASE64.encode(&Sha256::digest(style));
+        let policy = format!(
+            "default-src 'none'; style-src 'sha256-{hash}'; form-action 'none'; frame-ancestors 'none'; base-uri 'none'"
+        );
+        Reply::html(html).header(header::CONTENT_SECURITY_POLICY, policy)
+    }
 }
 
 /// Renders the page for a request that names another host than the portal's, such as one from a misconfigured proxy.
-pub fn other_host(site: &Site) -> StyledPage {
+pub fn other_host(site: &Site) -> Reply {
     let notice = Notice {
         heading: t!("error-other-host"),
         text: t!("error-answers-at", origin = &site.origin),
@@ -53,5 +53,5 @@ pub fn other_host(site: &Site) -> StyledPage {
         href: format!("{}/", site.origin),
         refreshes: false,
     };
-    render_notice(site, &notice)
+    notice.reply(site).status(StatusCode::MISDIRECTED_REQUEST)
 }

@@ -12,5 +12,5 @@ mod tls;
 pub(crate) use accept::{Listener, bind};
 pub(crate) use activity::Activity;
 pub(crate) use limits::Bounds;
-pub use proxies::{AUTH_REQUEST, Client, FORWARD_AUTH, FORWARDED_FOR, OF_PROXIES, TrustedProxies, read_hop};
+pub use proxies::{Client, FORWARDED_FOR, OF_PROXIES, TrustedProxies, read_hop};
 pub(crate) use tls::{Certificate, CertificateResolver, TlsAcceptor};

@@ -9,18 +9,13 @@ use std::sync::Arc;
 use http::{HeaderMap, HeaderName, Request};
 use http_body::Body;
 use ipnet::IpNet;
+use postern_app::gate::api::{AUTH_REQUEST, FORWARD_AUTH};
 use postern_core::model::Network;
 
 pub const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
 /// The forward auth routes. They accept any `Host`, but only from trusted proxies.
 pub const OF_PROXIES: [&str; 2] = [FORWARD_AUTH, AUTH_REQUEST];
-
-/// The route of Caddy, Traefik and HAProxy.
-pub const FORWARD_AUTH: &str = "/api/v1/forward-auth";
-
-/// The route of nginx.
-pub const AUTH_REQUEST: &str = "/api/v1/auth-request";
 
 /// Addresses and networks of trusted proxies.
 #[derive(Clone, Debug)]

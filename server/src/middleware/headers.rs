@@ -21,14 +21,6 @@ const POLICY_OF_VAULT: &str = "default-src 'none'; script-src 'self'; style-src 
                       connect-src 'self'; manifest-src 'self'; worker-src 'self'; form-action 'self'; \
                       frame-ancestors 'none'; base-uri 'none'";
 
-/// The policy of a page that loads nothing and has an inline style. `style_source` is the hash of the style.
-pub fn policy_of_styled_page(style_source: &str) -> HeaderValue {
-    let policy = format!(
-        "default-src 'none'; style-src {style_source}; form-action 'none'; frame-ancestors 'none'; base-uri 'none'"
-    );
-    HeaderValue::try_from(policy).unwrap_or(HeaderValue::from_static(POLICY))
-}
-
 /// The pages and the worker with [`POLICY_WITH_CONNECTIONS`].
 const CONNECTED: [&str; 5] =
     [Page::SecurityKeys.path(), Page::SignIn.path(), Page::StepUp.path(), VAULT_WORKER, API_REFERENCE];

@@ -7,9 +7,11 @@ use std::sync::Arc;
 use axum::extract::{ConnectInfo, Request, State};
 use axum::middleware::Next;
 use axum::response::Response;
-use http::{HeaderMap, HeaderName, header};
+use http::request::Parts;
+use http::{HeaderName, header};
 use ipnet::IpNet;
 use metrics::counter;
+use postern_app::gate::api::ProxyTrust;
 use postern_core::model::Network;
 
 use crate::connections::{Client, FORWARDED_FOR, TrustedProxies};
@@ -30,6 +32,8 @@ pub struct Proxies {
 struct Logs {
     untrusted: RateLimit,
     unknown: RateLimit,
+    gate_untrusted: RateLimit,
+    gate_malformed: RateLimit,
 }
 
 impl Proxies {
@@ -39,11 +43,6 @@ impl Proxies {
 
     pub fn trusted(&self) -> TrustedProxies {
         self.trusted.clone()
-    }
-
-    /// Returns the network of the client for whom a trusted proxy asks; `None` if the peer is no such proxy.
-    pub fn network_behind(&self, peer: IpAddr, headers: &HeaderMap) -> Option<Network> {
-        self.trusted.contains(peer).then(|| self.trusted.client(peer, headers).address.into())
     }
 
     /// Logs and counts proxies that are misconfigured.
@@ -79,4 +78,21 @@ pub async fn layer(
     proxies.report(peer.ip(), client, &request);
     request.extensions_mut().insert(Network::from(client.address));
     next.run(request).await
+}
+
+impl ProxyTrust for Proxies {
+    fn client_network(&self, request: &Parts) -> Option<Network> {
+        let peer = request.extensions.get::<ConnectInfo<SocketAddr>>()?.ip().to_canonical();
+        let is_trusted = self.trusted.contains(peer);
+        if !is_trusted && let Some(suppressed) = self.logs.gate_untrusted.permit() {
+            tracing::warn!(%peer, suppressed, "the gate answers only proxies in trusted_proxies (403)");
+        }
+        is_trusted.then(|| self.trusted.client(peer, &request.headers).address.into())
+    }
+
+    fn report_malformed(&self, route: &str) {
+        if let Some(suppressed) = self.logs.gate_malformed.permit() {
+            tracing::warn!(route, suppressed, "a proxy reports a request without a readable address or method (403)");
+        }
+    }
 }

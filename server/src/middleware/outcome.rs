@@ -6,19 +6,17 @@ use std::time::{Duration, Instant};
 use axum::Extension;
 use axum::extract::{Request, State};
 use axum::middleware::Next;
-use axum::response::{Html, IntoResponse, Response};
+use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use postern_app::api::{FaultKind, REFERENCE};
 use postern_app::api::{Problem, set_retry_after};
 use postern_app::pages::views::message::Message;
-use postern_app::pages::{self, StyledPage};
 use postern_app::web::context::AppState;
 use postern_core::engine::UseCaseError;
 use postern_core::model::Network;
 use tracing::Instrument as _;
 
 use super::audience::Audience;
-use super::headers;
 use super::metrics::{known, route_of};
 use crate::telemetry::request_id::{self, RequestId};
 
@@ -65,7 +63,9 @@ fn explain_error(response: Response, app: &AppState, path: &str, audience: Audie
     }
     let explain_error = match audience {
         Audience::Program => problem(status, &response, app).into_response(),
-        Audience::Person if status == StatusCode::MISDIRECTED_REQUEST => other_host(app),
+        Audience::Person if status == StatusCode::MISDIRECTED_REQUEST => {
+            postern_app::ui::other_host(app).into_response()
+        }
         Audience::Person => {
             let message = response.extensions().get::<Message>().cloned();
             let message = message.unwrap_or_else(|| message_of(status, &response));
@@ -127,18 +127,6 @@ fn unexplained() -> String {
     let reference = postern_app::api::next_reference();
     tracing::error!(%reference, "an answer failed without a reason");
     reference
-}
-
-/// Renders the page for requests whose `Host` is not this portal's.
-fn other_host(app: &AppState) -> Response {
-    styled_page(StatusCode::MISDIRECTED_REQUEST, pages::other_host(app))
-}
-
-/// Returns a page that loads no other files, with the policy that allows its style.
-pub fn styled_page(status: StatusCode, StyledPage { html, style_source }: StyledPage) -> Response {
-    let mut response = (status, Html(html)).into_response();
-    response.headers_mut().insert(header::CONTENT_SECURITY_POLICY, headers::policy_of_styled_page(&style_source));
-    response
 }
 
 /// Renders a page that says why a request failed.

@@ -1,17 +1,29 @@
-//! Why the gate does not let a request through. The texts for people are in `words/gate.rs`, the problem documents in
-//! `server/src/gate`.
+//! Why the gate denies a request.
 
-use super::return_address::PassState;
 use postern_core::engine;
 use postern_core::model::Timestamp;
 use postern_core::rules::gate::{Shortfall, Unmatched};
+use serde::{Deserialize, Serialize};
 
-/// The reason why a request is not let through.
+/// What the gate found in the cookies of a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum PassState {
+    /// There is no pass.
+    Missing,
+    /// The pass is not ours, or its session has ended.
+    Invalid,
+    /// There are passes of several sessions.
+    Several,
+    /// The pass is valid, but the rule demands more.
+    Valid,
+}
+
+/// The reason why a request is denied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GateRefusal {
     /// No rule allows the request, whoever sends it.
     Unmatched(Unmatched),
-    /// There is no session that counts.
+    /// There is no valid session.
     SignIn(PassState),
     /// The session does not meet the rule.
     Session(Shortfall),
@@ -25,7 +37,7 @@ impl GateRefusal {
         !matches!(self, Self::Unmatched(_) | Self::Session(Shortfall::Account))
     }
 
-    /// Returns what the browser's pass was worth.
+    /// Returns the state of the browser's pass.
     pub const fn pass_state(self) -> PassState {
         match self {
             Self::SignIn(state) => state,
@@ -47,16 +59,13 @@ impl GateRefusal {
     }
 }
 
-/// Why a program with an app password is not let through.
+/// Why a program with an app password is denied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProgramRefusal {
     /// The app password is wrong, has expired or was removed, or is not for this host.
     Wrong,
-    /// There were too many of those.
-    TooMany {
-        /// When they are answered again. Right ones always are.
-        until: Timestamp,
-    },
+    /// Too many wrong app passwords. Correct ones are still accepted.
+    TooMany { until: Timestamp },
     /// The app password is right, and does not meet the rule.
     Gate(GateRefusal),
 }
@@ -67,20 +76,8 @@ pub type UseCaseError<R = GateRefusal> = engine::UseCaseError<R>;
 /// The result of a use case of the gate.
 pub type Answer<T, R = GateRefusal> = engine::Answer<T, R>;
 
-impl From<ProgramRefusal> for UseCaseError<ProgramRefusal> {
-    fn from(refusal: ProgramRefusal) -> Self {
-        Self::Refused(refusal)
-    }
-}
-
 impl From<GateRefusal> for UseCaseError {
     fn from(refusal: GateRefusal) -> Self {
         Self::Refused(refusal)
-    }
-}
-
-impl From<Unmatched> for GateRefusal {
-    fn from(unmatched: Unmatched) -> Self {
-        Self::Unmatched(unmatched)
     }
 }

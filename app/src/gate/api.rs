@@ -1,0 +1,405 @@
+//! Forward auth: the routes at which reverse proxies ask about each request to an application.
+//!
+//! There is one route for each family of proxies. It reads only the headers that its proxies set, because clients can send
+//! those of the other family through them.
+//!
+//! Proxies ask about every file of every application, so [`fast_path`] decides before all other middleware. Only denied
+//! requests reach the routes, which explain why.
+
+use std::sync::Arc;
+
+use axum::extract::Request;
+use axum::middleware::Next;
+use http::request::Parts;
+use http::uri::Authority;
+use http::{HeaderMap, HeaderName, HeaderValue, header};
+use postern_core::engine::InternalError;
+use postern_core::model::{AppPasswordValue, Network, Secret};
+use postern_core::rules::gate::{Method, Shortfall, Target};
+
+use super::error::{GateRefusal, PassState, ProgramRefusal, UseCaseError};
+use super::page;
+use super::service::{Gate, GateRequest, Identity};
+use super::tokens::{CODE_PATH, COOKIE, nonce_cookie, without_pass};
+use crate::api::header::basic_credentials;
+use crate::api::prelude::*;
+use crate::session::cookies;
+use crate::ui::Site;
+use crate::ui::path::Page;
+
+pub const FORWARD_AUTH: &str = "/api/v1/forward-auth";
+pub const AUTH_REQUEST: &str = "/api/v1/auth-request";
+
+/// What the server knows about its reverse proxies.
+pub trait ProxyTrust: Send + Sync {
+    /// Returns the network of the client for whom a proxy asks, or `None` if the peer is not a trusted proxy.
+    fn client_network(&self, request: &Parts) -> Option<Network>;
+
+    /// Warns the operator that a proxy sent no valid URL or method to `route`.
+    fn report_malformed(&self, route: &str);
+}
+
+/// The state of the routes and of [`fast_path`].
+pub struct ForwardAuth {
+    pub gate: Gate,
+    pub site: Site,
+    pub proxies: Box<dyn ProxyTrust>,
+}
+
+/// Why a request is not passed to the application.
+enum Denial {
+    /// The proxy's own request is invalid, for this reason.
+    Proxy(&'static str),
+    /// The request has a one-time code for a pass.
+    CodeExchange(Target),
+    Browser(Target, Method, GateRefusal),
+    Program(Target, ProgramRefusal),
+    Internal(InternalError),
+}
+
+/// A family of proxies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Family {
+    /// Caddy, Traefik and HAProxy pass any refusal on to the client.
+    Forwarded,
+    /// nginx passes on status 401 and 403 only, and follows no `Location`.
+    Original,
+}
+
+impl Family {
+    /// Returns the request that a proxy asks about. Each header has to be there exactly once.
+    fn read(self, headers: &HeaderMap) -> Option<(Target, Method)> {
+        let only = |name: &str| {
+            let mut values = headers.get_all(name).iter();
+            let value = values.next().filter(|_| values.next().is_none())?;
+            // Some clients do not escape bytes outside ASCII. No host, method or canonical path has any.
+            Some(String::from_utf8_lossy(value.as_bytes()))
+        };
+        let (target, method) = match self {
+            Self::Forwarded => {
+                let parts = [only("x-forwarded-proto")?, only("x-forwarded-host")?, only("x-forwarded-uri")?];
+                let [scheme, authority, path] = parts;
+                (Target::new(&scheme, &authority, &path), only("x-forwarded-method")?)
+            }
+            Self::Original => (only("x-original-url")?.parse(), only("x-original-method")?),
+        };
+        Some((target.ok()?, Method::read(&method).ok()?))
+    }
+
+    fn redirect(self, location: String, cookie: Option<HeaderValue>) -> Response {
+        let status = match self {
+            Self::Forwarded => StatusCode::FOUND,
+            Self::Original => StatusCode::UNAUTHORIZED,
+        };
+        let mut response = (status, [(header::LOCATION, location)]).into_response();
+        response.headers_mut().extend(cookie.map(|cookie| (header::SET_COOKIE, cookie)));
+        response
+    }
+}
+
+/// Returns the routes, which need the layer [`fast_path`].
+pub fn routes() -> OpenApiRouter<Arc<ForwardAuth>> {
+    OpenApiRouter::new().routes(routes!(forward_auth)).routes(routes!(auth_request))
+}
+
+/// Responds to allowed requests, and passes all others on to the routes.
+pub async fn fast_path(State(auth): State<Arc<ForwardAuth>>, request: Request, next: Next) -> Response {
+    let (mut parts, body) = request.into_parts();
+    if matches!(parts.method, http::Method::GET | http::Method::HEAD) {
+        match auth.decide(&parts).await {
+            Ok(identity) => return allow(&identity, &parts.headers).into_response(),
+            Err(denial) => parts.extensions.insert(Arc::new(denial)),
+        };
+    }
+    next.run(Request::from_parts(parts, body)).await
+}
+
+/// Decide a request that Caddy, Traefik or HAProxy reports
+///
+/// Reads `X-Forwarded-Method`, `X-Forwarded-Proto`, `X-Forwarded-Host` and `X-Forwarded-Uri`, and answers only proxies in
+/// `trusted_proxies`. Programs send an app password in `Authorization`, as the password of HTTP Basic or as a bearer token.
+#[utoipa::path(
+    get,
+    path = FORWARD_AUTH,
+    operation_id = "forwardAuth",
+    tag = tag::GATE,
+    security(()),
+    responses(
+        (status = OK, description = "Let the request through. `Remote-User`, `Remote-Email`, `Remote-Name`, `Remote-Groups` and `Remote-Level` say who sends it; all are empty if everybody may."),
+        (status = FOUND, description = "Send the browser to `Location`, to sign in or to verify another factor."),
+        ErrorResponses<(GateRoute, ProgramLimit)>,
+    ),
+)]
+async fn forward_auth(auth: State<Arc<ForwardAuth>>, denial: Extension<Arc<Denial>>, headers: HeaderMap) -> Response {
+    auth.deny(Family::Forwarded, &denial, &headers).await.into_response()
+}
+
+/// Decide a request that nginx reports
+///
+/// Reads `X-Original-Method` and `X-Original-URL`, and answers only proxies in `trusted_proxies`.
+#[utoipa::path(
+    get,
+    path = AUTH_REQUEST,
+    operation_id = "authRequest",
+    tag = tag::GATE,
+    security(()),
+    responses(
+        (status = OK, description = "As `/api/v1/forward-auth`. Status 401 has a `Location` if a browser should be sent there."),
+        ErrorResponses<(GateRoute,)>,
+    ),
+)]
+async fn auth_request(auth: State<Arc<ForwardAuth>>, denial: Extension<Arc<Denial>>, headers: HeaderMap) -> Response {
+    auth.deny(Family::Original, &denial, &headers).await.into_response()
+}
+
+impl ForwardAuth {
+    async fn decide(&self, parts: &Parts) -> Result<Identity, Denial> {
+        let Parts { headers, uri, .. } = parts;
+        let network =
+            self.proxies.client_network(parts).ok_or(Denial::Proxy("The gate answers only trusted proxies."))?;
+        // Through the portal's own proxy, which is trusted too, anybody could ask about any URL. HTTP/2 has the host in
+        // the URI (RFC 9113 8.3.1).
+        let hosts = headers.get_all(header::HOST).iter().filter_map(|host| host.to_str().ok());
+        if hosts.chain(uri.authority().map(Authority::as_str)).any(|host| self.gate.is_portal(host)) {
+            return Err(Denial::Proxy("Proxies have to ask under an internal address, not under that of the portal."));
+        }
+        let family = if uri.path() == AUTH_REQUEST { Family::Original } else { Family::Forwarded };
+        let Some((target, method)) = family.read(headers) else {
+            self.proxies.report_malformed(uri.path());
+            return Err(Denial::Proxy("The reported request can't be read."));
+        };
+        if method.is_get() && target.path().starts_with(CODE_PATH) {
+            return Err(Denial::CodeExchange(target));
+        }
+        let passes: Vec<&str> = cookies::values(headers, COOKIE).collect();
+        let request = GateRequest { target: &target, method: &method, passes: &passes, network };
+        match app_password(headers) {
+            Some(password) => self.gate.check_program(request, password.expose()).await.map_err(|error| match error {
+                UseCaseError::Refused(refusal) => Denial::Program(target, refusal),
+                UseCaseError::InternalError(error) => Denial::Internal(error),
+            }),
+            None => self.gate.check(request).await.map_err(|error| match error {
+                UseCaseError::Refused(refusal) => Denial::Browser(target, method, refusal),
+                UseCaseError::InternalError(error) => Denial::Internal(error),
+            }),
+        }
+    }
+
+    async fn deny(&self, family: Family, denial: &Denial, headers: &HeaderMap) -> ApiResult<Response> {
+        let (target, is_page, refusal) = match denial {
+            Denial::Proxy(detail) => return Err(forbidden(detail)),
+            Denial::Internal(error) => return Err(error.to_problem()),
+            Denial::CodeExchange(target) => return self.exchange_code(family, target, headers).await,
+            Denial::Program(target, refusal) => return Ok(deny_program(family, target, *refusal)),
+            Denial::Browser(target, method, refusal) => (target, method.is_get() && is_page_request(headers), *refusal),
+        };
+        let Self { gate, site, .. } = self;
+        if !refusal.can_be_met() {
+            tracing::info!(target: "postern::gate", host = target.host(), reason = refusal.name(), "refused");
+            let page = is_page.then(|| page::forbidden(site, refusal, target.host()).into_response());
+            return page.ok_or_else(|| forbidden("No rule allows this request."));
+        }
+        if !is_page {
+            let detail = format!("Sign in at {} with a browser, or verify another factor there.", site.origin);
+            let response = Problem::new(problem_kind::SIGN_IN_NEEDED, detail).into_response();
+            let may_have_password = refusal.pass_state() == PassState::Missing && is_program(headers);
+            return Ok(if may_have_password { with_basic_challenge(response, target) } else { response });
+        }
+        let needs_code = gate.settings().cookie_domain(target.host()).is_some_and(|domain| !gate.is_own_domain(domain));
+        let nonce = needs_code.then(|| gate.tokens.nonce(headers));
+        let ticket = gate.tokens.issue_ticket(target, refusal.pass_state(), nonce.clone())?;
+        Ok(family.redirect(format!("{}{}?ticket={ticket}", site.origin, Page::Gate), nonce.and_then(nonce_cookie)))
+    }
+
+    /// Sets the pass. Without a code that is valid for this domain, the browser starts again at the application's root.
+    async fn exchange_code(&self, family: Family, target: &Target, headers: &HeaderMap) -> ApiResult<Response> {
+        let code = target.path().strip_prefix(CODE_PATH).unwrap_or_default();
+        Ok(match self.gate.tokens.redeem_code(code, headers).await? {
+            Some(grant) if self.gate.settings().cookie_domain(target.host()) == Some(&grant.pass.domain) => {
+                family.redirect(grant.return_to, grant.pass.header())
+            }
+            _ => family.redirect(target.clone().at("/").to_string(), None),
+        })
+    }
+}
+
+fn forbidden(detail: &str) -> Problem {
+    Problem::new(problem_kind::GATE_CLOSED, detail)
+}
+
+fn accepts_html(headers: &HeaderMap) -> bool {
+    let mut accepted = headers.get_all(header::ACCEPT).iter();
+    accepted.any(|kinds| kinds.to_str().is_ok_and(|kinds| kinds.contains("text/html")))
+}
+
+/// Returns whether a browser loads a page: it accepts HTML, and no script or WebSocket waits for the answer.
+fn is_page_request(headers: &HeaderMap) -> bool {
+    accepts_html(headers)
+        && !headers.contains_key("x-requested-with")
+        && !headers.contains_key(header::SEC_WEBSOCKET_KEY)
+}
+
+/// Allows a request. The headers are for the application, and all of them are always there: a proxy may pass on
+/// what the client sent where one is missing. `Cookie` has the cookies of the request without that of the gate, and
+/// `Authorization` what the client sent, unless it is an app password.
+fn allow(identity: &Identity, headers: &HeaderMap) -> Result<Response, StatusCode> {
+    let Identity { user, email, name, groups, level } = identity;
+    let groups = groups.iter().map(ToString::to_string).collect::<Vec<_>>().join(",");
+    let level = if user.is_empty() { String::new() } else { level.to_string() };
+    let mut response = StatusCode::OK.into_response();
+    for (name, value) in [
+        ("remote-user", user),
+        ("remote-email", email),
+        ("remote-name", name),
+        ("remote-groups", &groups),
+        ("remote-level", &level),
+    ] {
+        let value = HeaderValue::from_str(value).map_err(|_| StatusCode::INTERNAL_SERVER_ERROR)?;
+        response.headers_mut().insert(HeaderName::from_static(name), value);
+    }
+    response.headers_mut().insert(header::CACHE_CONTROL, HeaderValue::from_static("no-store"));
+    response.headers_mut().insert(header::COOKIE, without_pass(headers));
+    response.headers_mut().insert(header::AUTHORIZATION, without_app_password(headers));
+    Ok(response)
+}
+
+/// Returns the app password of a request: the password of HTTP Basic (RFC 7617), with any user name, or a bearer token
+/// (RFC 6750). With `https://postern_…@host`, programs send it as the user name, which applications write to their logs.
+fn app_password(headers: &HeaderMap) -> Option<Secret<String>> {
+    let only = |(user, password): (_, Secret<String>)| if password.expose().is_empty() { user } else { password };
+    let password = basic_credentials(headers).map(only).or_else(|| bearer_token(headers))?;
+    password.expose().starts_with(AppPasswordValue::PREFIX).then_some(password)
+}
+
+fn bearer_token(headers: &HeaderMap) -> Option<Secret<String>> {
+    let (scheme, token) = headers.get(header::AUTHORIZATION)?.to_str().ok()?.split_once(' ')?;
+    scheme.eq_ignore_ascii_case("bearer").then(|| token.trim().to_owned().into())
+}
+
+/// Returns `Authorization` for the application: empty if it has an app password, or occurs more than once.
+fn without_app_password(headers: &HeaderMap) -> HeaderValue {
+    let mut all = headers.get_all(header::AUTHORIZATION).iter();
+    let only = all.next().filter(|_| all.next().is_none() && app_password(headers).is_none());
+    only.cloned().unwrap_or_else(|| HeaderValue::from_static(""))
+}
+
+/// Returns whether a program sends a request that could have a password. Calendar apps and Git send one only if they
+/// are asked for it. Browsers must not be asked for the requests of their scripts, as they would open a dialog.
+fn is_program(headers: &HeaderMap) -> bool {
+    let of_page = |site: &HeaderValue| site != "none";
+    let is_of_script = headers.get("sec-fetch-site").is_some_and(of_page) || headers.contains_key("x-requested-with");
+    !is_of_script && !headers.contains_key(header::SEC_WEBSOCKET_KEY) && !accepts_html(headers)
+}
+
+/// Adds `WWW-Authenticate`. The realm is one host, as app passwords are.
+fn with_basic_challenge(mut response: Response, target: &Target) -> Response {
+    let challenge = format!("Basic realm=\"{}\", charset=\"UTF-8\"", target.host());
+    if let Ok(challenge) = HeaderValue::from_str(&challenge) {
+        response.headers_mut().insert(header::WWW_AUTHENTICATE, challenge);
+    }
+    response
+}
+
+/// Denies a request with an app password. Programs are never redirected.
+fn deny_program(family: Family, target: &Target, refusal: ProgramRefusal) -> Response {
+    let gate = match refusal {
+        ProgramRefusal::Wrong => {
+            let detail = "The app password is wrong, has expired or was removed, or is not for this host.";
+            return with_basic_challenge(Problem::new(problem_kind::APP_PASSWORD, detail).into_response(), target);
+        }
+        ProgramRefusal::TooMany { until } => {
+            let detail = "There were too many requests with a wrong app password from this network.";
+            let problem = match family {
+                Family::Forwarded => Problem::new(problem_kind::TOO_MANY_REFUSALS, detail).retry_at(until),
+                // nginx passes on no other status than 401 and 403.
+                Family::Original => forbidden(detail),
+            };
+            return problem.into_response();
+        }
+        ProgramRefusal::Gate(gate) => gate,
+    };
+    tracing::info!(target: "postern::gate", host = target.host(), reason = gate.name(), "refused");
+    let detail = match gate {
+        GateRefusal::Session(Shortfall::Level(level)) => {
+            format!("This request needs level {level}, which the app password does not have.")
+        }
+        GateRefusal::Session(Shortfall::Fresh(_)) => {
+            "This request needs a factor that was verified recently. No app password can replace that.".to_owned()
+        }
+        GateRefusal::SecondFactorNeeded => "The account needs a second factor first.".to_owned(),
+        GateRefusal::SignIn(_) | GateRefusal::Unmatched(_) | GateRefusal::Session(Shortfall::Account) => {
+            "No rule allows this request.".to_owned()
+        }
+    };
+    forbidden(&detail).into_response()
+}
+
+#[cfg(test)]
+mod tests {
+    use axum::body::to_bytes;
+
+    use super::*;
+
+    fn headers(lines: &[(&'static str, &str)]) -> HeaderMap {
+        let mut headers = HeaderMap::new();
+        for (name, value) in lines {
+            headers.append(*name, value.parse().expect("a header"));
+        }
+        headers
+    }
+
+    #[test]
+    fn only_authorization_with_an_app_password_is_kept_from_the_application() {
+        // Base64 of `ada:postern_x`, `postern_x:` and `postern_x:ada`.
+        for (value, is_ours) in [
+            ("Basic YWRhOnBvc3Rlcm5feA==", true),
+            ("Basic cG9zdGVybl94Og==", true),
+            ("bearer postern_x", true),
+            ("Bearer  postern_x", true),
+            ("Basic cG9zdGVybl94OmFkYQ==", false),
+            ("Bearer eyJhbGciOiJub25lIn0.e30.", false),
+            ("Token postern_x", false),
+            ("postern_x", false),
+        ] {
+            let headers = headers(&[("authorization", value)]);
+            assert_eq!(app_password(&headers).is_some(), is_ours, "{value}");
+            assert_eq!(without_app_password(&headers), if is_ours { "" } else { value });
+        }
+        let twice = headers(&[("authorization", "Bearer a"), ("authorization", "Bearer postern_x")]);
+        assert_eq!(without_app_password(&twice), "");
+        assert_eq!(without_app_password(&HeaderMap::new()), "");
+    }
+
+    #[tokio::test]
+    async fn program_is_told_what_its_app_password_lacks() {
+        let target: Target = "https://wiki.example.org/".parse().expect("an address");
+        for (refusal, part) in [
+            (GateRefusal::Session(Shortfall::Level(3)), "needs level 3"),
+            (GateRefusal::Session(Shortfall::Fresh(postern_core::model::Grade::Code)), "verified recently"),
+            (GateRefusal::SecondFactorNeeded, "needs a second factor"),
+            (GateRefusal::Session(Shortfall::Account), "No rule allows"),
+        ] {
+            let response = deny_program(Family::Original, &target, ProgramRefusal::Gate(refusal));
+            assert_eq!((response.status(), response.headers().get("www-authenticate")), (StatusCode::FORBIDDEN, None));
+            let body = to_bytes(response.into_body(), 10_000).await.expect("a body");
+            assert!(String::from_utf8_lossy(&body).contains(part), "{refusal:?}");
+        }
+    }
+
+    #[test]
+    fn browsers_are_not_asked_for_a_password() {
+        for (lines, asks) in [
+            (&[][..], true),
+            (&[("accept", "*/*"), ("user-agent", "git/2.47.3")], true),
+            // Calendar apps that are built on a browser's engine.
+            (&[("accept", "text/xml"), ("sec-fetch-site", "none")], true),
+            (&[("accept", "*/*"), ("sec-fetch-site", "same-origin")], false),
+            (&[("accept", "image/avif"), ("sec-fetch-site", "cross-site")], false),
+            (&[("x-requested-with", "XMLHttpRequest")], false),
+            (&[("sec-websocket-key", "dGhlIHNhbXBsZSBub25jZQ==")], false),
+            (&[("accept", "text/html,*/*")], false),
+        ] {
+            assert_eq!(is_program(&headers(lines)), asks, "{lines:?}");
+        }
+    }
+}

@@ -1,0 +1,209 @@
+//! Applies the gate's rules to a request and a session.
+
+use std::cmp::Reverse;
+use std::sync::{Arc, PoisonError, RwLock};
+
+use postern_core::model::{GroupName, MailAddress, Network, Timestamp};
+use postern_core::rules::gate::{Method, Requirement, Rules, SessionProofs, Target, Unmatched, is_within};
+use postern_core::rules::level::Level;
+use postern_core::rules::limits::CLOCK_SKEW;
+
+use super::error::{Answer, GateRefusal, PassState, UseCaseError};
+use super::tokens::{PassCookie, Tokens};
+use crate::backend::Backend;
+use crate::holders::{Holders, VisitState};
+
+/// The settings of the gate.
+#[derive(Clone, Debug, Default)]
+pub struct GateSettings {
+    pub rules: Rules,
+    /// The domains whose hosts get the cookie, in lower case.
+    pub cookie_domains: Vec<String>,
+    pub remote_user: RemoteUser,
+}
+
+/// What applications get as the name of a user.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum RemoteUser {
+    /// The id of the account, which never changes.
+    #[default]
+    Id,
+    /// The address of the account.
+    Email,
+}
+
+/// The use cases of the gate.
+#[derive(Clone)]
+pub struct Gate {
+    pub(super) backend: Arc<Backend>,
+    pub(super) holders: Arc<Holders>,
+    settings: Arc<RwLock<Arc<GateSettings>>>,
+    /// The host of the portal.
+    own_host: Arc<str>,
+    pub(super) tokens: Arc<Tokens>,
+}
+
+/// A request to an application, as a reverse proxy reports it.
+#[derive(Clone, Copy, Debug)]
+pub struct GateRequest<'a> {
+    pub target: &'a Target,
+    pub method: &'a Method,
+    /// The values of all cookies with the name [`COOKIE`](super::COOKIE).
+    pub passes: &'a [&'a str],
+    /// The network of the client.
+    pub network: Network,
+}
+
+/// Who sends a request that is allowed, for the application. All texts are printable ASCII, and empty if the request
+/// is public.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Identity {
+    /// What the setting [`RemoteUser`] chooses.
+    pub user: String,
+    /// The address, in the form in which no two accounts have the same.
+    pub email: String,
+    /// The address as it was typed. Accounts have no other name.
+    pub name: String,
+    pub groups: Vec<GroupName>,
+    pub level: u8,
+}
+
+/// Checks each requirement separately. A refusal that no step-up can lift takes precedence over the others.
+pub(super) fn check_each<T>(requirements: &[&Requirement], check: impl Fn(&Requirement) -> Answer<T>) -> Answer<T> {
+    let worst = requirements.iter().copied().map(check).min_by_key(|result| match result {
+        Ok(_) => 2,
+        Err(UseCaseError::Refused(refusal)) if refusal.can_be_met() => 1,
+        Err(_) => 0,
+    });
+    worst.ok_or(GateRefusal::Unmatched(Unmatched::NoRule))?
+}
+
+impl Gate {
+    pub fn new(holders: Holders, settings: GateSettings) -> Self {
+        let own = format!("{}/", holders.backend.settings.origin).parse::<Target>();
+        let own_host = own.map_or_else(|_| Arc::from(""), |own| own.host().into());
+        let (backend, settings) = (Arc::clone(&holders.backend), Arc::new(RwLock::new(Arc::new(settings))));
+        Self {
+            tokens: Arc::new(Tokens::new(Arc::clone(&backend))),
+            backend,
+            holders: Arc::new(holders),
+            settings,
+            own_host,
+        }
+    }
+
+    /// Replaces the settings of this gate and its clones. Requests in progress keep the old rules.
+    pub fn replace_settings(&self, settings: GateSettings) {
+        *self.settings.write().unwrap_or_else(PoisonError::into_inner) = Arc::new(settings);
+    }
+
+    pub(super) fn settings(&self) -> Arc<GateSettings> {
+        Arc::clone(&self.settings.read().unwrap_or_else(PoisonError::into_inner))
+    }
+
+    /// Decides whether a request is allowed. Reads the store at most once, and writes at most once a minute for each
+    /// session, to record its use.
+    ///
+    /// # Errors
+    ///
+    /// The [`GateRefusal`] of the rule that the request does not meet.
+    pub async fn check(&self, request: GateRequest<'_>) -> Answer<Identity> {
+        let settings = self.settings();
+        let Some((requirements, domain)) = self.requirements(&settings, request.target, request.method)? else {
+            return Ok(Identity::default());
+        };
+        let pass = self.tokens.read_pass(domain, request.passes).map_err(GateRefusal::SignIn)?;
+        let ended = GateRefusal::SignIn(PassState::Invalid);
+        let admitted = self.holders.admit(&pass.visit(request.network)).await;
+        let state = admitted.map_err(|error| error.map_refusal(|_| ended))?.ok_or(ended)?;
+        // A stolen pass must not benefit from factors that the session verifies later.
+        let level = state.level.min(pass.level);
+        let address = check_each(&requirements, |it| check_session(it, &state, level, pass.issued_at))?;
+        Ok(self.identity(&state, level, &address))
+    }
+
+    /// Returns a pass for a session that may open the page at `target`; `None` if the page is public.
+    ///
+    /// # Errors
+    ///
+    /// The [`GateRefusal`] of the rule that the session does not meet.
+    pub fn enter(&self, target: &Target, state: &VisitState) -> Answer<Option<PassCookie>> {
+        let settings = self.settings();
+        let Some((requirements, domain)) = self.requirements(&settings, target, &Method::get())? else {
+            return Ok(None);
+        };
+        check_each(&requirements, |it| check_session(it, state, state.level, state.now))?;
+        Ok(Some(self.tokens.issue_pass(domain, state)?))
+    }
+
+    /// Returns whether the portal can set cookies for a domain.
+    pub(super) fn is_own_domain(&self, domain: &str) -> bool {
+        is_within(&self.own_host, domain)
+    }
+
+    /// Returns whether a `Host` header names the portal itself.
+    pub(super) fn is_portal(&self, host: &str) -> bool {
+        Target::new("https", host, "/").is_ok_and(|named| named.host() == &*self.own_host)
+    }
+
+    /// Returns what a session needs for a request, and the domain whose cookie names the session; `None` if the request
+    /// is public.
+    pub(super) fn requirements<'s>(
+        &self,
+        settings: &'s GateSettings,
+        target: &Target,
+        method: &Method,
+    ) -> Answer<Option<(Vec<&'s Requirement>, &'s str)>> {
+        let mut requirements = settings.rules.requirements(target, method).map_err(GateRefusal::Unmatched)?;
+        if requirements.is_empty() {
+            return Ok(None);
+        }
+        // A step-up to the highest level also meets the lower ones.
+        requirements.sort_by_key(|requirement| Reverse(requirement.level));
+        // If the portal were behind its own gate, nobody could sign in.
+        let domain = settings.cookie_domain(target.host()).filter(|_| target.host() != &*self.own_host);
+        Ok(Some((requirements, domain.ok_or(GateRefusal::Unmatched(Unmatched::NoRule))?)))
+    }
+
+    pub(super) fn identity(&self, state: &VisitState, level: Level, address: &MailAddress) -> Identity {
+        let email = address.lookup_form();
+        let user = match self.settings().remote_user {
+            RemoteUser::Id => state.session.holder.to_string(),
+            RemoteUser::Email => email.clone(),
+        };
+        let groups = state.account().map(|account| account.groups.clone()).unwrap_or_default();
+        Identity { user, email, name: address.wire_form(), groups, level: level.number() }
+    }
+}
+
+impl GateSettings {
+    /// Returns the domain whose cookie a host gets: the longest one that contains the host.
+    pub(super) fn cookie_domain(&self, host: &str) -> Option<&str> {
+        let domains = self.cookie_domains.iter().map(String::as_str);
+        domains.filter(|domain| is_within(host, domain)).max_by_key(|domain| domain.len())
+    }
+}
+
+/// Checks whether a session meets a requirement, and returns the address of its account. Factors that it passed after
+/// `until` do not count as fresh.
+pub(super) fn check_session(
+    requirement: &Requirement,
+    state: &VisitState,
+    level: Level,
+    until: Timestamp,
+) -> Answer<MailAddress> {
+    let account = state.account().ok_or(GateRefusal::SignIn(PassState::Invalid))?;
+    let address = state.address()?.ok_or(GateRefusal::SignIn(PassState::Invalid))?;
+    let mut proofs = state.holder().proofs(state.session.handle).to_vec();
+    // The clocks of two instances may differ.
+    proofs.retain(|proof| proof.at <= until + CLOCK_SKEW);
+    let session = SessionProofs {
+        address: &address,
+        groups: &account.groups,
+        has_second_factor: state.has_second_factor(),
+        level,
+        proofs: &proofs,
+    };
+    requirement.check(&session, state.now).map_err(GateRefusal::Session)?;
+    if state.must_enrol { Err(GateRefusal::SecondFactorNeeded.into()) } else { Ok(address) }
+}

@@ -1,0 +1,220 @@
+//! What the gate hands to browsers.
+//!
+//! - A *pass* is an encrypted cookie for all hosts of a domain. It names a session and opens nothing but the gate.
+//! - A *ticket* carries the return address to the portal, encrypted, so that anonymous requests cause no writes.
+//! - A one-time *code* is exchanged for the pass on domains for which the portal cannot set cookies.
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+use std::time::Duration;
+
+use data_encoding::BASE64URL_NOPAD;
+use http::{HeaderMap, HeaderValue};
+use postern_core::engine::InternalError;
+use postern_core::model::{Browser, HolderId, Network, Session, SessionHandle, SessionKind, Timestamp, Visit};
+use postern_core::port::{Expect, Key, SideEffects};
+use postern_core::rules::gate::Target;
+use postern_core::rules::level::Level;
+use postern_core::rules::limits::ACCOUNT_SESSION_LIFETIME;
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+use super::error::PassState;
+use crate::backend::Backend;
+use crate::holders::{RecordCache, VisitState};
+use crate::session::cookies;
+
+/// The cookie with the pass. Browsers accept it only over https (RFC 6265bis 4.1.3.1).
+pub const COOKIE: &str = "__Secure-postern-gate";
+
+/// The cookie that binds a code to the browser that was sent to the portal, against login CSRF. The prefix keeps other
+/// hosts of the domain from setting it (RFC 6265bis 4.1.3.2).
+const NONCE_COOKIE: &str = "__Host-postern-gate-start";
+
+/// The path prefix at which applications' hosts take a code.
+pub const CODE_PATH: &str = "/postern-gate/pass/";
+
+pub const TICKET_TTL: Duration = Duration::from_hours(1);
+const CODE_TTL: Duration = Duration::from_mins(2);
+
+/// Maximum length of path and query in a ticket. By default, nginx accepts 4 KiB for all headers of a response.
+const MAX_RETURN_PATH_BYTES: usize = 1_000;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Pass {
+    holder: HolderId,
+    handle: SessionHandle,
+    begun_at: Timestamp,
+    /// The level that the session had when the pass was issued.
+    pub level: Level,
+    pub issued_at: Timestamp,
+}
+
+/// A cookie to set.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PassCookie {
+    pub value: String,
+    pub domain: String,
+    /// When the session ends at the latest.
+    pub max_age_secs: u64,
+}
+
+impl Pass {
+    /// Returns a visit by the session that the pass names. Whether that is still live is in the account's record.
+    pub fn visit(&self, network: Network) -> Visit {
+        let session = Session {
+            handle: self.handle,
+            holder: self.holder,
+            kind: SessionKind::Account,
+            begun_at: self.begun_at,
+            ends_at: self.begun_at + ACCOUNT_SESSION_LIFETIME,
+            pending: None,
+        };
+        Visit::new(session, network, Browser::default())
+    }
+}
+
+impl PassCookie {
+    pub(super) fn header(self) -> Option<HeaderValue> {
+        let mut cookie = cookies::build(COOKIE, self.value, Duration::from_secs(self.max_age_secs), true);
+        cookie.set_domain(self.domain);
+        cookie.to_string().try_into().ok()
+    }
+}
+
+pub fn nonce_cookie(nonce: String) -> Option<HeaderValue> {
+    cookies::build(NONCE_COOKIE, nonce, TICKET_TTL, true).to_string().try_into().ok()
+}
+
+/// Returns the `Cookie` header for the application behind the gate.
+pub fn without_pass(headers: &HeaderMap) -> HeaderValue {
+    cookies::without(headers, &[COOKIE, NONCE_COOKIE])
+}
+
+#[derive(Serialize, Deserialize)]
+pub struct Ticket {
+    pub return_to: String,
+    pub pass: PassState,
+    pub issued_at: Timestamp,
+    /// Set if the browser needs a code.
+    pub nonce: Option<String>,
+}
+
+/// The record behind a code.
+#[derive(Serialize, Deserialize)]
+pub struct Grant {
+    nonce: String,
+    pub pass: PassCookie,
+    pub return_to: String,
+}
+
+/// Issues and reads passes, tickets and codes.
+pub struct Tokens {
+    backend: Arc<Backend>,
+    passes: RecordCache<Pass>,
+}
+
+impl Tokens {
+    pub fn new(backend: Arc<Backend>) -> Self {
+        Self { backend, passes: RecordCache::default() }
+    }
+
+    pub fn issue_pass(&self, domain: &str, state: &VisitState) -> Result<PassCookie, InternalError> {
+        let Session { handle, holder, begun_at, ends_at, .. } = state.session;
+        let pass = Pass { holder, handle, begun_at, level: state.level, issued_at: state.now };
+        let value = self.encrypt(&format!("gate-pass/{domain}"), &pass)?;
+        Ok(PassCookie { value, domain: domain.to_owned(), max_age_secs: state.now.secs_until(ends_at) })
+    }
+
+    /// Any application in the domain can set a cookie with this name, so all values are examined, and passes of different
+    /// sessions are refused.
+    pub fn read_pass(&self, domain: &str, values: &[&str]) -> Result<Pass, PassState> {
+        let open = |value: &&str| {
+            let key = Key::new(value, domain);
+            self.passes.get(&key, &[]).or_else(|| {
+                let pass = self.decrypt(&format!("gate-pass/{domain}"), value);
+                pass.inspect(|pass| self.passes.keep(&key, Vec::new(), pass))
+            })
+        };
+        let mut passes: Vec<Pass> = values.iter().filter_map(open).collect();
+        // Of several passes of one session, the newest counts.
+        passes.sort_by_key(|pass| (pass.handle, Reverse(pass.issued_at)));
+        passes.dedup_by_key(|pass| pass.handle);
+        match (passes.pop(), passes.is_empty(), values.is_empty()) {
+            (Some(pass), true, _) => Ok(pass),
+            (Some(_), false, _) => Err(PassState::Several),
+            (None, _, true) => Err(PassState::Missing),
+            (None, _, false) => Err(PassState::Invalid),
+        }
+    }
+
+    pub fn issue_ticket(
+        &self,
+        target: &Target,
+        pass: PassState,
+        nonce: Option<String>,
+    ) -> Result<String, InternalError> {
+        let return_to = target.clone().shortened(MAX_RETURN_PATH_BYTES).to_string();
+        self.encrypt("gate-return", &Ticket { return_to, pass, issued_at: self.backend.now(), nonce })
+    }
+
+    pub fn read_ticket(&self, text: &str) -> Option<Ticket> {
+        self.decrypt::<Ticket>("gate-return", text).filter(|ticket| self.backend.now() < ticket.issued_at + TICKET_TTL)
+    }
+
+    /// Returns the nonce that a browser has, or a new one.
+    pub fn nonce(&self, headers: &HeaderMap) -> String {
+        let is_valid = |value: &&str| BASE64URL_NOPAD.decode(value.as_bytes()).is_ok_and(|bytes| bytes.len() == 16);
+        cookies::values(headers, NONCE_COOKIE).find(is_valid).map_or_else(|| self.random(), str::to_owned)
+    }
+
+    /// Returns the URL at which a browser exchanges a code for `pass`. It has https, whatever the proxy reported: the
+    /// nonce may be that of an attacker who sent the browser here and reads its unencrypted traffic.
+    pub async fn issue_code(&self, target: &Target, pass: PassCookie, nonce: String) -> Result<String, InternalError> {
+        let (code, now, records) = (self.random(), self.backend.now(), &self.backend.records);
+        let (key, grant) = (self.code_key(&code), Grant { nonce, pass, return_to: target.to_string() });
+        records.write(&key, Expect::Absent, &grant, Some(now + CODE_TTL), SideEffects::default(), now).await?;
+        Ok(target.clone().at(&format!("{CODE_PATH}{code}")).over_https().to_string())
+    }
+
+    /// Consumes a code. Returns `None` unless it was issued for this browser.
+    pub async fn redeem_code(&self, code: &str, headers: &HeaderMap) -> Result<Option<Grant>, InternalError> {
+        let grant = self.backend.records.take::<Grant>(&self.code_key(code), self.backend.now()).await?;
+        Ok(grant.filter(|grant| cookies::values(headers, NONCE_COOKIE).any(|nonce| nonce == grant.nonce)))
+    }
+
+    fn code_key(&self, code: &str) -> Key {
+        Key::new(self.backend.lookup.name("gate code", code), "gate-code")
+    }
+
+    fn encrypt(&self, purpose: &str, value: &impl Serialize) -> Result<String, InternalError> {
+        Ok(BASE64URL_NOPAD.encode(&self.backend.records.seal(&Key::new("gate", purpose), value)?))
+    }
+
+    fn decrypt<T: DeserializeOwned>(&self, purpose: &str, text: &str) -> Option<T> {
+        self.backend.records.open(&Key::new("gate", purpose), &BASE64URL_NOPAD.decode(text.as_bytes()).ok()?).ok()
+    }
+
+    fn random(&self) -> String {
+        BASE64URL_NOPAD.encode(&self.backend.entropy.id::<[u8; 16]>())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use http::header;
+
+    use super::*;
+
+    #[test]
+    fn application_gets_every_cookie_but_that_of_the_gate() {
+        let mut headers = HeaderMap::new();
+        for line in
+            [b"a=\xeb; __Secure-postern-gate=1;b".as_slice(), b" __Secure-postern-gate = 2; c=__Secure-postern-gate"]
+        {
+            headers.append(header::COOKIE, HeaderValue::from_bytes(line).expect("a header"));
+        }
+        assert_eq!(without_pass(&headers).as_bytes(), b"a=\xeb; b; c=__Secure-postern-gate");
+        assert_eq!(without_pass(&HeaderMap::new()), "");
+    }
+}
