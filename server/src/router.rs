@@ -74,6 +74,7 @@ fn features(app: &AppState) -> Routes {
         // One line for each feature.
         app.factors.routes(&app.portal.holders),
         gate::routes(app.gate.clone()),
+        clients::routes(app.clients.clone(), app.portal.email_codes.clone()),
     ])
 }
 
@@ -138,7 +139,6 @@ pub fn router(wiring: RouterConfig) -> Router {
     Router::new()
         .merge(with_session)
         .merge(sessionless)
-        .merge(described.of(clients::api::routes().with_state(app.clients.clone())))
         .merge(for_operators.unwrap_or_default())
         .merge(quorums)
         .merge(assets)
@@ -178,10 +178,6 @@ fn pages(factors: &FactorModules, demo: bool) -> Router<AppState> {
         .route(Page::ChangeAddress.path(), page(pages::change_address_page))
         .route(Page::DeleteAccount.path(), page(pages::delete_account_page))
         .route(Page::NotMe.path(), page(pages::not_me_page))
-        .route(Page::Clients.path(), page(pages::clients_page))
-        .route(Page::DisableClient.path(), page(pages::disable_client_page))
-        .route(Page::DisableBySecret.path(), page(pages::by_secret_page))
-        .route(Page::RotateClient.path(), page(pages::rotate_client_page))
         .route(Page::Vault.path(), page(pages::vault_page).layer(compression::without_secrets()));
     let of_factors = factors.iter().filter_map(|factor| factor.page().zip(factor.view()));
     of_factors.fold(router, |router, (at, view)| router.route(at.path(), page(view)))

@@ -4,9 +4,10 @@
 //! [`Clients`] (`service`, `portable`) manages API keys and authenticates a [`Caller`], which enrols and verifies the
 //! `factors` of its users. Below them are `rotation`, `user` and `records`.
 
-pub mod api;
+mod api;
 mod error;
 mod factors;
+mod pages;
 mod portable;
 mod records;
 mod rotation;
@@ -15,7 +16,17 @@ mod user;
 
 pub use error::{Answer, ClientRefusal, UseCaseError};
 pub use factors::{CeremonyParams, CredentialId, Preference, TotpEnrolment};
+#[cfg(test)]
+pub(crate) use pages::samples::samples;
 pub use portable::{Export, Imported, LeftOut, PortableClient, PortableKeys, PortableTotp, PortableUser};
 pub use records::Caller;
 pub use rotation::Rotation;
 pub use service::{ClientLine, Clients, OwnedClient, Pair, ShownSecret};
+
+use crate::factors::email::EmailCodes;
+use crate::ui::{Routes, SessionPolicy};
+
+pub fn routes(clients: Clients, email_codes: EmailCodes) -> Routes {
+    let pages = pages::routes().provide(clients.clone()).provide(email_codes);
+    pages.api(SessionPolicy::None, api::routes().with_state(clients))
+}

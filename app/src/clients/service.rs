@@ -97,7 +97,7 @@ impl Clients {
     }
 
     /// Compares in constant time. Without a gateway, anybody may request API keys.
-    pub(crate) fn check_gateway_key(&self, key: &str) -> Result<(), ClientRefusal> {
+    pub(super) fn check_gateway_key(&self, key: &str) -> Result<(), ClientRefusal> {
         let matches = |expected: &Secret<String>| expected.expose().as_bytes().ct_eq(key.as_bytes()).into();
         if self.gateway_key.as_deref().is_none_or(matches) { Ok(()) } else { Err(ClientRefusal::NotTheGateway) }
     }
@@ -278,7 +278,7 @@ impl Clients {
 
     /// Returns the verified address whose API keys a session manages. If the address has an account, only sessions of
     /// the account may: otherwise an email code would bypass its second factor.
-    pub(crate) async fn owner(&self, state: &VisitState) -> Answer<MailAddress> {
+    pub(super) async fn owner(&self, state: &VisitState) -> Answer<MailAddress> {
         if state.must_enrol {
             return Err(Refusal::SecondFactorNeeded.into());
         }
@@ -303,12 +303,12 @@ impl Clients {
         Ok(owned)
     }
 
-    pub(crate) async fn find_owned(&self, owner: &MailAddress, id: &str) -> Answer<Client> {
+    pub(super) async fn find_owned(&self, owner: &MailAddress, id: &str) -> Answer<Client> {
         let id: ClientId = id.parse().map_err(|_| ClientRefusal::NoApiKey)?;
         Ok(self.load_owned(owner).await?.into_iter().find(|client| client.id == id).ok_or(ClientRefusal::NoApiKey)?)
     }
 
-    pub(crate) async fn change_options(
+    pub(super) async fn change_options(
         &self,
         key: &ApiKey,
         change: impl Fn(&mut ClientOptions),
@@ -321,7 +321,7 @@ impl Clients {
     }
 
     /// An account session follows the step-up rules; a visitor must have verified the address within 10 minutes.
-    pub(crate) fn check_may_disable(&self, visit: &Visit, state: &VisitState) -> Answer<()> {
+    pub(super) fn check_may_disable(&self, visit: &Visit, state: &VisitState) -> Answer<()> {
         if visit.is_signed_in() {
             return Ok(self.holders.check_may_manage(visit, state)?);
         }
@@ -331,7 +331,7 @@ impl Clients {
         }
     }
 
-    pub(crate) async fn disable_owned(&self, visit: &Visit, id: &str) -> Answer<()> {
+    pub(super) async fn disable_owned(&self, visit: &Visit, id: &str) -> Answer<()> {
         // A malformed id should not cause a step-up.
         id.parse::<ClientId>().map_err(|_| ClientRefusal::NoApiKey)?;
         let state = self.holders.load_visit_state(visit).await?;

@@ -7,12 +7,11 @@
 pub(crate) mod account;
 pub mod activity;
 mod app_password;
-mod clients;
 pub mod confirmations;
 pub mod document;
 mod email_code;
 mod email_code_forms;
-pub mod keep;
+mod keep;
 mod not_me;
 pub mod parts;
 mod recovery;
@@ -20,7 +19,6 @@ mod vault;
 pub mod views;
 
 pub use account::account_page;
-pub use clients::{by_secret_page, clients_page, disable_client_page, rotate_client_page};
 pub use confirmations::{change_address_page, delete_account_page, end_sessions_page, remove_factor_page};
 pub use email_code::email_code_page;
 pub use keep::keep_page;
@@ -37,7 +35,6 @@ pub fn forms(_: &FactorCatalog, _: bool) -> Vec<FormRoute> {
         account::forms(),
         app_password::forms(),
         confirmations::forms(),
-        clients::forms(),
         email_code::forms(),
         keep::forms(),
         not_me::forms(),

@@ -5,7 +5,6 @@
 mod account;
 mod acts;
 pub mod cards;
-mod clients;
 mod keys;
 pub mod sign_in;
 mod tests;
@@ -28,7 +27,6 @@ pub fn all() -> Vec<(String, String)> {
     acts::acts(&mut pages);
     acts::addresses(&mut pages);
     acts::not_mes(&mut pages);
-    clients::clients(&mut pages);
     vault::vaults(&mut pages);
     let mut samples = Samples(pages);
     crate::sign_in::samples(&mut samples);
@@ -37,6 +35,7 @@ pub fn all() -> Vec<(String, String)> {
     crate::factors::totp::samples(&mut samples);
     crate::factors::hotp::samples(&mut samples);
     crate::factors::recovery::samples(&mut samples);
+    crate::clients::samples(&mut samples);
     crate::gate::samples(&mut samples);
     crate::quorum::pages::samples::samples(&mut samples);
     samples.0

@@ -43,13 +43,6 @@ pub enum Outcome {
     TrustEnded,
     AppPasswordRemoved,
     AddressChanged,
-    /// An API key was sent by email.
-    ApiKeySent,
-    /// The owner of an API key saved its secret.
-    ApiSecretSaved,
-    ClientDisabled,
-    /// The API key does not exist or belongs to another address.
-    ClientGone,
     KeyApproved,
     AddressReleased,
     AddressRestored,

@@ -1,5 +1,5 @@
 //! Refusals: errors that a caller can act on. Their texts for people are in `app/src/words`, their status codes in
-//! `server/src/api`.
+//! `app/src/api`.
 
 use serde::{Deserialize, Serialize};
 

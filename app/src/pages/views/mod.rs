@@ -2,7 +2,6 @@
 
 pub mod account;
 pub mod change_address;
-pub mod clients;
 pub mod delete_account;
 pub mod email_code;
 pub use crate::factors::email::cards as email_code_cards;

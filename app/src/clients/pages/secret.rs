@@ -1,30 +1,42 @@
-//! The only page that shows an API secret.
+//! Activates an API key. The response to this form is the only page that shows its secret.
 
-use leptos::prelude::*;
+use postern_core::model::{ApiKey, Secret, Timestamp};
 
-use crate::pages::parts::{Card, CopyBox, Created, Heading, Note, NoteView, OneButton, Plain};
-use postern_core::model::{Secret, Timestamp};
+use super::shared::{KeyOutcome, owner_context};
+use crate::clients::service::ShownSecret;
+use crate::ui::prelude::*;
 
-/// The scripts of `public/` that the page loads.
-pub const SCRIPTS: &[&str] = &["copy.js"];
-
-#[derive(Debug)]
-pub struct SecretView {
-    pub key: String,
-    pub secret: Secret<String>,
-    /// `scheme://host[:port]`.
-    pub origin: String,
-    pub now: Timestamp,
-    /// The target of the form that confirms that the secret is saved. Fields: `key` and `fingerprint`.
-    pub save: &'static str,
-    /// Identifies the secret without revealing it.
-    pub fingerprint: String,
+pub fn routes() -> Routes {
+    Routes::new().form::<Activate>(Page::Clients, &[field!(Activate.key)]).form::<ConfirmSaved>(Page::Clients, &[])
 }
 
-pub fn secret(page: SecretView) -> impl IntoView {
-    let SecretView { key, secret, origin, now, save, fingerprint } = page;
+#[server(prefix = "/forms", endpoint = "clients/activate")]
+pub async fn activate(key: Input) -> UiResult {
+    let ((context, clients, owner), key) = (owner_context().await?, key.required()?);
+    let ShownSecret { secret, fingerprint } = clients.show_secret(context.visit.network, &owner, key).await?;
+    let key = key.parse::<ApiKey>().map_or_else(|_| key.to_owned(), String::from);
+    let (origin, now) = (site().origin.clone(), site().now());
+    let page = view! { <SecretPage key secret=secret.to_text() fingerprint origin now /> };
+    Ok(Reply::page(t!("clients-secret-title"), &["copy.js"], page))
+}
+
+#[server(prefix = "/forms", endpoint = "clients/saved")]
+async fn confirm_saved(key: Input, fingerprint: Input) -> UiResult {
+    let (_, clients, owner) = owner_context().await?;
+    clients.confirm_saved(&owner, key.required()?, fingerprint.required()?).await?;
+    Ok(KeyOutcome::SecretSaved.reply())
+}
+
+#[component]
+pub fn SecretPage(
+    key: String,
+    secret: Secret<String>,
+    fingerprint: String,
+    origin: String,
+    now: Timestamp,
+) -> impl IntoView {
     let example = example(&origin, &key);
-    let hidden = vec![("key", key.clone()), ("fingerprint", fingerprint)];
+    let hidden = vec![(field!(ConfirmSaved.key), key.clone()), (field!(ConfirmSaved.fingerprint), fingerprint)];
     view! {
         <Plain class="clients">
             <Heading title=t!("clients-secret-heading") lede=t!("clients-secret-intro") />
@@ -54,7 +66,7 @@ pub fn secret(page: SecretView) -> impl IntoView {
                 <Created origin=origin on=now />
             </Card>
             <div class="next-step">
-                <OneButton once=true action=save label=t!("clients-saved") hidden=hidden />
+                <OneButton once=true action=ConfirmSaved::PATH label=t!("clients-saved") hidden />
                 <p class="quiet small">{t!("clients-saved-hint")}</p>
             </div>
         </Plain>

@@ -1,0 +1,173 @@
+//! Disables an API key: at `/clients/disable` for its owner, at `/clients/disable-by-secret` for anybody with its secret.
+
+use std::sync::Arc;
+
+use postern_core::factor::email_code::Purpose;
+use postern_core::model::{Client, ClientId, Timestamp};
+
+use super::shared::{
+    Fields, KeyOutcome, SCRIPTS, abbreviate, owner_context, pair_fields, refusal_note, unless_refused,
+};
+use crate::clients::error::{ClientRefusal, UseCaseError};
+use crate::clients::service::Clients;
+use crate::email::CodeForm;
+use crate::factors::email::cards::{Sent, SentActions, SentCard};
+use crate::factors::email::{EmailCodes, code_forms};
+use crate::i18n::SLOT;
+use crate::session::Notes;
+use crate::ui::prelude::*;
+
+const HERE: Page = Page::DisableClient;
+
+/// The note with the id of the client to disable, while the address is verified again.
+const SELECTED: &str = "/clients/disable/which";
+
+const CODE_ACTIONS: SentActions =
+    SentActions { check: "/forms/clients/disable/check", resend: "/forms/clients/disable/resend", another: None };
+
+pub fn routes() -> Routes {
+    code_forms("clients/disable", HERE, CodeForm::DisableApiKey)
+        .page(HERE, load)
+        .form::<Disable>(HERE, &[field!(Disable.client)])
+        .form::<SendCode>(HERE, &[field!(SendCode.client)])
+        .page(Page::DisableBySecret, load_by_secret)
+        .form::<DisableBySecret>(Page::DisableBySecret, &[field!(DisableBySecret.key)])
+}
+
+pub enum Step {
+    /// A visitor has to verify this address again first.
+    SendCode(String),
+    EnterCode(Sent),
+    Confirm,
+}
+
+fn notes(clients: &Clients) -> Notes {
+    Notes::new(Arc::clone(&clients.backend))
+}
+
+async fn load() -> UiResult {
+    let ((context, clients), codes) = (context::<Clients>()?, expect_context::<EmailCodes>());
+    let (visit, state) = (&context.visit, context.state().await?);
+    let flash = context.message(HERE).await?.unwrap_or_default();
+    let selected: Option<ClientId> = notes(&clients).get(visit, SELECTED).await?;
+    let id = query("client").or_else(|| flash.typed(field!(Disable.client)).map(str::to_owned));
+    let id = id.or_else(|| selected.map(|id| id.to_string())).unwrap_or_default();
+    let found = async {
+        let owner = clients.owner(&state).await?;
+        Ok((clients.find_owned(&owner, &id).await?, owner))
+    };
+    let Some((client, owner)) = unless_refused(found.await)? else {
+        let is_refusal = flash.refusal_as::<ClientRefusal>().is_some();
+        return Ok(if is_refusal { Reply::flash(flash, Page::Clients) } else { Reply::redirect(Page::Clients) });
+    };
+    let step = if visit.is_signed_in() || clients.check_may_disable(visit, &state).is_ok() {
+        Step::Confirm
+    } else {
+        let code = codes.pending(visit, Purpose::Prove).await?;
+        match code.filter(|code| code.to == owner && selected == Some(client.id)) {
+            Some(code) => Step::EnterCode(Sent::new(&code, Some(&flash), state.now)),
+            None => Step::SendCode(owner.to_string()),
+        }
+    };
+    Ok(Reply::page(t!("clients-disable-title"), SCRIPTS, view! { <DisablePage client step flash now=state.now /> }))
+}
+
+#[server(prefix = "/forms", endpoint = "clients/disable")]
+async fn disable(client: Input) -> UiResult {
+    let (context, clients) = context::<Clients>()?;
+    match clients.disable_owned(&context.visit, client.text()).await {
+        Err(UseCaseError::Refused(ClientRefusal::NoApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
+        disabled => disabled?,
+    }
+    notes(&clients).delete(&context.visit, SELECTED).await?;
+    Ok(KeyOutcome::Disabled.reply())
+}
+
+#[server(prefix = "/forms", endpoint = "clients/disable/send")]
+async fn send_code(client: Input) -> UiResult {
+    let (context, clients, owner) = owner_context().await?;
+    let id: ClientId = client.text().parse().map_err(|_| ClientRefusal::NoApiKey)?;
+    notes(&clients).put(&context.visit, SELECTED, &id).await?;
+    expect_context::<EmailCodes>().send(&context.visit, CodeForm::DisableApiKey, &owner.to_string()).await?;
+    Ok(Reply::redirect(HERE))
+}
+
+#[component]
+pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timestamp) -> impl IntoView {
+    let note = match flash.done() {
+        Some(Outcome::SteppedUp | Outcome::AddressProved) => Some(NoteView::done(message!("clients-confirmed"))),
+        _ => refusal_note(&flash, Fields::Key, now),
+    };
+    let link = view! { <a href=Page::RotateClient.path()>{t!("clients-disable-instead", "link")}</a> };
+    let (key, hidden) = (client.key.to_string(), vec![(field!(Disable.client), client.id.to_string())]);
+    let content = match step {
+        Step::Confirm => view! {
+            <Heading title=t!("clients-disable-heading", key = abbreviate(&key)) />
+            {note.map(|note| view! { <Note note /> })}
+            <Card>
+                <p>{t!("clients-disable-what")}</p>
+                <p class="quiet">{embed(&t!("clients-disable-instead", link = SLOT), link)}</p>
+                <p class="key one-piece"><code>{key}</code></p>
+                <div class="actions">
+                    <OneButton once=true action=Disable::PATH label=t!("clients-disable-now") kind=Kind::Danger hidden />
+                    <ButtonLink label=t!("clients-back") href=Page::Clients.path() kind=Kind::Quiet />
+                </div>
+            </Card>
+        }
+        .into_any(),
+        Step::SendCode(address) => view! {
+            <Heading title=t!("clients-again-heading") lede=t!("clients-again-intro", address = &address) />
+            {note.map(|note| view! { <Note note /> })}
+            <div class="actions">
+                <OneButton once=true action=SendCode::PATH label=t!("clients-send") hidden />
+                <ButtonLink label=t!("clients-back") href=Page::Clients.path() kind=Kind::Quiet />
+            </div>
+        }
+        .into_any(),
+        Step::EnterCode(sent) => {
+            let note = sent.note.clone().or(note);
+            view! {
+                <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
+                {note.map(|note| view! { <Note note /> })}
+                <SentCard sent actions=CODE_ACTIONS />
+                <p class="way-out"><a href=Page::Clients.path()>{t!("clients-back")}</a></p>
+            }
+            .into_any()
+        }
+    };
+    view! { <Plain class="clients act">{content}</Plain> }
+}
+
+async fn load_by_secret() -> UiResult {
+    let flash = request()?.message(Page::DisableBySecret).await?.unwrap_or_default();
+    Ok(Reply::page(t!("clients-by-secret-title"), SCRIPTS, view! { <DisableBySecretPage flash now=site().now() /> }))
+}
+
+#[server(prefix = "/forms", endpoint = "clients/disable-by-secret")]
+async fn disable_by_secret(key: Input, secret: Input) -> UiResult {
+    let (context, clients) = context::<Clients>()?;
+    clients.disable_by_secret(context.visit.network, key.required()?, secret.required()?).await?;
+    Ok(KeyOutcome::Disabled.reply())
+}
+
+#[component]
+pub fn DisableBySecretPage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
+    let note = refusal_note(&flash, Fields::Pair, now);
+    let names = [field!(DisableBySecret.key), field!(DisableBySecret.secret)];
+    view! {
+        <Plain class="clients act">
+            <Heading title=t!("clients-by-secret-heading") lede=t!("clients-by-secret-intro") />
+            {note.map(|note| view! { <Note note /> })}
+            <Card>
+                <p>{t!("clients-disable-what")}</p>
+                <PostForm once=true action=DisableBySecret::PATH class="stack">
+                    {pair_fields(names, [t!("clients-key"), t!("clients-secret")], &flash)}
+                    <div class="actions">
+                        <Submit label=t!("clients-disable-now") kind=Kind::Danger />
+                        <ButtonLink label=t!("clients-back") href=Page::Clients.path() kind=Kind::Quiet />
+                    </div>
+                </PostForm>
+            </Card>
+        </Plain>
+    }
+}

@@ -1,0 +1,272 @@
+//! `/clients`: verifies an address, lists its API keys and requests new ones.
+
+use postern_core::factor::email_code::Purpose;
+use postern_core::model::{ClientState, MailAddress, Timestamp};
+
+use super::secret::Activate;
+use super::shared::{
+    Fields, KeyOutcome, SCRIPTS, abbreviate, has_invalid_fields, owner_context, refusal_note, unless_refused,
+};
+use crate::clients::service::{Clients, OwnedClient};
+use crate::email::CodeForm;
+use crate::factors::email::cards::{Actions, AddressForm, AddressWording, AskCard, Sent, SentCard};
+use crate::factors::email::{self, EmailCodes};
+use crate::i18n::{Message, SLOT};
+use crate::ui::prelude::*;
+
+const HERE: Page = Page::Clients;
+
+const CODE_ACTIONS: Actions = Actions {
+    send: "/forms/clients/send",
+    check: "/forms/clients/check",
+    resend: "/forms/clients/resend",
+    another: "/forms/clients/another",
+};
+
+pub fn routes() -> Routes {
+    email::forms("clients", HERE, CodeForm::ApiKeys)
+        .page(HERE, load)
+        .form::<SignIn>(HERE, &[])
+        .form::<RequestKey>(HERE, &[])
+        .form::<SetStatus>(HERE, &[])
+}
+
+pub enum Stage {
+    EnterAddress(AddressForm),
+    EnterCode(Sent),
+    /// The verified address has an account, and this is not a session of it.
+    SignIn(MailAddress),
+    Keys(KeyList),
+}
+
+pub struct KeyList {
+    pub owner: MailAddress,
+    pub keys: Vec<OwnedClient>,
+    pub is_account: bool,
+    pub needs_gateway: bool,
+}
+
+async fn load() -> UiResult {
+    let ((context, clients), codes) = (context::<Clients>()?, expect_context::<EmailCodes>());
+    let state = context.state().await?;
+    if state.must_enrol {
+        // The account page explains that a second factor is required first.
+        return Ok(Reply::redirect(Page::Account));
+    }
+    let flash = context.message(HERE).await?.unwrap_or_default();
+    let owner = unless_refused(clients.owner(&state).await)?;
+    let (now, is_account) = (state.now, state.account().is_some());
+    let changes_address = flash.typed("address").is_some() || flash.done() == Some(Outcome::AnotherAddress);
+    let stage = if !is_account && changes_address {
+        Stage::EnterAddress(AddressForm::new(Some(&flash), now, &AddressWording))
+    } else if !is_account
+        && let Some(code) = codes.pending(&context.visit, Purpose::Prove).await?
+        && owner.as_ref() != Some(&code.to)
+    {
+        Stage::EnterCode(Sent::new(&code, Some(&flash), now))
+    } else if let Some(owner) = owner {
+        let (keys, needs_gateway) = (clients.list_owned(&owner).await?, clients.check_gateway_key("").is_err());
+        Stage::Keys(KeyList { owner, keys, is_account, needs_gateway })
+    } else {
+        state.address()?.map_or_else(|| Stage::EnterAddress(AddressForm::default()), Stage::SignIn)
+    };
+    Ok(Reply::page(t!("clients-title"), SCRIPTS, view! { <KeysPage stage flash now /> }))
+}
+
+#[server(prefix = "/forms", endpoint = "clients/sign-in")]
+async fn sign_in() -> UiResult {
+    request()?.session.set_return_page(HERE).await?;
+    Ok(Reply::redirect(Page::SignIn))
+}
+
+#[server(prefix = "/forms", endpoint = "clients/ask")]
+async fn request_key() -> UiResult {
+    let (context, clients, owner) = owner_context().await?;
+    clients.check_gateway_key("")?;
+    clients.request_key(context.visit.network, &owner.to_string(), Some(context.visit.session.handle)).await?;
+    Ok(KeyOutcome::Sent.reply().with("to", owner.masked()))
+}
+
+/// Sets the HTTP status of throttled and malformed codes.
+#[server(prefix = "/forms", endpoint = "clients/options")]
+async fn set_status(client: Input, status: Input) -> UiResult {
+    let (_, clients, owner) = owner_context().await?;
+    let client = clients.find_owned(&owner, client.text()).await?;
+    clients.change_options(&client.key, |options| options.refuses_with_401 = status.text() == "401").await?;
+    Ok(Reply::redirect(HERE))
+}
+
+fn flash_note(flash: &FlashMessage, now: Timestamp) -> Option<NoteView> {
+    Some(match flash.get() {
+        Some(KeyOutcome::Sent) => {
+            let text = t!("clients-key-sent", "text", address = flash.typed("to")?);
+            NoteView::done(Message::new(t!("clients-key-sent"), text))
+        }
+        Some(KeyOutcome::SecretSaved) => NoteView::done(message!("clients-secret-saved")),
+        Some(KeyOutcome::Disabled) => NoteView::done(message!("clients-key-disabled")),
+        Some(KeyOutcome::NotFound) => NoteView::info(message!("clients-key-gone")),
+        None if flash.done() == Some(Outcome::AddressProved) => NoteView::done(message!("clients-address-verified")),
+        None => refusal_note(flash, Fields::Key, now)?,
+    })
+}
+
+#[component]
+pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoView {
+    let head = |title: String, lede: String, note: Option<NoteView>| {
+        let note = note.or_else(|| flash_note(&flash, now));
+        view! { <Heading title lede />{note.map(|note| view! { <Note note /> })} }
+    };
+    let (head, content) = match stage {
+        Stage::EnterAddress(form) => (
+            head(t!("clients-title"), t!("clients-verify-first"), form.note.clone()),
+            view! { <AskCard send=CODE_ACTIONS.send form hint=t!("clients-address-hint") /> }.into_any(),
+        ),
+        Stage::EnterCode(sent) => (
+            head(t!("email-code-sent-heading"), t!("email-code-sent-to", address = &sent.address), sent.note.clone()),
+            view! { <SentCard sent actions=CODE_ACTIONS /> }.into_any(),
+        ),
+        Stage::SignIn(address) => (
+            head(t!("clients-has-account-heading"), t!("clients-has-account", address = address.to_string()), None),
+            view! {
+                <div class="actions"><OneButton action=SignIn::PATH label=t!("clients-sign-in") /><OtherAddress /></div>
+            }
+            .into_any(),
+        ),
+        Stage::Keys(list) => (
+            head(t!("clients-title"), t!("clients-intro", address = list.owner.to_string()), None),
+            key_list(list, &flash, now),
+        ),
+    };
+    let by_secret = Page::DisableBySecret.path();
+    view! {
+        <Plain class="clients">
+            {head}
+            {content}
+            <section class="section" aria-labelledby="by-secret-title">
+                <div class="section-head">
+                    <h2 id="by-secret-title">{t!("clients-by-secret")}</h2>
+                    <p class="quiet">{t!("clients-by-secret-text")}</p>
+                </div>
+                <div class="actions">
+                    <ButtonLink label=t!("clients-rotate") href=Page::RotateClient.path() kind=Kind::Outlined />
+                    <ButtonLink label=t!("clients-disable-by-secret") href=by_secret kind=Kind::Danger />
+                </div>
+            </section>
+        </Plain>
+    }
+}
+
+#[component]
+fn OtherAddress() -> impl IntoView {
+    view! { <OneButton action=CODE_ACTIONS.another label=t!("clients-another") kind=Kind::Quiet /> }
+}
+
+fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &FlashMessage, now: Timestamp) -> AnyView {
+    let (value, refused) =
+        (flash.typed(field!(Activate.key)).unwrap_or_default().to_owned(), has_invalid_fields(flash));
+    // The most likely next step has the filled button; with keys in the list there is none.
+    let next_is_key = refused || flash.get() == Some(KeyOutcome::Sent);
+    let filled_if = |is_next| if is_next { Kind::Filled } else { Kind::Outlined };
+    let request = (!needs_gateway).then(|| {
+        let kind = filled_if(keys.is_empty() && !next_is_key);
+        view! { <OneButton once=true action=RequestKey::PATH label=t!("clients-ask-now") kind /> }
+    });
+    let rows = if keys.is_empty() {
+        view! { <p class="quiet">{t!("clients-no-keys")}</p> }.into_any()
+    } else {
+        let rows = keys.into_iter().map(|owned| view! { <KeyRow owned now /> }).collect_view();
+        view! { <Card class="rows"><ul>{rows}</ul></Card> }.into_any()
+    };
+    view! {
+        <section class="section" aria-labelledby="keys-title">
+            <h2 id="keys-title">{t!("clients-keys")}</h2>
+            {rows}
+        </section>
+        <Card>
+            <div class="key-step">
+                <h2>{t!("clients-ask")}</h2>
+                <p class="quiet">{if needs_gateway { t!("clients-ask-elsewhere") } else { t!("clients-ask-text") }}</p>
+                <div class="actions">{request}{(!is_account).then(OtherAddress)}</div>
+            </div>
+            <div class="aside key-step">
+                <h2>{t!("clients-activate")}</h2>
+                <p class="quiet">{t!("clients-activate-text")}</p>
+                <PostForm once=true action=Activate::PATH>
+                    <TextField
+                        label=t!("clients-key-from-email")
+                        name=field!(Activate.key)
+                        value
+                        autocomplete="off"
+                        hint=t!("clients-key-hint")
+                        refused
+                        autofocus=next_is_key
+                        mono=true
+                    >
+                        <Submit label=t!("clients-activate-now") kind=filled_if(next_is_key) />
+                    </TextField>
+                </PostForm>
+            </div>
+        </Card>
+    }
+    .into_any()
+}
+
+#[component]
+fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
+    let OwnedClient { client, usage, waiting } = owned;
+    let (key, state, is_unsaved) = (client.key.to_string(), client.state(), client.unsaved_secrets() > 0);
+    let is_active = matches!(state, ClientState::Waiting | ClientState::Active) && !is_unsaved;
+    let badge = match state {
+        _ if is_unsaved => t!("clients-unsaved"),
+        ClientState::Waiting | ClientState::Active => t!("clients-active"),
+        ClientState::Rotating => t!("clients-rotating"),
+        ClientState::Rotated => t!("clients-rotated"),
+        ClientState::Disabled(_) => t!("clients-disabled"),
+    };
+    let when = |text: String, at| embed(&text, view! { <When at now /> }).into_any();
+    let last_used = client.last_used_at.map(|at| when(t!("clients-last-used", time = SLOT), at));
+    let history = view! {
+        {when(t!("clients-requested", time = SLOT), client.asked_at)}
+        {client.activated.map(|activated| (", ", when(t!("clients-activated", time = SLOT), activated.at)))}
+        ", "{last_used.unwrap_or_else(|| t!("clients-not-used").into_any())}
+        {client.disabled_at.map(|at| (", ", when(t!("clients-disabled-at", time = SLOT), at)))}
+    };
+    let users = t!("clients-user-counts", apps = usage.totp, keys = usage.keys);
+    let waiting = (waiting > 0).then(|| view! { <p class="small">{t!("clients-waiting", count = waiting)}</p> });
+    let unsaved = is_unsaved.then(|| {
+        let hidden = vec![(field!(Activate.key), key.clone())];
+        view! {
+            <p class="small">{t!("clients-unsaved-text")}</p>
+            <OneButton once=true action=Activate::PATH label=t!("clients-new-secret") kind=Kind::Outlined hidden />
+        }
+    });
+    let status = is_active.then(|| {
+        let (current, other) = if client.options.refuses_with_401 { ("401", "429") } else { ("429", "401") };
+        let hidden = vec![(field!(SetStatus.client), client.id.to_string()), (field!(SetStatus.status), other.into())];
+        view! {
+            <p class="small">{t!("clients-status-of-refusals", status = current)}</p>
+            <OneButton action=SetStatus::PATH label=t!("clients-use-status", status = other) kind=Kind::Outlined hidden />
+        }
+    });
+    let disable = (!matches!(state, ClientState::Disabled(_) | ClientState::Rotated)).then(|| {
+        let href = format!("{}?client={}", Page::DisableClient, client.id);
+        let described = t!("clients-disable-label", key = abbreviate(&key));
+        view! { <p><ButtonLink label=t!("clients-disable") href kind=Kind::Danger described /></p> }
+    });
+    let summary = if disable.is_some() { t!("clients-show-key-and-disable") } else { t!("clients-show-key") };
+    view! {
+        <li class="row">
+            <div class="row-words">
+                <div class="key-head">
+                    <h3><code>{abbreviate(&key)}</code></h3>
+                    <p class=if is_active { "badge" } else { "badge off" }>{badge}</p>
+                </div>
+                <p class="quiet small">{history}</p>
+                <p class="quiet small">{users}", "{t!("clients-failure-count", count = usage.failures)}</p>
+                {waiting}
+                {unsaved}
+                <Disclosure summary><p class="key one-piece"><code>{key}</code></p>{status}{disable}</Disclosure>
+            </div>
+        </li>
+    }
+}

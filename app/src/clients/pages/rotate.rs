@@ -1,0 +1,87 @@
+//! `/clients/rotate`: moves the users of one API key to another. The two secrets authorize it.
+
+use postern_core::model::Timestamp;
+
+use super::shared::{Fields, SCRIPTS, pair_fields, refusal_note};
+use crate::clients::rotation::Rotation;
+use crate::clients::service::{Clients, Pair};
+use crate::ui::prelude::*;
+
+const HERE: Page = Page::RotateClient;
+
+pub fn routes() -> Routes {
+    Routes::new().page(HERE, load).form::<Rotate>(HERE, &[field!(Rotate.old_key), field!(Rotate.new_key)])
+}
+
+async fn load() -> UiResult {
+    let flash = request()?.message(HERE).await?.unwrap_or_default();
+    Ok(Reply::page(t!("clients-rotate-title"), SCRIPTS, view! { <RotatePage flash now=site().now() /> }))
+}
+
+#[server(prefix = "/forms", endpoint = "clients/rotate")]
+async fn rotate(old_key: Input, old_secret: Input, new_key: Input, new_secret: Input) -> UiResult {
+    let (context, clients) = context::<Clients>()?;
+    let old = Pair { key: old_key.required()?, secret: old_secret.required()? };
+    let new = Pair { key: new_key.required()?, secret: new_secret.required()? };
+    let rotation = clients.rotate(context.visit.network, old, new).await?;
+    Ok(Reply::page(t!("clients-rotated-title"), SCRIPTS, view! { <RotatedPage rotation /> }))
+}
+
+#[component]
+pub fn RotatePage(flash: FlashMessage, now: Timestamp) -> impl IntoView {
+    let note = refusal_note(&flash, Fields::Pairs, now);
+    let old = [field!(Rotate.old_key), field!(Rotate.old_secret)];
+    let new = [field!(Rotate.new_key), field!(Rotate.new_secret)];
+    view! {
+        <Plain class="clients act">
+            <Heading title=t!("clients-rotate-title") lede=t!("clients-rotate-intro") />
+            {note.map(|note| view! { <Note note /> })}
+            <Card>
+                <p>{t!("clients-rotate-first")}</p>
+                <PostForm once=true action=Rotate::PATH class="stack">
+                    <fieldset class="pair">
+                        <legend>{t!("clients-rotate-old")}</legend>
+                        {pair_fields(old, [t!("clients-old-key"), t!("clients-old-secret")], &flash)}
+                    </fieldset>
+                    <fieldset class="pair">
+                        <legend>{t!("clients-rotate-new")}</legend>
+                        {pair_fields(new, [t!("clients-new-key"), t!("clients-new-secret-field")], &flash)}
+                    </fieldset>
+                    <div class="actions">
+                        <Submit label=t!("clients-rotate-now") />
+                        <ButtonLink label=t!("clients-back") href=Page::Clients.path() kind=Kind::Quiet />
+                    </div>
+                </PostForm>
+            </Card>
+        </Plain>
+    }
+}
+
+#[component]
+pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
+    let is_done = rotation.is_complete();
+    let (title, note, kind) = if is_done {
+        (t!("clients-rotated-heading"), NoteView::done(message!("clients-rotated-note")), Kind::Filled)
+    } else {
+        (t!("clients-partly-heading"), NoteView::wait(message!("clients-partly-note")), Kind::Quiet)
+    };
+    let counts = |moved: u64, left: u64| [t!("clients-moved", count = moved), t!("clients-remaining", count = left)];
+    let apps = counts(rotation.totp_complete, rotation.totp_incomplete).join(", ");
+    let keys = counts(rotation.keys_complete, rotation.keys_incomplete).join(", ");
+    view! {
+        <Plain class="clients act">
+            <Heading title />
+            <Note note />
+            <Card>
+                <Facts>
+                    <Fact name=t!("clients-moved-apps")>{apps}</Fact>
+                    <Fact name=t!("clients-moved-keys")>{keys}</Fact>
+                </Facts>
+                <div class="actions">
+                    {(!is_done).then(|| view! { <ButtonLink label=t!("clients-rotate-again") href=HERE.path() /> })}
+                    <ButtonLink label=t!("clients-to-keys") href=Page::Clients.path() kind />
+                </div>
+            </Card>
+        </Plain>
+    }
+}

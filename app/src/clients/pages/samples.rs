@@ -1,0 +1,123 @@
+//! Samples of the pages about API keys.
+
+use postern_core::model::{
+    Activation, AddressError, Client, NextTry, OutgoingRotation, Refusal, Secret, SendLimit, Timestamp, Usage,
+};
+
+use super::disable::{DisableBySecretPage, DisablePage, Step};
+use super::keys::{KeyList, KeysPage, Stage};
+use super::rotate::{RotatePage, RotatedPage};
+use super::secret::SecretPage;
+use super::shared::KeyOutcome;
+use crate::clients::error::ClientRefusal;
+use crate::clients::rotation::Rotation;
+use crate::clients::service::OwnedClient;
+use crate::factors::email::EmailCode;
+use crate::factors::email::cards::{AddressForm, AddressWording, Sent};
+use crate::ui::prelude::*;
+use crate::ui::samples::{Samples, at};
+
+const KEY: &str = "3f9a12c4e07b5d6688aa10fe23cd45b79081a6f2";
+const ADA: &str = "ada@example.org";
+
+fn in_secs(secs: i64) -> Timestamp {
+    Timestamp::from_secs(at().unix_secs().cast_signed() + secs)
+}
+
+fn client(key: &str) -> Client {
+    let (key, address) = (key.parse().expect("a key"), ADA.parse().expect("an address"));
+    let activated = Some(Activation { at: in_secs(-8_999_000), verifier: [0; 32], unsaved: Vec::new() });
+    Client { activated, ..Client::new([0; 16].into(), key, address, in_secs(-9_000_000)) }
+}
+
+/// Returns a key in each state.
+fn list() -> KeyList {
+    let other = |digit| client(&"c07d55e1b2a3948fd6e7081b9c2a3f4450617283".replace('c', digit));
+    let rotated = |done_at| Some(OutgoingRotation { to: [1; 16].into(), begun_at: at(), done_at, target: None });
+    let unsaved = client(KEY).activated.map(|activation| Activation { unsaved: vec![[0; 32]], ..activation });
+    let row = |client, used: Option<i64>, [totp, keys, failures]: [u64; 3], waiting| {
+        let client = Client { last_used_at: used.map(in_secs), ..client };
+        OwnedClient { client, usage: Usage { totp, keys, failures }, waiting }
+    };
+    let keys = vec![
+        row(client(KEY), Some(-70), [1_204, 87, 31], 2),
+        row(Client { activated: unsaved, ..other("2") }, None, [0; 3], 0),
+        row(Client { rotated: rotated(None), ..other("c") }, Some(-4_000), [1, 0, 1], 0),
+        row(Client { rotated: rotated(Some(at())), ..other("8") }, Some(-400_000), [0; 3], 0),
+        row(Client { disabled_at: Some(in_secs(-600)), ..other("5") }, None, [0; 3], 0),
+    ];
+    KeyList { owner: client(KEY).address, keys, is_account: false, needs_gateway: false }
+}
+
+fn sent(next: NextTry, refusal: Option<Refusal>) -> Sent {
+    let code = EmailCode { to: client(KEY).address, digits: 6, ends: in_secs(272), resend_at: in_secs(18), next };
+    Sent::new(&code, refusal.map(FlashMessage::from).as_ref(), at())
+}
+
+pub fn samples(samples: &mut Samples) {
+    let (now, none, next) = (at(), FlashMessage::default, NextTry::Left(4));
+    let (empty, full) = (|| Stage::Keys(KeyList { keys: Vec::new(), ..list() }), || Stage::Keys(list()));
+    let ask = |flash| Stage::EnterAddress(AddressForm::new(Some(&flash), now, &AddressWording));
+    let bad_address = FlashMessage::from(Refusal::NotAnAddress(AddressError::Malformed)).with("address", "ada@");
+    let echo =
+        |refusal: ClientRefusal| FlashMessage::from(refusal).with("key", KEY).with("old_key", KEY).with("new_key", KEY);
+    let too_many = || ClientRefusal::TooManyRefusals { until: in_secs(500) };
+    for (name, flash, stage) in [
+        ("ask", none(), ask(none())),
+        ("ask-bad", none(), ask(bad_address)),
+        ("ask-disabled", FlashMessage::custom(&KeyOutcome::Disabled), ask(none())),
+        ("sent", none(), Stage::EnterCode(sent(next, None))),
+        ("sent-wrong", none(), Stage::EnterCode(sent(next, Some(Refusal::Wrong { next, hint: None })))),
+        ("has-account", none(), Stage::SignIn(client(KEY).address)),
+        ("none", Outcome::AddressProved.into(), empty()),
+        ("key-sent", FlashMessage::custom(&KeyOutcome::Sent).with("to", "a\u{2026}@example.org"), empty()),
+        ("some", none(), full()),
+        ("account", none(), Stage::Keys(KeyList { is_account: true, ..list() })),
+        ("by-gateway", none(), Stage::Keys(KeyList { needs_gateway: true, ..list() })),
+        ("too-soon", Refusal::SendTooSoon { until: in_secs(20) }.into(), full()),
+        ("too-many", Refusal::TooManySends { until: in_secs(2_000), limit: SendLimit::Network }.into(), full()),
+        ("no-key-typed", Refusal::Missing.into(), empty()),
+        ("no-such-key", FlashMessage::from(ClientRefusal::NoApiKey).with("key", "3f9a12"), full()),
+        ("already-activated", echo(ClientRefusal::AlreadyActivated), full()),
+        ("too-many-keys", ClientRefusal::TooManyApiKeys.into(), full()),
+        ("too-many-refusals", too_many().into(), full()),
+        ("disabled", FlashMessage::custom(&KeyOutcome::Disabled), full()),
+        ("key-gone", FlashMessage::custom(&KeyOutcome::NotFound), full()),
+    ] {
+        samples.add(format!("clients-{name}"), Page::Clients, || view! { <KeysPage stage flash now /> });
+    }
+
+    let secret = Secret::new("q3Zl0VvT9yHkXo2cWm8sJ4bRd7uNf1Ae5gPiK6tYxEw=".to_owned());
+    let [key, fingerprint, origin] = [KEY, "wKq3", "http://localhost:3000"].map(str::to_owned);
+    samples.add("clients-secret", Page::Clients, || view! { <SecretPage key secret fingerprint origin now /> });
+
+    for (name, rotation) in [
+        ("done", Rotation { totp_complete: 1_204, totp_incomplete: 0, keys_complete: 87, keys_incomplete: 0 }),
+        ("partly", Rotation { totp_complete: 1_000, totp_incomplete: 204, keys_complete: 0, keys_incomplete: 1 }),
+    ] {
+        samples.add(format!("clients-rotated-{name}"), Page::RotateClient, || view! { <RotatedPage rotation /> });
+    }
+    let common =
+        [("ask", none()), ("missing", echo(Refusal::Missing.into())), ("wrong", echo(ClientRefusal::NoClient))];
+    let conflicts =
+        [("elsewhere", echo(ClientRefusal::RotatedElsewhere)), ("unfinished", echo(ClientRefusal::RotationUnfinished))];
+    for (name, flash) in common.clone().into_iter().chain(conflicts) {
+        samples.add(format!("clients-rotate-{name}"), Page::RotateClient, || view! { <RotatePage flash now /> });
+    }
+    for (name, flash) in common.into_iter().chain([("wait", echo(too_many()))]) {
+        let page = || view! { <DisableBySecretPage flash now /> };
+        samples.add(format!("clients-by-secret-{name}"), Page::DisableBySecret, page);
+    }
+    for (name, flash, step) in [
+        ("confirm", none(), Step::Confirm),
+        ("confirmed", Outcome::SteppedUp.into(), Step::Confirm),
+        ("suspended", Refusal::Suspended.into(), Step::Confirm),
+        ("prove", none(), Step::SendCode(ADA.to_owned())),
+        ("prove-late", ClientRefusal::AddressNotProved.into(), Step::SendCode(ADA.to_owned())),
+        ("sent", none(), Step::EnterCode(sent(next, None))),
+        ("sent-void", none(), Step::EnterCode(sent(NextTry::Never, None))),
+    ] {
+        let page = || view! { <DisablePage client=client(KEY) step flash now /> };
+        samples.add(format!("clients-disable-{name}"), Page::DisableClient, page);
+    }
+}

@@ -1,0 +1,102 @@
+//! Messages and fields that several pages about API keys use.
+
+use postern_core::model::{MailAddress, Refusal, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use crate::clients::error::{Answer, ClientRefusal, UseCaseError};
+use crate::clients::service::Clients;
+use crate::i18n::{Message, Pause};
+use crate::ui::prelude::*;
+
+pub const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "submit-code.js"];
+
+/// What the list of keys reports after a form.
+#[derive(PartialEq, Eq, Serialize, Deserialize)]
+pub enum KeyOutcome {
+    Sent,
+    SecretSaved,
+    Disabled,
+    NotFound,
+}
+
+impl KeyOutcome {
+    pub fn reply(&self) -> Reply {
+        Reply::flash(FlashMessage::custom(self), Page::Clients)
+    }
+}
+
+/// As [`context`], with the address whose API keys the session manages.
+pub async fn owner_context() -> UiResult<(RequestContext, Clients, MailAddress)> {
+    let (context, clients) = context::<Clients>()?;
+    let owner = clients.owner(&*context.state().await?).await?;
+    Ok((context, clients, owner))
+}
+
+pub fn unless_refused<T>(result: Answer<T>) -> Answer<Option<T>> {
+    if let Err(UseCaseError::Refused(_)) = result { Ok(None) } else { result.map(Some) }
+}
+
+/// The fields of the form that was refused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fields {
+    /// An API key.
+    Key,
+    /// An API key and its secret.
+    Pair,
+    /// Two such pairs. The message does not reveal which of them is wrong.
+    Pairs,
+}
+
+impl Wording for Fields {
+    fn missing(&self) -> Message {
+        if *self == Self::Key { message!("clients-no-key-typed") } else { message!("clients-fields-missing") }
+    }
+}
+
+pub fn refusal_note(flash: &FlashMessage, fields: Fields, now: Timestamp) -> Option<NoteView> {
+    let wait = |title, text, until| NoteView::wait(Pause { title, text, secs: now.secs_until(until) });
+    Some(match flash.refusal_as()? {
+        ClientRefusal::NoClient if fields == Fields::Pairs => NoteView::refused(message!("clients-wrong-pairs")),
+        ClientRefusal::NoClient => NoteView::refused(message!("clients-wrong-pair")),
+        ClientRefusal::NoApiKey => NoteView::refused(message!("clients-no-such-key")),
+        ClientRefusal::AlreadyActivated => NoteView::refused(message!("clients-already-activated")),
+        ClientRefusal::SecretReplaced => NoteView::refused(message!("clients-secret-replaced")),
+        ClientRefusal::NotTheGateway => NoteView::refused(message!("clients-not-issued-here")),
+        ClientRefusal::TooManyApiKeys => NoteView::refused(message!("clients-too-many-keys")),
+        ClientRefusal::RotatedElsewhere => NoteView::refused(message!("clients-rotated-elsewhere")),
+        ClientRefusal::RotationUnfinished => NoteView::refused(message!("clients-rotation-unfinished")),
+        ClientRefusal::AddressHasAccount => NoteView::wait(message!("clients-owned-by-account")),
+        ClientRefusal::AddressNotProved => NoteView::wait(message!("clients-not-verified")),
+        ClientRefusal::TooManyRefusals { until } => {
+            wait(t!("clients-too-many-refusals-title"), countdown!("clients-too-many-refusals"), until)
+        }
+        ClientRefusal::Shared(Refusal::SendTooSoon { until }) => {
+            wait(t!("clients-sent-too-soon-title"), countdown!("clients-sent-too-soon"), until)
+        }
+        ClientRefusal::Shared(refusal) => describe(&refusal, now, &fields),
+    })
+}
+
+pub fn has_invalid_fields(flash: &FlashMessage) -> bool {
+    use ClientRefusal::{AlreadyActivated, NoApiKey, NoClient, Shared};
+    matches!(flash.refusal_as(), Some(NoClient | NoApiKey | AlreadyActivated | Shared(Refusal::Missing)))
+}
+
+/// Renders the fields for an API key and its secret. The secret is never echoed.
+pub fn pair_fields(
+    [key, secret]: [&'static str; 2],
+    [label, secret_label]: [String; 2],
+    flash: &FlashMessage,
+) -> AnyView {
+    let (refused, hint) = (has_invalid_fields(flash), t!("clients-secret-hint"));
+    view! {
+        <TextField label name=key value=flash.typed(key).unwrap_or_default() autocomplete="off" refused mono=true />
+        <TextField label=secret_label name=secret kind="password" autocomplete="off" hint refused mono=true />
+    }
+    .into_any()
+}
+
+/// Abbreviates an API key, as in `3f9a12c4…`.
+pub fn abbreviate(key: &str) -> String {
+    format!("{}\u{2026}", key.get(..8).unwrap_or(key))
+}
