@@ -68,7 +68,9 @@ pub struct RouterConfig {
 
 /// Returns the routes of all features.
 fn features(app: &AppState) -> Routes {
+    let gate = app.gate.clone();
     Routes::from_iter([
+        account::routes(&app.portal.accounts, move || gate.has_applications()),
         sign_in::routes(app.portal.sign_in.clone(), app.portal.security_keys.clone(), &app.factors),
         postern_app::walkthrough::routes(app.portal.holders.clone(), app.demo.then(|| app.portal.demo.clone())),
         // One line for each feature.
@@ -96,7 +98,6 @@ pub fn router(wiring: RouterConfig) -> Router {
     let factor_api = email::api::routes().merge(webauthn::api::routes());
     let visited = start
         .merge(pages(&factors, app.demo))
-        .merge(described.of(account::api::routes()))
         .layer(visits(is_read))
         .merge(start_on_post.layer(visits(|method| *method == Method::POST)))
         .merge(required.merge(forms(&factors, app.demo)).merge(described.of(factor_api)).layer(visits(|_| false)));
@@ -171,13 +172,6 @@ fn well_known<S: Clone + Send + Sync + 'static>(origin: &str) -> Router<S> {
 fn pages(factors: &FactorModules, demo: bool) -> Router<AppState> {
     let router = Router::new()
         .route(Page::EmailCode.path(), page(pages::email_code_page))
-        .route(Page::Account.path(), page(pages::account_page))
-        .route(Page::Keep.path(), page(pages::keep_page))
-        .route(Page::RemoveFactor.path(), page(pages::remove_factor_page))
-        .route(Page::EndSessions.path(), page(pages::end_sessions_page))
-        .route(Page::ChangeAddress.path(), page(pages::change_address_page))
-        .route(Page::DeleteAccount.path(), page(pages::delete_account_page))
-        .route(Page::NotMe.path(), page(pages::not_me_page))
         .route(Page::Vault.path(), page(pages::vault_page).layer(compression::without_secrets()));
     let of_factors = factors.iter().filter_map(|factor| factor.page().zip(factor.view()));
     of_factors.fold(router, |router, (at, view)| router.route(at.path(), page(view)))

@@ -4,17 +4,17 @@ use postern_core::model::{Timestamp, Visit};
 
 use crate::api::prelude::*;
 use crate::api::schemas::FactorKind;
+use crate::holders::Holders;
 use crate::session::CurrentSession;
-use crate::web::context::AppState;
 
-pub fn routes() -> OpenApiRouter<AppState> {
+pub(super) fn routes() -> OpenApiRouter<Holders> {
     OpenApiRouter::new().routes(routes!(show, end))
 }
 
 /// The state of a session.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Session)]
-struct SessionShown {
+struct SessionResponse {
     #[schema(format = DateTime, example = "2026-11-22T05:00:00Z")]
     created_at: String,
     /// Sessions without an account last 60 minutes. Account sessions last up to 12 hours, and end after 60 minutes without use.
@@ -24,13 +24,13 @@ struct SessionShown {
     #[schema(minimum = 0, maximum = 3, example = 2)]
     level: u8,
     /// All confirmed factors, oldest first.
-    factors: Vec<FactorShown>,
+    factors: Vec<FactorResponse>,
 }
 
 /// A factor of the session's owner.
 #[derive(Serialize, ToSchema)]
 #[schema(as = Factor)]
-struct FactorShown {
+struct FactorResponse {
     #[schema(value_type = FactorKind)]
     kind: String,
     /// 128 random bits in unpadded base64url.
@@ -56,21 +56,21 @@ struct FactorShown {
     tag = tag::SESSION,
     security((), ("session" = [])),
     responses(
-        (status = OK, description = "The session.", body = SessionShown,
+        (status = OK, description = "The session.", body = SessionResponse,
             headers(("Set-Cookie" = String, description = "The cookie of a new session."))),
         ErrorResponses<(SessionRoute, SessionStart)>,
     ),
 )]
-async fn show(State(app): State<AppState>, Extension(visit): Extension<Visit>) -> ApiResult<impl IntoResponse> {
-    let state = app.portal.holders.load_visit_state(&visit).await?;
-    let factors = state.enrolled().map(|factor| FactorShown {
+async fn show(State(holders): State<Holders>, Extension(visit): Extension<Visit>) -> ApiResult<impl IntoResponse> {
+    let state = holders.load_visit_state(&visit).await?;
+    let factors = state.enrolled().map(|factor| FactorResponse {
         kind: factor.kind.to_string(),
         id: factor.id.to_string(),
         name: factor.name.clone(),
         created_at: factor.added_at.rfc3339(),
         last_used_at: factor.last_used_at.map(Timestamp::rfc3339),
     });
-    Ok(Json(SessionShown {
+    Ok(Json(SessionResponse {
         created_at: visit.session.begun_at.rfc3339(),
         expires_at: visit.session.ends_at.rfc3339(),
         level: state.level.number(),

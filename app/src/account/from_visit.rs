@@ -18,20 +18,27 @@ use postern_core::rules::step_up::FRESH;
 #[derive(Clone, Debug)]
 pub struct ClaimableFactor {
     pub record: FactorRecord,
-    /// Whether it was passed within the last 10 minutes. Only then can it be kept.
-    pub lately: bool,
+    pub verified_at: Option<Timestamp>,
+    /// Whether it was verified within the last 10 minutes. Only then can it be kept.
+    pub is_fresh: bool,
+}
+
+impl ClaimableFactor {
+    /// Returns the confirmed factors of a visit, the email address first.
+    pub fn list(state: &VisitState) -> Vec<Self> {
+        let claimable = |record: &FactorRecord| {
+            let verified_at = state.proved_at(record.id);
+            Self {
+                record: record.clone(),
+                verified_at,
+                is_fresh: verified_at.is_some_and(|at| state.now <= at + FRESH),
+            }
+        };
+        state.enrolled().map(claimable).collect()
+    }
 }
 
 impl Accounts {
-    /// Returns the confirmed factors of a visit, the address first.
-    pub fn claimable_factors(&self, visit: &Visit, state: &VisitState) -> Vec<ClaimableFactor> {
-        let shown = |record: &FactorRecord| {
-            let lately = lately(state.holder(), visit, record.id, state.now);
-            ClaimableFactor { record: record.clone(), lately }
-        };
-        state.enrolled().map(shown).collect()
-    }
-
     /// Creates an account from this visit, with the address that it proved and the selected factors. Removes all
     /// others.
     pub async fn create_from_visit(&self, visit: &Visit, ticked: &[FactorId]) -> Answer<SignedIn> {

@@ -1,12 +1,37 @@
-//! Accounts and their sessions.
+//! Account self-service: creating an account from a visit, managing it, and reporting unauthorised changes.
 
-pub mod api;
+mod api;
 mod export;
 mod from_visit;
+mod pages;
 mod reports;
 mod service;
 
+use std::sync::Arc;
+
+use crate::factors::webauthn::SecurityKeys;
+use crate::session::Notes;
+use crate::ui::{Routes, SessionPolicy};
+
 pub use export::Export;
 pub use from_visit::ClaimableFactor;
+#[cfg(test)]
+pub(crate) use pages::samples::samples;
 pub use reports::{Reports, RestoreRequirement, TicketDetails};
 pub use service::Accounts;
+
+/// Returns the account pages and `/api/v1/session`. App passwords are shown only while `has_applications` returns true.
+pub fn routes(accounts: &Accounts, has_applications: impl Fn() -> bool + Send + Sync + 'static) -> Routes {
+    let holders = &accounts.holders;
+    pages::overview::routes()
+        .provide(pages::overview::HasApplications(Arc::new(has_applications)))
+        .provide(SecurityKeys::new(holders.clone()))
+        .merge(pages::save_visit::routes())
+        .merge(pages::remove_factor::routes())
+        .merge(pages::end_sessions::routes())
+        .merge(pages::change_address::routes())
+        .merge(pages::delete::routes())
+        .provide(accounts.clone())
+        .merge(pages::report::routes(Reports::new(holders.clone()), Notes::new(Arc::clone(&holders.backend))))
+        .api(SessionPolicy::Start, api::routes().with_state(holders.clone()))
+}

@@ -38,7 +38,7 @@ pub enum RestoreRequirement {
 #[derive(Clone)]
 pub struct Reports {
     backend: Arc<Backend>,
-    holders: Holders,
+    pub(super) holders: Holders,
 }
 
 impl Reports {

@@ -1,7 +1,7 @@
 //! The loaded state of a session and its holder, and the rules on it that need no I/O.
 
 use postern_core::assurance;
-use postern_core::engine::InternalError;
+use postern_core::engine::{Answer, InternalError};
 use postern_core::factor::email_code::{KIND, State};
 use postern_core::factor::{Unreadable, recovery_codes};
 use postern_core::model::{
@@ -46,6 +46,11 @@ impl VisitState {
     /// The confirmed email address.
     pub fn address(&self) -> Result<Option<MailAddress>, InternalError> {
         Ok(address_of(&self.holder)?)
+    }
+
+    /// Returns the address of the account, or refuses a visitor with [`Refusal::NoSession`].
+    pub(crate) fn account_address(&self) -> Answer<MailAddress> {
+        Ok(self.account().and(self.address()?).ok_or(Refusal::NoSession)?)
     }
 
     pub(crate) const fn holder(&self) -> &Holder {

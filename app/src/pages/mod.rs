@@ -4,25 +4,14 @@
 
 #![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
 
-pub(crate) mod account;
-pub mod activity;
-mod app_password;
-pub mod confirmations;
 pub mod document;
 mod email_code;
 mod email_code_forms;
-mod keep;
-mod not_me;
 pub mod parts;
-mod recovery;
 mod vault;
 pub mod views;
 
-pub use account::account_page;
-pub use confirmations::{change_address_page, delete_account_page, end_sessions_page, remove_factor_page};
 pub use email_code::email_code_page;
-pub use keep::keep_page;
-pub use not_me::not_me_page;
 pub use vault::{offline_vault_page, vault_manifest_names, vault_page};
 
 use crate::web::factor::FactorCatalog;
@@ -31,14 +20,6 @@ use crate::web::form::FormRoute;
 /// Returns all forms that need a session, except those of the kinds of second factor. `demo` adds the forms of the
 /// demo's pages.
 pub fn forms(_: &FactorCatalog, _: bool) -> Vec<FormRoute> {
-    let of_pages = [
-        account::forms(),
-        app_password::forms(),
-        confirmations::forms(),
-        email_code::forms(),
-        keep::forms(),
-        not_me::forms(),
-        recovery::forms(),
-    ];
+    let of_pages = [email_code::forms()];
     of_pages.into_iter().flatten().collect()
 }

@@ -2,8 +2,6 @@
 
 #![allow(clippy::needless_pass_by_value, reason = "samples are made on the spot")]
 
-mod account;
-mod acts;
 pub mod cards;
 mod keys;
 pub mod sign_in;
@@ -22,13 +20,9 @@ pub fn all() -> Vec<(String, String)> {
     let mut pages = Vec::new();
     cards::email_codes(&mut pages);
     keys::security_keys(&mut pages);
-    account::accounts(&mut pages);
-    acts::keeps(&mut pages);
-    acts::acts(&mut pages);
-    acts::addresses(&mut pages);
-    acts::not_mes(&mut pages);
     vault::vaults(&mut pages);
     let mut samples = Samples(pages);
+    crate::account::samples(&mut samples);
     crate::sign_in::samples(&mut samples);
     crate::walkthrough::samples(&mut samples);
     crate::ui::samples::error_pages(&mut samples);

@@ -37,14 +37,6 @@ pub enum Outcome {
     RecoveryUsed,
     /// The message also contains the name of the factor.
     FactorAdded,
-    SessionEnded,
-    OthersEnded,
-    /// Browsers are no longer trusted.
-    TrustEnded,
-    AppPasswordRemoved,
-    AddressChanged,
-    KeyApproved,
-    AddressReleased,
     AddressRestored,
     /// New recovery codes were saved and have replaced the previous ones.
     CodesRenewed,

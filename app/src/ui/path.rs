@@ -105,7 +105,6 @@ pub const BEGIN_SESSION: &str = "/forms/session/begin";
 pub const REPORT_CHANGE: &str = "/forms/not-me";
 pub const RESTORE_ADDRESS: &str = "/forms/not-me/restore";
 pub const RECOVER: &str = "/forms/recover";
-pub const EXPORT_ACCOUNT: &str = "/forms/account/export";
 pub const KEEP_RECOVERY_CODES: &str = "/forms/account/keep-codes";
 pub const NEW_RECOVERY_CODES: &str = "/forms/account/recovery-codes";
 

@@ -8,7 +8,6 @@ use super::view::{Actions, BadName, KeyView, SCRIPTS, SecurityKeysView, security
 use crate::factors::recovery::after_setup;
 use crate::holders::checked_name;
 use crate::i18n::Message;
-use crate::pages::confirmations::to_removal;
 use crate::pages::document::{self, beside, next_step};
 use crate::pages::parts::NoteView;
 use crate::ui::{Input, Reply, UiResult, request};
@@ -143,7 +142,13 @@ async fn rename(context: RequestContext, fields: FormFields) -> Answer<(Outcome,
 async fn remove(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
     let key = key_id(&fields)?;
     if context.visit.is_signed_in() {
-        return to_removal(&context, key).await;
+        context
+            .leave_message(
+                Page::RemoveFactor,
+                &crate::ui::flash::FlashMessage::default().with("factor", key.to_string()),
+            )
+            .await?;
+        return Ok((Outcome::NoMessage, Page::RemoveFactor));
     }
     context.portal().security_keys.remove(&context.visit, key).await?;
     Ok((Outcome::Removed, HERE))

@@ -85,7 +85,7 @@ async fn each_of_it_was_passed_within_ten_minutes() {
     assert_eq!(keeps(&visitor, &[id]).await.refusal(), Refusal::NotPassedLately);
     let look = app.portal.holders.load_visit_state(&visitor.visit).await.done();
     let lately: Vec<_> =
-        app.portal.accounts.claimable_factors(&visitor.visit, &look).into_iter().map(|kept| kept.lately).collect();
+        postern_app::account::ClaimableFactor::list(&look).into_iter().map(|kept| kept.is_fresh).collect();
     assert_eq!(lately, [true, false]);
     visitor.passes_totp(&phone).await.done();
     keeps(&visitor, &[id]).await.done();

@@ -1,0 +1,109 @@
+//! `/account/address`: asks for a new email address, then for the code that was sent to it.
+
+use super::flash::{AccountOutcome, redirect_if_factor_missing};
+use crate::account::service::Accounts;
+use crate::email::CodeForm;
+use crate::factors::email::EmailCode;
+use crate::factors::email::cards::{Actions, AddressForm, AskCard, Sent, SentCard};
+use crate::i18n::Message;
+use crate::ui::prelude::*;
+use postern_core::factor::email_code::Purpose;
+use postern_core::model::Timestamp;
+
+const HERE: Page = Page::ChangeAddress;
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(HERE, load)
+        .form::<SendCode>(HERE, &[field!(SendCode.address)])
+        .form::<VerifyCode>(HERE, &[])
+        .form::<ResendCode>(HERE, &[])
+        .form::<CancelCode>(HERE, &[])
+}
+
+async fn load() -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    let state = context.state().await?;
+    let current = state.account_address()?.to_string();
+    let flash = context.message(HERE).await?.unwrap_or_default();
+    let pending = accounts.email_codes.pending(&context.visit, Purpose::ChangeAddress).await?;
+    let page = view! { <ChangeAddressPage current pending flash now=state.now /> };
+    Ok(Reply::page(t!("change-address-title"), &["local-time.js", "countdown.js", "submit-code.js"], page))
+}
+
+#[server(prefix = "/forms", endpoint = "account/address/send")]
+async fn send_code(address: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    let sent = accounts.begin_address_change(&context.visit, address.required()?).await;
+    sent.map(|_| Reply::redirect(HERE)).or_else(redirect_if_factor_missing)
+}
+
+#[server(prefix = "/forms", endpoint = "account/address/check")]
+async fn verify_code(code: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    let changed = accounts.finish_address_change(&context.visit, &code.code()?).await;
+    changed.map(|new| AccountOutcome::AddressChanged(new.to_string()).redirect()).or_else(redirect_if_factor_missing)
+}
+
+#[server(prefix = "/forms", endpoint = "account/address/resend")]
+async fn resend_code() -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    accounts.email_codes.resend(&context.visit, CodeForm::ChangeAddress).await?;
+    Ok(Reply::done(Outcome::CodeSentAnew, HERE))
+}
+
+#[server(prefix = "/forms", endpoint = "account/address/another")]
+async fn cancel_code() -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    accounts.email_codes.cancel(&context.visit, Purpose::ChangeAddress).await?;
+    Ok(Reply::redirect(HERE))
+}
+
+#[component]
+pub(super) fn ChangeAddressPage(
+    current: String,
+    pending: Option<EmailCode>,
+    flash: FlashMessage,
+    now: Timestamp,
+) -> impl IntoView {
+    let actions =
+        Actions { send: SendCode::PATH, check: VerifyCode::PATH, resend: ResendCode::PATH, another: CancelCode::PATH };
+    let content = if let Some(code) = pending.filter(|_| flash.typed(field!(SendCode.address)).is_none()) {
+        let sent = Sent::new(&code, Some(&flash), now);
+        view! {
+            <Heading title=t!("change-address-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
+            {sent.note.clone().map(|note| view! { <Note note /> })}
+            <SentCard sent actions />
+        }
+        .into_any()
+    } else {
+        let form = AddressForm::new(Some(&flash), now, &NewAddressWording);
+        view! {
+            <Heading title=t!("change-address-heading") lede=t!("change-address-intro", current = current) />
+            {form.note.clone().map(|note| view! { <Note note /> })}
+            <AskCard send=actions.send form label=t!("change-address-address") hint=t!("change-address-hint") />
+        }
+        .into_any()
+    };
+    view! { <Plain class="act">{content}<p><a href=Page::Account.path()>{t!("change-address-back")}</a></p></Plain> }
+}
+
+struct NewAddressWording;
+
+impl Wording for NewAddressWording {
+    fn missing(&self) -> Message {
+        message!("email-code-no-address")
+    }
+
+    fn address_taken(&self) -> Message {
+        message!("change-address-address-taken")
+    }
+
+    fn address_of_account(&self) -> Message {
+        message!("change-address-same-address")
+    }
+
+    fn sign_up_closed(&self) -> Message {
+        message!("change-address-not-accepted")
+    }
+}

@@ -1,0 +1,98 @@
+//! `/account/delete`: deletes the account once its owner has typed its address.
+
+use super::flash::redirect_if_factor_missing;
+use super::overview::ExportData;
+use crate::account::service::Accounts;
+use crate::i18n::Message;
+use crate::ui::prelude::*;
+use postern_core::model::Timestamp;
+
+const HERE: Page = Page::DeleteAccount;
+
+pub fn routes() -> Routes {
+    Routes::new().page(HERE, load).form::<Delete>(HERE, &[field!(Delete.address), field!(Delete.release)])
+}
+
+async fn load() -> UiResult {
+    let context = request()?;
+    let state = context.state().await?;
+    let address = state.account_address()?.to_string();
+    let flash = context.message(HERE).await?.unwrap_or_default();
+    let page = view! { <DeletePage address is_reserved=state.has_second_factor() flash now=state.now /> };
+    Ok(Reply::page(t!("delete-account-title"), &[], page))
+}
+
+#[server(prefix = "/forms", endpoint = "account/delete")]
+async fn delete(address: Input, release: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    if let Err(error) = accounts.delete(&context.visit, address.required()?, release.is_checked()).await {
+        return redirect_if_factor_missing(error);
+    }
+    context.replace_with_visitor_session().await?;
+    Ok(Reply::done(Outcome::AccountDeleted, Page::SignIn))
+}
+
+/// If `is_reserved`, nobody can sign up with the address again unless the owner releases it.
+#[component]
+pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage, now: Timestamp) -> impl IntoView {
+    let note = flash.refusal().map(|refusal| describe(refusal, now, &DeleteWording));
+    let typed = flash.typed(field!(Delete.address)).unwrap_or_default().to_owned();
+    let deleted = [
+        t!("delete-account-deletes-factors"),
+        t!("delete-account-deletes-sessions"),
+        t!("delete-account-deletes-activity"),
+        t!("delete-account-deletes-address"),
+    ]
+    .map(|text| view! { <li>{text}</li> })
+    .collect_view();
+    let release = is_reserved.then(|| {
+        view! {
+            <label class="tick">
+                <input type="checkbox" name=field!(Delete.release) value="yes" />
+                <span class="tick-words">
+                    <span>{t!("recovery-release-own")}</span>
+                    <span class="quiet small">{t!("recovery-release-text")}</span>
+                </span>
+            </label>
+        }
+    });
+    let refused = note.is_some();
+    view! {
+        <Plain class="act">
+            <Heading title=t!("delete-account-heading") lede=t!("delete-account-intro") />
+            {note.map(|note| view! { <Note note /> })}
+            <Card>
+                <h2>{t!("delete-account-deleted-data-title")}</h2>
+                <ul class="points">{deleted}</ul>
+                <OneButton action=ExportData::PATH label=t!("delete-account-export-first") kind=Kind::Outlined />
+                <PostForm once=true action=Delete::PATH class="aside">
+                    {release}
+                    <TextField
+                        label=t!("delete-account-type-address", address = &address)
+                        name=field!(Delete.address)
+                        value=typed
+                        autocomplete="off"
+                        inputmode="email"
+                        refused=refused
+                        autofocus=refused
+                    >
+                        <Submit label=t!("delete-account-delete") kind=Kind::Danger />
+                    </TextField>
+                </PostForm>
+            </Card>
+            <p><a href=Page::Account.path()>{t!("delete-account-back")}</a></p>
+        </Plain>
+    }
+}
+
+struct DeleteWording;
+
+impl Wording for DeleteWording {
+    fn missing(&self) -> Message {
+        message!("delete-account-missing")
+    }
+
+    fn not_confirmed(&self) -> Message {
+        message!("delete-account-other-address")
+    }
+}

@@ -1,0 +1,79 @@
+//! The flash messages of the account page.
+
+use serde::{Deserialize, Serialize};
+
+use crate::i18n::Message;
+use crate::ui::prelude::*;
+use postern_core::engine::UseCaseError;
+use postern_core::model::{Refusal, Timestamp};
+
+/// The outcomes of this feature's forms. Forms of other features report an [`Outcome`].
+#[derive(Serialize, Deserialize)]
+pub(super) enum AccountOutcome {
+    FactorRenamed,
+    FactorRemoved(String),
+    KeyApproved,
+    SessionEnded,
+    OtherSessionsEnded,
+    TrustRevoked,
+    AppPasswordRemoved,
+    AddressChanged(String),
+    AddressReleased,
+}
+
+impl AccountOutcome {
+    /// Redirects to the account page, which reports the outcome.
+    pub(super) fn redirect(self) -> Reply {
+        Reply::flash(FlashMessage::custom(&self), Page::Account)
+    }
+
+    fn message(self) -> Message {
+        match self {
+            Self::FactorRenamed => message!("account-renamed"),
+            Self::FactorRemoved(name) => {
+                Message::new(t!("account-factor-removed", name = name), t!("account-factor-removed", "text"))
+            }
+            Self::KeyApproved => message!("recovery-approved"),
+            Self::SessionEnded => message!("account-session-ended"),
+            Self::OtherSessionsEnded => message!("account-others-ended"),
+            Self::TrustRevoked => message!("account-trust-ended"),
+            Self::AppPasswordRemoved => message!("app-password-removed"),
+            Self::AddressChanged(address) => {
+                Message::new(t!("account-address-changed", address = address), t!("account-address-changed", "text"))
+            }
+            Self::AddressReleased => message!("recovery-address-released"),
+        }
+    }
+}
+
+/// Returns the note that the account page shows for a flash message.
+pub(super) fn flash_note(flash: &FlashMessage, codes_left: usize, now: Timestamp) -> Option<NoteView> {
+    if let Some(refusal) = flash.refusal() {
+        return Some(describe(refusal, now, &General));
+    }
+    Some(NoteView::done(match flash.done() {
+        Some(Outcome::AccountMade) => message!("account-account-created"),
+        Some(Outcome::AlreadySignedIn) => message!("account-already-signed-in"),
+        Some(Outcome::SteppedUp) => message!("step-up-confirmed"),
+        Some(Outcome::CodesRenewed) => message!("account-codes-renewed"),
+        Some(Outcome::FactorAdded) => {
+            let name = flash.typed("name").unwrap_or_default();
+            Message::new(t!("account-factor-added", name = name), t!("account-factor-added", "text"))
+        }
+        Some(Outcome::RecoveryUsed) => {
+            let text = t!("account-recovery-used", "text", count = codes_left);
+            return Some(NoteView::wait(Message::new(t!("account-recovery-used"), text)));
+        }
+        _ => flash.get::<AccountOutcome>()?.message(),
+    }))
+}
+
+/// Shows a refusal for lack of a factor on the account page, where one can be added. Passes other errors on.
+pub(super) fn redirect_if_factor_missing(error: UseCaseError) -> UiResult {
+    match error {
+        UseCaseError::Refused(refusal @ (Refusal::ApprovedKeyNeeded | Refusal::SecondFactorNeeded)) => {
+            Ok(Reply::flash(refusal, Page::Account))
+        }
+        error => Err(error.into()),
+    }
+}

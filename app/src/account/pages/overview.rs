@@ -1,0 +1,647 @@
+//! `/account`: factors, recovery codes, sessions, app passwords, activity and data.
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+use super::activity::describe_event;
+use super::flash::{AccountOutcome, flash_note};
+use crate::account::service::Accounts;
+use crate::factors::webauthn::{PASSKEYS_SCRIPT, PasskeyDetails, Passkeys, SecurityKeys};
+use crate::i18n::{SLOT, browser_name, event_source};
+use crate::ui::factor::{FactorCatalog, FactorModule};
+use crate::ui::path::NEW_RECOVERY_CODES;
+use crate::ui::prelude::*;
+use crate::ui::{cards, session_of};
+use postern_core::factor::{email_code, is_second, recovery_codes, security_key};
+use postern_core::model::{
+    AppPassword, Event, EventKind, FactorRecord, LastUse, Refusal, SessionHandle, SessionOrigin, Timestamp,
+    TrustedBrowser, summarize,
+};
+
+const HERE: Page = Page::Account;
+const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", PASSKEYS_SCRIPT];
+
+/// Limits of the activity list. The export contains all events.
+const MAX_EVENTS: usize = 20;
+const MAX_EVENTS_PER_KIND: usize = 5;
+/// Events beyond this number are collapsed.
+const VISIBLE_EVENTS: usize = 8;
+
+/// With this many recovery codes or fewer, the page recommends new ones.
+const FEW_CODES: usize = 3;
+
+/// Returns whether the gate protects any application. Its rules can be reloaded at run time.
+#[derive(Clone)]
+pub struct HasApplications(pub Arc<dyn Fn() -> bool + Send + Sync>);
+
+pub fn routes() -> Routes {
+    Routes::new()
+        .page(HERE, load)
+        .form::<Rename>(HERE, &[field!(Rename.factor), field!(Rename.name)])
+        .form::<KeepFactor>(HERE, &[field!(KeepFactor.factor)])
+        .form::<ApproveKey>(HERE, &[field!(ApproveKey.fingerprint)])
+        .form::<EndSession>(HERE, &[field!(EndSession.session)])
+        .form::<RevokeTrust>(HERE, &[])
+        .form::<RemoveAppPassword>(HERE, &[field!(RemoveAppPassword.app_password)])
+        .form::<ReleaseAddress>(HERE, &[field!(ReleaseAddress.address)])
+        .form::<ExportData>(HERE, &[])
+}
+
+/// The view model of the page.
+pub struct Overview {
+    pub address: String,
+    pub level: u8,
+    pub created_at: Timestamp,
+    pub flash: FlashMessage,
+    /// The host of the application that the browser came from.
+    pub application: Option<String>,
+    pub suspended: Vec<FactorItem>,
+    /// The usable second factors, without recovery codes.
+    pub factors: Vec<FactorItem>,
+    pub codes: Option<CodesLeft>,
+    pub current_session: SessionHandle,
+    pub sessions: Vec<(SessionHandle, SessionOrigin)>,
+    pub trusted: Vec<TrustedBrowser>,
+    /// `None` hides the section.
+    pub app_passwords: Option<Vec<AppPassword>>,
+    pub events: Vec<Event>,
+    pub passkeys: Option<PasskeyDetails>,
+}
+
+pub struct FactorItem {
+    pub record: FactorRecord,
+    pub kind_name: String,
+    pub fingerprint: Option<String>,
+    /// Whether this session has verified it, which tells the owner which key is theirs.
+    pub is_used_here: bool,
+}
+
+#[derive(Clone, Copy)]
+pub struct CodesLeft {
+    pub left: usize,
+    pub total: usize,
+    pub created_at: Timestamp,
+}
+
+async fn load() -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    let state = context.state().await?;
+    let account = state.account().ok_or(Refusal::NoSession)?;
+    let flash = context.message(HERE).await?;
+    if state.must_enrol {
+        // The first card is the email code, which has been verified.
+        let (cards, session) = (cards(&context, &state, HERE, None).split_off(1), session_of(&state)?);
+        let page = view! { <EnrolmentRequiredPage cards session is_recovery=state.has_second_factor() /> };
+        return Ok(Reply::page(t!("account-title"), SCRIPTS, page));
+    }
+    // With a flash message, a sign-in or an enrolment has led here instead of back to the application.
+    let application = if flash.is_some() { context.waiting_application().await? } else { None };
+    let events = accounts.holders.activity.list(state.session.holder, state.now).await?;
+    let (catalog, HasApplications(has_applications)) = (context.app.factors.clone(), expect_context());
+    let item = |record: &FactorRecord| FactorItem {
+        record: record.clone(),
+        kind_name: catalog.label(&record.kind).name,
+        fingerprint: security_key::fingerprint(record),
+        is_used_here: state.proved_at(record.id).is_some(),
+    };
+    let codes = state.recovery_codes_left()?.zip(state.only(&recovery_codes::KIND));
+    let account = Overview {
+        address: state.account_address()?.to_string(),
+        level: state.level.number(),
+        created_at: account.created_at,
+        flash: flash.unwrap_or_default(),
+        application,
+        suspended: state.suspended().map(item).collect(),
+        factors: state.enrolled().filter(|record| is_second(record)).map(item).collect(),
+        codes: codes.map(|((left, total), record)| CodesLeft { left, total, created_at: enrolled_at(record) }),
+        current_session: state.session.handle,
+        sessions: state.sessions().into_iter().map(|(entry, origin)| (entry.handle, origin.clone())).collect(),
+        trusted: accounts.trusted_browsers(&state).into_iter().cloned().collect(),
+        app_passwords: has_applications().then(|| account.app_passwords.clone()),
+        events: summarize(&events, MAX_EVENTS, MAX_EVENTS_PER_KIND).into_iter().cloned().collect(),
+        passkeys: expect_context::<SecurityKeys>().passkey_details(&state)?,
+    };
+    Ok(Reply::page(t!("account-title"), SCRIPTS, view! { <AccountPage account catalog now=state.now /> }))
+}
+
+#[server(prefix = "/forms", endpoint = "account/rename")]
+async fn rename(factor: Input, name: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
+    accounts.holders.rename_factor(&context.visit, id, name.text()).await?;
+    Ok(AccountOutcome::FactorRenamed.redirect())
+}
+
+#[server(prefix = "/forms", endpoint = "account/keep-factor")]
+async fn keep_factor(factor: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
+    let name = accounts.keep_factor(&context.visit, id).await?;
+    Ok(Reply::done(Outcome::FactorAdded, HERE).with("name", name))
+}
+
+#[server(prefix = "/forms", endpoint = "account/approve-key")]
+async fn approve_key(fingerprint: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    accounts.approve_key(&context.visit, fingerprint.text()).await?;
+    Ok(AccountOutcome::KeyApproved.redirect())
+}
+
+/// Treats a malformed handle like that of a session that has already ended.
+#[server(prefix = "/forms", endpoint = "account/end-session")]
+async fn end_session(session: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    if let Ok(handle) = session.text().parse() {
+        accounts.end_session(&context.visit, handle).await?;
+    }
+    Ok(AccountOutcome::SessionEnded.redirect())
+}
+
+/// Revokes the trust in one browser, or in all if `browser` is empty.
+#[server(prefix = "/forms", endpoint = "account/distrust")]
+async fn revoke_trust(browser: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    if let Ok(browser) = browser.optional().map(str::parse).transpose() {
+        accounts.revoke_browser_trust(&context.visit, browser).await?;
+    }
+    Ok(AccountOutcome::TrustRevoked.redirect())
+}
+
+#[server(prefix = "/forms", endpoint = "account/remove-app-password")]
+async fn remove_app_password(app_password: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    if let Ok(id) = app_password.text().parse() {
+        accounts.remove_app_password(&context.visit, id).await?;
+    }
+    Ok(AccountOutcome::AppPasswordRemoved.redirect())
+}
+
+#[server(prefix = "/forms", endpoint = "account/release-address")]
+async fn release_address(address: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    accounts.release_former_address(&context.visit, address.required()?).await?;
+    Ok(AccountOutcome::AddressReleased.redirect())
+}
+
+#[server(prefix = "/forms", endpoint = "account/export")]
+pub async fn export_data() -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    Ok(Reply::file("postern-account.json", &accounts.export(&context.visit).await?))
+}
+
+/// Replaces the page until a required second factor has been added.
+#[component]
+pub(super) fn EnrolmentRequiredPage(cards: Vec<CardView>, session: SessionView, is_recovery: bool) -> impl IntoView {
+    let lede = if is_recovery { t!("recovery-enrol-intro") } else { t!("account-required-intro") };
+    let next = cards.iter().find(|card| card.state == FactorCardState::Next).cloned();
+    let cards = cards.into_iter().map(|card| view! { <FactorCard card=card /> }).collect_view();
+    view! {
+        <Plain class="overview">
+            <Heading title=t!("account-required-heading") lede=lede />
+            <ol class="doors three">{cards}</ol>
+            {next.map(|card| view! { <p class="next-step"><ButtonLink label=card.label.continue_to href=card.path /></p> })}
+            <SessionFoot session=session start_over=None />
+        </Plain>
+    }
+}
+
+#[component]
+pub(super) fn AccountPage(account: Overview, catalog: FactorCatalog, now: Timestamp) -> impl IntoView {
+    let Overview { flash, suspended, factors, codes, trusted, app_passwords, .. } = account;
+    let note = flash_note(&flash, codes.map_or(0, |codes| codes.left), now);
+    let application = account.application.map(|host| {
+        view! { <p><ButtonLink label=t!("gate-open", host = host) href=Page::Gate.path() kind=Kind::Outlined /></p> }
+    });
+    let has_factor = !factors.is_empty();
+    let advice = (suspended.is_empty() && (!has_factor || codes.is_none())).then(|| advice(has_factor, &catalog));
+    view! {
+        <div class="beside account">
+            <Contents has_trusted=!trusted.is_empty() has_app_passwords=app_passwords.is_some() />
+            <main id="page" tabindex="-1">
+                <Heading title=t!("account-heading") />
+                {note.map(|note| view! { <Note note /> })}
+                {application}
+                <Summary address=account.address level=account.level created_at=account.created_at />
+                {advice}
+                {(!suspended.is_empty()).then(|| view! { <SuspendedFactors factors=suspended now /> })}
+                <Factors factors flash catalog=catalog.clone() now />
+                <RecoveryCodes codes has_factor />
+                <Sessions sessions=account.sessions current=account.current_session now />
+                {(!trusted.is_empty()).then(|| view! { <TrustedBrowsers browsers=trusted now /> })}
+                {app_passwords.map(|passwords| view! { <AppPasswords passwords now /> })}
+                <Activity events=account.events catalog now />
+                <AccountData />
+                <Passkeys details=account.passkeys />
+            </main>
+        </div>
+    }
+}
+
+#[component]
+fn Contents(has_trusted: bool, has_app_passwords: bool) -> impl IntoView {
+    let items = [
+        Some(("factors", t!("account-factors"))),
+        Some(("codes", t!("account-codes"))),
+        Some(("sessions", t!("account-sessions"))),
+        has_trusted.then_some(("trusted", t!("account-trusted"))),
+        has_app_passwords.then(|| ("app-passwords", t!("app-password-section"))),
+        Some(("activity", t!("account-activity"))),
+        Some(("data", t!("account-data"))),
+    ];
+    let items = items.into_iter().flatten().map(|(id, title)| view! { <li><a href=format!("#{id}")>{title}</a></li> });
+    view! { <nav class="contents" aria-label=t!("account-contents")><ul>{items.collect_view()}</ul></nav> }
+}
+
+#[component]
+fn Section(
+    id: &'static str,
+    title: String,
+    #[prop(optional)] text: Option<String>,
+    children: Children,
+) -> impl IntoView {
+    view! {
+        <section class="section" id=id aria-labelledby=format!("{id}-title")>
+            <div class="section-head">
+                <h2 id=format!("{id}-title")>{title}</h2>
+                {text.map(|text| view! { <p class="quiet">{text}</p> })}
+            </div>
+            {children()}
+        </section>
+    }
+}
+
+#[component]
+fn Summary(address: String, level: u8, created_at: Timestamp) -> impl IntoView {
+    let explanation = match level {
+        0 | 1 => t!("account-level-1"),
+        2 => t!("account-level-2"),
+        _ => t!("account-level-3"),
+    };
+    view! {
+        <Card>
+            <Facts>
+                <Fact name=t!("account-address")><strong><Address address /></strong></Fact>
+                <Fact name=t!("account-level")>{level_text(level)}" "<span class="quiet">{explanation}</span></Fact>
+                <Fact name=t!("account-created")><Day at=created_at /></Fact>
+            </Facts>
+        </Card>
+    }
+}
+
+/// Recommends a second factor or, if the account has one, recovery codes.
+fn advice(has_factor: bool, catalog: &FactorCatalog) -> AnyView {
+    let (message, button) = if has_factor {
+        let button = view! { <OneButton once=true action=NEW_RECOVERY_CODES label=t!("account-get-codes") /> };
+        (message!("account-offer-codes"), button.into_any())
+    } else {
+        // The first kind in the catalogue is the easiest to start with.
+        let link = addable_kinds(catalog, &[]).first().map(|(kind, page)| {
+            view! { <p><ButtonLink label=kind.label().set_up href=page.path() /></p> }
+        });
+        (message!("account-offer-factor"), link.into_any())
+    };
+    view! { <Card class="offer"><h2>{message.title}</h2><p>{message.text}</p>{button}</Card> }.into_any()
+}
+
+/// Returns the kinds of which the account may enrol another factor, with their pages.
+fn addable_kinds<'c>(catalog: &'c FactorCatalog, factors: &[FactorItem]) -> Vec<(&'c dyn FactorModule, Page)> {
+    let count = |kind| factors.iter().filter(|factor| factor.record.kind == kind).count();
+    let addable = catalog.iter().filter(|module| module.has_room(count(module.kind())));
+    addable.filter_map(|module| Some((module, module.page()?))).collect()
+}
+
+#[component]
+fn Factors(factors: Vec<FactorItem>, flash: FlashMessage, catalog: FactorCatalog, now: Timestamp) -> impl IntoView {
+    let (text, add_heading) = if factors.is_empty() {
+        (t!("account-no-factors"), t!("account-add-first"))
+    } else {
+        (t!("account-factors-text"), t!("account-add"))
+    };
+    let mut addable = addable_kinds(&catalog, &factors);
+    addable.sort_by_key(|(module, _)| Reverse(module.grade()));
+    let links = addable.iter().map(|(module, page)| {
+        let label = module.label();
+        view! {
+            <li>
+                <a class="way" href=page.path()>
+                    <Door state=FactorCardState::Closed />
+                    <span class="way-words">
+                        <span class="way-name">{label.name}</span>
+                        <span class="way-small">{label.summary}</span>
+                    </span>
+                </a>
+            </li>
+        }
+    });
+    let add = (!addable.is_empty())
+        .then(|| view! { <div class="ways"><h3>{add_heading}</h3><ul>{links.collect_view()}</ul></div> });
+    let row = |factor: FactorItem| {
+        let is_refused = flash.refusal().and(flash.typed(field!(Rename.factor))) == Some(&factor.record.id.to_string());
+        let refused_name = flash.typed(field!(Rename.name)).filter(|_| is_refused).map(str::to_owned);
+        view! { <FactorRow factor refused_name now /> }
+    };
+    let list = list_card(factors.into_iter().map(row));
+    view! { <Section id="factors" title=t!("account-factors") text>{list}{add}</Section> }
+}
+
+#[component]
+fn FactorRow(factor: FactorItem, refused_name: Option<String>, now: Timestamp) -> impl IntoView {
+    let FactorItem { record, kind_name, fingerprint, is_used_here } = factor;
+    let approval = fingerprint.filter(|_| record.provenance.needs_approval).map(|fingerprint| {
+        view! {
+            <p>{t!("recovery-needs-approval")}</p>
+            {fingerprint_line(fingerprint.clone())}
+            {is_used_here.then(|| view! { <p class="small"><strong>{t!("recovery-used-here")}</strong></p> })}
+            <OneButton
+                once=true
+                action=ApproveKey::PATH
+                label=t!("recovery-approve")
+                described=format!("{}: {}", t!("recovery-approve"), record.name)
+                kind=Kind::Outlined
+                hidden=vec![(field!(ApproveKey.fingerprint), fingerprint)]
+            />
+        }
+    });
+    let kind = (record.name != kind_name).then(|| view! { {kind_name}", " });
+    let added = with_day(&t!("account-added", time = SLOT), enrolled_at(&record));
+    let (id, refused, remove) = (record.id, refused_name.is_some(), remove_link(&record));
+    let value = refused_name.unwrap_or_else(|| record.name.clone());
+    let described = t!("account-save-name-label", name = &record.name);
+    view! {
+        <li class="row">
+            <Door state=record.last_used_at.map_or(FactorCardState::Closed, FactorCardState::Passed) />
+            <div class="row-words">
+                <h3>{record.name}</h3>
+                <p class="quiet small">{kind}{added}", "{last_used(record.last_used_at, now)}</p>
+                {approval}
+                <Disclosure summary=t!("account-change") open=refused>
+                    <PostForm once=true action=Rename::PATH>
+                        <input type="hidden" name=field!(Rename.factor) value=id.to_string() />
+                        <TextField
+                            label=t!("account-new-name")
+                            name=field!(Rename.name)
+                            id=format!("name-{id}")
+                            value
+                            autocomplete="off"
+                            maxlength=40
+                            refused
+                            autofocus=refused
+                        >
+                            <Submit label=t!("account-save-name") kind=Kind::Outlined described />
+                        </TextField>
+                    </PostForm>
+                    <p>{remove}</p>
+                </Disclosure>
+            </div>
+        </li>
+    }
+}
+
+#[component]
+fn SuspendedFactors(factors: Vec<FactorItem>, now: Timestamp) -> impl IntoView {
+    let list = list_card(factors.into_iter().map(|FactorItem { record, kind_name, fingerprint, .. }| {
+        let added = with_time(&t!("account-added", time = SLOT), enrolled_at(&record), now);
+        view! {
+            <li class="row">
+                <Door state=FactorCardState::Closed />
+                <div class="row-words">
+                    <h3>{record.name.clone()}</h3>
+                    <p class="quiet small">{kind_name}", "{added}</p>
+                    {fingerprint.map(fingerprint_line)}
+                    <div class="actions">
+                        <OneButton
+                            once=true
+                            action=KeepFactor::PATH
+                            label=t!("recovery-keep")
+                            described=format!("{}: {}", t!("recovery-keep"), record.name)
+                            kind=Kind::Outlined
+                            hidden=vec![(field!(KeepFactor.factor), record.id.to_string())]
+                        />
+                        {remove_link(&record)}
+                    </div>
+                </div>
+            </li>
+        }
+    }));
+    view! { <Section id="suspended" title=t!("recovery-review-title") text=t!("recovery-review-text")>{list}</Section> }
+}
+
+#[component]
+fn RecoveryCodes(codes: Option<CodesLeft>, has_factor: bool) -> impl IntoView {
+    let generate = |label| view! { <OneButton once=true action=NEW_RECOVERY_CODES label kind=Kind::Outlined /> };
+    let content = match codes {
+        None if has_factor => view! { <p>{t!("account-no-codes")}</p>{generate(t!("account-get-codes"))} }.into_any(),
+        None => view! { <p>{t!("account-no-codes")}" "{t!("account-codes-later")}</p> }.into_any(),
+        Some(CodesLeft { left, total, created_at }) => {
+            let few = left <= FEW_CODES;
+            let dots = (0..total).map(|n| if n < left { "dot" } else { "dot spent" });
+            view! {
+                <div class="left-of">
+                    <p>
+                        <strong>{t!("account-codes-left", count = left, total = total)}</strong>" "
+                        <span class="quiet">{with_day(&t!("account-codes-created", time = SLOT), created_at)}</span>
+                    </p>
+                    <p class="dots" aria-hidden="true">{dots.map(|dot| view! { <span class=dot /> }).collect_view()}</p>
+                    {few.then(|| view! { <p class="few"><strong>{t!("account-few-codes")}</strong></p> })}
+                </div>
+                <Disclosure summary=t!("account-renew") open=few>
+                    <p class="quiet">{t!("account-renew-text")}</p>
+                    {generate(t!("account-renew-now"))}
+                </Disclosure>
+            }
+            .into_any()
+        }
+    };
+    view! { <Section id="codes" title=t!("account-codes") text=t!("account-codes-text")><Card>{content}</Card></Section> }
+}
+
+#[component]
+fn Sessions(
+    mut sessions: Vec<(SessionHandle, SessionOrigin)>,
+    current: SessionHandle,
+    now: Timestamp,
+) -> impl IntoView {
+    sessions.sort_by_key(|(handle, _)| *handle != current);
+    let end_others = (sessions.len() > 1).then(|| {
+        view! { <p><ButtonLink label=t!("account-end-others") href=Page::EndSessions.path() kind=Kind::Outlined /></p> }
+    });
+    let list = list_card(sessions.into_iter().map(|(handle, origin)| {
+        let browser = browser_name(&origin.browser);
+        let end = if handle == current {
+            view! { <p class="badge">{t!("account-this-session")}</p> }.into_any()
+        } else {
+            let hidden = vec![(field!(EndSession.session), handle.to_string())];
+            let described = t!("account-end-label", browser = &browser, network = &origin.network);
+            view! { <OneButton action=EndSession::PATH label=t!("account-end") kind=Kind::Quiet hidden described /> }
+                .into_any()
+        };
+        view! {
+            <li class="row">
+                <div class="row-words">
+                    <h3>{browser}</h3>
+                    <p class="quiet small">
+                        {t!("account-from", network = &origin.network)}", "
+                        {with_time(&t!("account-started", time = SLOT), origin.at, now)}", "
+                        {with_time(&t!("account-last-active", time = SLOT), origin.seen_at, now)}
+                    </p>
+                </div>
+                {end}
+            </li>
+        }
+    }));
+    view! {
+        <Section id="sessions" title=t!("account-sessions") text=t!("account-sessions-text")>{list}{end_others}</Section>
+    }
+}
+
+#[component]
+fn TrustedBrowsers(browsers: Vec<TrustedBrowser>, now: Timestamp) -> impl IntoView {
+    let revoke_all = (browsers.len() > 1).then(|| {
+        view! { <OneButton action=RevokeTrust::PATH label=t!("account-revoke-trust-all") kind=Kind::Outlined /> }
+    });
+    let list = list_card(browsers.into_iter().map(|trusted| {
+        let browser = browser_name(&trusted.browser);
+        let hidden = vec![(field!(RevokeTrust.browser), trusted.session.to_string())];
+        let described = t!("account-revoke-trust-label", browser = &browser);
+        view! {
+            <li class="row">
+                <div class="row-words">
+                    <h3>{browser}</h3>
+                    <p class="quiet small">
+                        {with_time(&t!("account-last-active", time = SLOT), trusted.last_used, now)}", "
+                        {with_day(&t!("account-trusted-until", time = SLOT), trusted.ends)}
+                    </p>
+                </div>
+                <OneButton action=RevokeTrust::PATH label=t!("account-revoke-trust") kind=Kind::Quiet hidden described />
+            </li>
+        }
+    }));
+    view! { <Section id="trusted" title=t!("account-trusted") text=t!("account-trusted-text")>{list}{revoke_all}</Section> }
+}
+
+#[component]
+fn AppPasswords(passwords: Vec<AppPassword>, now: Timestamp) -> impl IntoView {
+    let list = list_card(passwords.into_iter().map(|password| view! { <AppPasswordRow password now /> }));
+    view! {
+        <Section id="app-passwords" title=t!("app-password-section") text=t!("app-password-section-text")>
+            {list.unwrap_or_else(|| view! { <Card><p>{t!("app-password-none")}</p></Card> }.into_any())}
+            <p><ButtonLink label=t!("app-password-create") href=Page::NewAppPassword.path() kind=Kind::Outlined /></p>
+        </Section>
+    }
+}
+
+#[component]
+fn AppPasswordRow(password: AppPassword, now: Timestamp) -> impl IntoView {
+    let created = with_day(&t!("app-password-created", time = SLOT), password.created_at);
+    let used = last_used(password.last_use.as_ref().map(|last| last.at), now);
+    let network = password.last_use.map(|LastUse { network, .. }| view! { " "{t!("account-from", network = network)} });
+    let expiry = password.expires_at.map(|at| {
+        let text = if now < at {
+            t!("app-password-valid-until", time = SLOT)
+        } else {
+            t!("app-password-expired", time = SLOT)
+        };
+        view! { ", "{with_day(&text, at)} }
+    });
+    view! {
+        <li class="row">
+            <div class="row-words">
+                <h3>{password.name.clone()}</h3>
+                <p class="small">{password.levels.into_keys().collect::<Vec<_>>().join(", ")}</p>
+                <p class="quiet small">{created}", "{used}{network}{expiry}</p>
+            </div>
+            <OneButton
+                once=true
+                action=RemoveAppPassword::PATH
+                label=t!("app-password-remove")
+                kind=Kind::Quiet
+                hidden=vec![(field!(RemoveAppPassword.app_password), password.id.to_string())]
+                described=t!("app-password-remove-label", name = &password.name)
+            />
+        </li>
+    }
+}
+
+#[component]
+fn Activity(events: Vec<Event>, catalog: FactorCatalog, now: Timestamp) -> impl IntoView {
+    use EventKind::{Cloned, Disowned, FactorLocked, Reset, SignedIn, WrongAnswers};
+    let row = |event: &Event| {
+        let is_email_only = event.what == SignedIn && event.factor == email_code::KIND;
+        let factor = if is_email_only { String::new() } else { catalog.label(&event.factor).name };
+        let is_suspicious = matches!(event.what, Cloned | Disowned | Reset | WrongAnswers | FactorLocked);
+        let source = t!("account-from", network = event_source(&event.source));
+        view! {
+            <li class="event" class:suspicious=is_suspicious>
+                <p>{describe_event(event.what, &factor)}</p>
+                <p class="quiet small"><When at=event.at now />", "{source}</p>
+            </li>
+        }
+    };
+    let mut recent: Vec<_> = events.iter().map(row).collect();
+    let older = (recent.len() > VISIBLE_EVENTS).then(|| {
+        let older = recent.split_off(VISIBLE_EVENTS);
+        view! { <Disclosure summary=t!("account-older", count = older.len())><ol>{older}</ol></Disclosure> }
+    });
+    view! {
+        <Section id="activity" title=t!("account-activity") text=t!("account-activity-text")>
+            <Card class="rows"><ol>{recent}</ol>{older}</Card>
+        </Section>
+    }
+}
+
+#[component]
+fn AccountData() -> impl IntoView {
+    let name = field!(ReleaseAddress.address);
+    view! {
+        <Section id="data" title=t!("account-data")>
+            <Card>
+                <p>{t!("account-data-text")}</p>
+                <OneButton action=ExportData::PATH label=t!("account-export") kind=Kind::Outlined />
+                <Disclosure summary=t!("recovery-release-former")>
+                    <p class="quiet">{t!("recovery-release-text")}</p>
+                    <PostForm once=true action=ReleaseAddress::PATH>
+                        <TextField label=t!("recovery-former-address") name autocomplete="off" inputmode="email">
+                            <Submit label=t!("recovery-release") kind=Kind::Outlined />
+                        </TextField>
+                    </PostForm>
+                </Disclosure>
+                <div class="aside actions">
+                    <ButtonLink label=t!("account-change-address") href=Page::ChangeAddress.path() kind=Kind::Outlined />
+                    <ButtonLink label=t!("account-delete") href=Page::DeleteAccount.path() kind=Kind::Danger />
+                </div>
+            </Card>
+        </Section>
+    }
+}
+
+/// Renders list items in a card; `None` if there are none.
+fn list_card(rows: impl Iterator<Item: IntoAny>) -> Option<AnyView> {
+    let rows: Vec<AnyView> = rows.map(IntoAny::into_any).collect();
+    (!rows.is_empty()).then(|| view! { <Card class="rows"><ul>{rows}</ul></Card> }.into_any())
+}
+
+fn remove_link(record: &FactorRecord) -> AnyView {
+    let href = format!("{}?factor={}", Page::RemoveFactor, record.id);
+    let described = t!("account-remove-label", name = &record.name);
+    view! { <ButtonLink label=t!("account-remove") href kind=Kind::Danger described /> }.into_any()
+}
+
+fn fingerprint_line(fingerprint: String) -> impl IntoView {
+    view! { <p class="small">{t!("recovery-fingerprint")}" "<code>{fingerprint}</code></p> }
+}
+
+fn enrolled_at(record: &FactorRecord) -> Timestamp {
+    record.confirmed_at.unwrap_or(record.added_at)
+}
+
+fn last_used(at: Option<Timestamp>, now: Timestamp) -> AnyView {
+    at.map_or_else(|| t!("account-not-used").into_any(), |at| with_time(&t!("account-used", time = SLOT), at, now))
+}
+
+fn with_time(sentence: &str, at: Timestamp, now: Timestamp) -> AnyView {
+    embed(sentence, view! { <When at now /> })
+}
+
+fn with_day(sentence: &str, at: Timestamp) -> AnyView {
+    embed(sentence, view! { <Day at /> })
+}

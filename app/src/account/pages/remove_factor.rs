@@ -1,0 +1,80 @@
+//! `/account/remove`: explains and confirms the removal of a factor.
+
+use super::flash::AccountOutcome;
+use crate::account::service::Accounts;
+use crate::holders::VisitState;
+use crate::i18n::Message;
+use crate::ui::prelude::*;
+use postern_core::assurance;
+use postern_core::factor::is_second;
+use postern_core::model::{FactorId, FactorRecord, Grade, Refusal};
+
+const HERE: Page = Page::RemoveFactor;
+
+pub fn routes() -> Routes {
+    // Refusals are shown on the account page, because the factor may no longer exist.
+    Routes::new().page(HERE, load).form::<RemoveFactor>(Page::Account, &[field!(RemoveFactor.factor)])
+}
+
+async fn load() -> UiResult {
+    let context = request()?;
+    let state = context.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    // Links name the factor in the query; the forms of the factor pages pass it in a flash message.
+    let flash = context.message(HERE).await?.unwrap_or_default();
+    let Some(id) = query("factor").as_deref().or(flash.typed("factor")).and_then(|id| id.parse().ok()) else {
+        return Ok(Reply::redirect(Page::Account));
+    };
+    let Some(record) = removable(&state, id) else { return Ok(Reply::flash(Refusal::NotEnrolled, Page::Account)) };
+    let required = assurance::required_grade_without(state.holder(), id);
+    let warning = match (required, assurance::grade(record)) {
+        (Grade::Mail, _) => Some(message!("remove-factor-is-last")),
+        (Grade::Code, Grade::Key) => Some(message!("recovery-last-approved-key")),
+        _ => None,
+    };
+    // Once the last second factor is gone, the email code alone keeps the session valid.
+    let ends_session = required > Grade::Mail && state.is_opened_by(id);
+    let (name, label) = (record.name.clone(), context.app.factors.label(&record.kind));
+    Ok(Reply::page(t!("remove-factor-title"), &[], view! { <RemoveFactorPage id name label warning ends_session /> }))
+}
+
+#[server(prefix = "/forms", endpoint = "account/remove")]
+async fn remove_factor(factor: Input) -> UiResult {
+    let (context, accounts) = context::<Accounts>()?;
+    let state = context.state().await?;
+    state.account().ok_or(Refusal::NoSession)?;
+    let record = factor.text().parse().ok().and_then(|id| removable(&state, id)).ok_or(Refusal::NotEnrolled)?;
+    accounts.holders.remove_factor(&context.visit, record.id).await?;
+    Ok(AccountOutcome::FactorRemoved(record.name.clone()).redirect())
+}
+
+fn removable(state: &VisitState, id: FactorId) -> Option<&FactorRecord> {
+    state.enrolled().filter(|record| is_second(record)).chain(state.suspended()).find(|record| record.id == id)
+}
+
+#[component]
+pub(super) fn RemoveFactorPage(
+    id: FactorId,
+    name: String,
+    label: FactorLabel,
+    warning: Option<Message>,
+    ends_session: bool,
+) -> impl IntoView {
+    let (action, hidden) = (RemoveFactor::PATH, vec![(field!(RemoveFactor.factor), id.to_string())]);
+    let warning = warning.map(|message| view! { <Note note=NoteView::wait(message) /> });
+    view! {
+        <Plain class="act">
+            <Heading title=t!("remove-factor-heading", name = &name) />
+            {warning}
+            <Card>
+                <p>{t!("remove-factor-consequence")}</p>
+                {ends_session.then(|| view! { <p><strong>{t!("remove-factor-opened-this")}</strong></p> })}
+                <p class="quiet">{label.after_removal}" "{t!("remove-factor-email-follows")}</p>
+                <div class="actions">
+                    <OneButton once=true action label=t!("remove-factor-remove") kind=Kind::Danger hidden />
+                    <ButtonLink label=t!("remove-factor-back") href=Page::Account.path() kind=Kind::Quiet />
+                </div>
+            </Card>
+        </Plain>
+    }
+}

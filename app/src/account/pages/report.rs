@@ -1,0 +1,188 @@
+//! `/not-me`: the target of "This wasn't me" links. Opening it changes nothing, because mail scanners follow links.
+
+use super::activity::describe_event;
+use crate::account::reports::{Reports, RestoreRequirement, TicketDetails};
+use crate::email::ReportEffects;
+use crate::i18n::{Message, time};
+use crate::session::Notes;
+use crate::ui::prelude::*;
+use postern_core::engine::UseCaseError;
+use postern_core::figures;
+use postern_core::model::Refusal;
+
+const HERE: Page = Page::NotMe;
+
+/// The session note with the ticket and the effects of a report, so that the result page needs no ticket in its URL.
+const RESULT_NOTE: &str = "/not-me/report";
+
+pub fn routes(reports: Reports, notes: Notes) -> Routes {
+    Routes::new()
+        .page(HERE, load)
+        .form::<Report>(HERE, &[])
+        .form::<RestoreAddress>(HERE, &[])
+        .provide(reports)
+        .provide(notes)
+}
+
+pub enum Stage {
+    Confirm(TicketDetails),
+    Done(ReportEffects),
+    AlreadyReported,
+    Expired,
+}
+
+async fn load() -> UiResult {
+    let (context, reports) = context::<Reports>()?;
+    let refused =
+        |refusal: &Refusal| if *refusal == Refusal::TicketUsed { Stage::AlreadyReported } else { Stage::Expired };
+    let (ticket, stage) = if let Some(ticket) = query("ticket") {
+        match reports.preview(&context.visit, &ticket).await {
+            Err(UseCaseError::Refused(refusal)) => (ticket, refused(&refusal)),
+            details => (ticket, Stage::Confirm(details?)),
+        }
+    } else if let Some(refusal) = context.message(HERE).await?.unwrap_or_default().refusal() {
+        (String::new(), refused(refusal))
+    } else {
+        let result = expect_context::<Notes>().get(&context.visit, RESULT_NOTE).await?;
+        result.map_or((String::new(), Stage::Expired), |(ticket, effects)| (ticket, Stage::Done(effects)))
+    };
+    let restore = if ticket.is_empty() || matches!(stage, Stage::Expired) {
+        None
+    } else {
+        match reports.address_restore_requirement(&context.visit, &ticket).await {
+            Err(UseCaseError::Refused(_)) => None,
+            requirement => requirement?,
+        }
+    };
+    let page = view! { <ReportPage stage ticket restore support=context.app.support.clone() /> };
+    Ok(Reply::page(t!("report-title"), &["local-time.js"], page))
+}
+
+#[server(prefix = "/forms", endpoint = "not-me")]
+async fn report(ticket: Input) -> UiResult {
+    let (mut context, reports) = context::<Reports>()?;
+    let result = (ticket.text(), reports.report(&context.visit, ticket.text()).await?);
+    // The report may have ended the session of this browser too.
+    if reports.holders.load_visit_state(&context.visit).await.is_err() {
+        context = context.replace_with_visitor_session().await?;
+    }
+    figures::follow_up("report", expect_context::<Notes>().put(&context.visit, RESULT_NOTE, &result).await);
+    Ok(Reply::redirect(HERE))
+}
+
+/// Restores the address, or continues on the sign-in page, which asks for an older factor.
+#[server(prefix = "/forms", endpoint = "not-me/restore")]
+async fn restore_address(ticket: Input) -> UiResult {
+    let (context, reports) = context::<Reports>()?;
+    reports.address_restore_requirement(&context.visit, ticket.text()).await?.ok_or(Refusal::TicketOver)?;
+    let context = context.start_over().await?;
+    match reports.begin_address_restore(&context.visit, ticket.text()).await? {
+        Some(session) => context.session.update(&session).await?,
+        None => return Ok(Reply::done(Outcome::AddressRestored, Page::SignIn)),
+    }
+    Ok(Reply::redirect(Page::SignIn))
+}
+
+/// `restore` is set if the link was sent to an address that has been replaced.
+#[component]
+pub(super) fn ReportPage(
+    stage: Stage,
+    ticket: String,
+    restore: Option<RestoreRequirement>,
+    support: Option<String>,
+) -> impl IntoView {
+    let restore = restore.map(|requirement| restore_card(requirement, ticket.clone()));
+    let support = support.as_deref();
+    let content = match stage {
+        Stage::Confirm(details) => confirmation(details, ticket, restore),
+        Stage::Done(effects) => result(&effects, restore, support),
+        Stage::AlreadyReported => invalid_link(message!("report-used"), t!("report-used", "next"), restore, support),
+        Stage::Expired => invalid_link(message!("report-expired"), t!("report-expired", "next"), None, support),
+    };
+    view! { <Plain class="not-me">{content}</Plain> }
+}
+
+fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
+    let content = if requirement == RestoreRequirement::Operator {
+        view! { <p>{t!("recovery-restore-needs-operator")}</p> }.into_any()
+    } else {
+        let hidden = vec![(field!(RestoreAddress.ticket), ticket)];
+        view! {
+            <p>{t!("recovery-restore-text")}</p>
+            {(requirement == RestoreRequirement::OlderFactor).then(|| view! { <p>{t!("recovery-restore-needs-factor")}</p> })}
+            <OneButton once=true action=RestoreAddress::PATH label=t!("recovery-restore") hidden />
+        }
+        .into_any()
+    };
+    view! { <Card><h2>{t!("recovery-restore-title")}</h2>{content}</Card> }.into_any()
+}
+
+fn confirmation(details: TicketDetails, ticket: String, restore: Option<AnyView>) -> AnyView {
+    let TicketDetails { what, at, network, effects } = details;
+    let event = describe_event(what, &t!("report-unnamed-factor"));
+    let hidden = vec![(field!(Report.ticket), ticket)];
+    let consequences = std::iter::once(t!("report-ends-sessions"))
+        .chain((effects.app_passwords > 0).then(|| t!("report-removes-app-passwords")))
+        .chain(effects.suspended.iter().map(|name| t!("report-will-suspend", name = name)))
+        .chain(effects.needs_recovery.then(|| t!("report-will-need-recovery")));
+    let consequences = consequences.map(|consequence| view! { <li>{consequence}</li> }).collect_view();
+    view! {
+        <Heading title=t!("report-heading") lede=t!("report-intro") />
+        {restore}
+        <Card>
+            <Facts>
+                <Fact name=t!("report-what")><strong>{event}</strong></Fact>
+                <Fact name=t!("report-at")>
+                    <time datetime=at.rfc3339() data-local="">{time::day_and_time(at)}</time>
+                </Fact>
+                <Fact name=t!("report-from")>{network}</Fact>
+            </Facts>
+            <div class="aside">
+                <p>{t!("report-consequence")}</p>
+                <ul class="points">
+                    {consequences}
+                </ul>
+                <OneButton once=true action=Report::PATH label=t!("report-not-me") kind=Kind::Danger hidden />
+            </div>
+        </Card>
+    }
+    .into_any()
+}
+
+fn result(effects: &ReportEffects, restore: Option<AnyView>, support: Option<&str>) -> AnyView {
+    let done = effects.summary();
+    let steps = effects.next_steps(support);
+    let can_sign_in = !effects.needs_recovery && restore.is_none();
+    let done = done.into_iter().map(|done| view! { <li>{done}</li> }).collect_view();
+    let steps = steps.into_iter().map(|step| view! { <li>{step}</li> }).collect_view();
+    view! {
+        <Heading title=t!("report-done-heading") lede=t!("report-done-intro") />
+        {restore}
+        <Card>
+            <h2>{t!("report-done-title")}</h2>
+            <ul class="points">{done}</ul>
+            <h2>{t!("report-next-title")}</h2>
+            <ol class="steps">{steps}</ol>
+            {can_sign_in.then(|| view! { <p><ButtonLink label=t!("report-sign-in") href=Page::SignIn.path() /></p> })}
+        </Card>
+    }
+    .into_any()
+}
+
+fn invalid_link(reason: Message, next: String, restore: Option<AnyView>, support: Option<&str>) -> AnyView {
+    let support = support.map(|contact| view! { <p class="quiet">{t!("error-support", contact = contact)}</p> });
+    let next = restore.unwrap_or_else(|| {
+        view! {
+            <p>{next}</p>
+            <p><ButtonLink label=t!("report-sign-in") href=Page::SignIn.path() /></p>
+        }
+        .into_any()
+    });
+    view! {
+        <Door state=FactorCardState::Closed />
+        <Heading title=reason.title lede=reason.text />
+        {next}
+        {support}
+    }
+    .into_any()
+}
