@@ -18,6 +18,7 @@ use crate::session::{Notes, Submissions};
 use crate::sign_in::SignIn;
 use crate::walkthrough::Demo;
 use postern_core::factor::{Factor, Factors};
+use postern_core::model::Grade;
 use postern_core::seal::MasterBytes;
 
 /// The services of one portal, for the code that wires the process together. No feature depends on this type.
@@ -43,7 +44,7 @@ pub struct Services {
 }
 
 impl Services {
-    /// Opens the store, initialising it if it is empty. `methods` are the kinds of second factor to offer.
+    /// Opens the store, initialising it if it is empty. `methods` are the kinds of factor to offer.
     ///
     /// # Errors
     ///
@@ -57,11 +58,13 @@ impl Services {
         let on_email_queued = Arc::clone(&adapters.on_email_queued);
         let (backend, identity) = open_store(adapters, masters, settings).await?;
         let backend = Arc::new(backend);
-        let factors = Factors::new(methods.iter().map(|method| Arc::clone(method) as Arc<dyn Factor>));
+        // Email codes belong to a session, so the engine does not verify them.
+        let second_factors = methods.iter().filter(|method| method.grade() > Grade::Mail);
+        let factors = Factors::new(second_factors.map(|method| Arc::clone(method) as Arc<dyn Factor>));
         let emails = EmailQueue::new(backend.clone(), on_email_queued);
         let holders = Holders::new(backend.clone(), factors, emails.clone());
         let notes = Notes::new(backend.clone());
-        let email_codes = EmailCodes::new(holders.clone(), emails.clone());
+        let email_codes = EmailCodes::new(holders.clone());
         Ok(Self {
             submissions: Submissions::new(backend.clone()),
             totp: TotpService::new(holders.clone()),

@@ -9,7 +9,7 @@ use axum::routing::{get, post};
 use axum::{Extension, Form, Json, Router};
 use http::{Method, StatusCode};
 use postern_app::admin::api::Operators;
-use postern_app::factors::{FactorModule, FactorModules, email, webauthn};
+use postern_app::factors::{FactorModule, FactorModules};
 use postern_app::gate::{self, api::ForwardAuth};
 use postern_app::pages::views::message::Message;
 use postern_app::quorum::{self, Streams};
@@ -95,12 +95,11 @@ pub fn router(wiring: RouterConfig) -> Router {
     };
     let visits = |begins| shared(from_fn_with_state(Visits { app: app.clone(), begins }, session::require));
     let is_read = |method: &Method| matches!(*method, Method::GET | Method::HEAD);
-    let factor_api = email::api::routes().merge(webauthn::api::routes());
     let visited = start
         .merge(pages(&factors, app.demo))
         .layer(visits(is_read))
         .merge(start_on_post.layer(visits(|method| *method == Method::POST)))
-        .merge(required.merge(forms(&factors, app.demo)).merge(described.of(factor_api)).layer(visits(|_| false)));
+        .merge(required.merge(forms(&factors, app.demo)).layer(visits(|_| false)));
     let quorums = anonymous.layer(shared(from_fn_with_state(of_sessions(false), submission::layer)));
     let with_session = visited.merge(optional).route(CHOOSE_LANGUAGE, post(language::choose)).layer(
         ServiceBuilder::new()
@@ -170,9 +169,7 @@ fn well_known<S: Clone + Send + Sync + 'static>(origin: &str) -> Router<S> {
 }
 
 fn pages(factors: &FactorModules, demo: bool) -> Router<AppState> {
-    let router = Router::new()
-        .route(Page::EmailCode.path(), page(pages::email_code_page))
-        .route(Page::Vault.path(), page(pages::vault_page).layer(compression::without_secrets()));
+    let router = Router::new().route(Page::Vault.path(), page(pages::vault_page).layer(compression::without_secrets()));
     let of_factors = factors.iter().filter_map(|factor| factor.page().zip(factor.view()));
     of_factors.fold(router, |router, (at, view)| router.route(at.path(), page(view)))
 }

@@ -1,8 +1,6 @@
-//! The kinds of second factor, one folder each: use cases, page, challenge and texts. [`postern_core::factor`] verifies
-//! their answers.
+//! The kinds of factor, one folder each. [`postern_core::factor`] has their verification rules.
 //!
-//! A kind is a type that implements [`FactorModule`] and a line in [`FactorModules::built_in`]. Everything else uses
-//! the registry. Only the email code and recovery codes are named elsewhere, because they have rules of their own.
+//! A kind is a type that implements [`FactorModule`] and a line in [`built_in`].
 
 #![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
 
@@ -18,12 +16,15 @@ use std::sync::Arc;
 
 use crate::ui::factor::FactorCatalog;
 pub use crate::ui::factor::{FactorCatalog as FactorModules, FactorModule};
-use postern_core::factor::{hotp::Hotp, recovery_codes::RecoveryCodes, security_key::SecurityKey, totp::Totp};
+use postern_core::factor::{
+    email_code::Email, hotp::Hotp, recovery_codes::RecoveryCodes, security_key::SecurityKey, totp::Totp,
+};
 
 /// Returns the kinds that every portal offers. `totp_skew` is the number of time steps before and after the current one
 /// whose codes are accepted, 0 or 1 (RFC 6238 §5.2).
 pub fn built_in(totp_skew: u64) -> FactorCatalog {
     FactorCatalog(vec![
+        Arc::new(Email),
         Arc::new(Totp { skew: totp_skew }),
         Arc::new(Hotp),
         Arc::new(SecurityKey),

@@ -5,6 +5,7 @@
 
 mod activity;
 mod cache;
+mod delivery;
 mod index;
 pub(crate) mod keys;
 mod links;
@@ -19,6 +20,7 @@ pub use crate::email::ReportEffects;
 pub use activity::ActivityLog;
 pub(crate) use activity::{AuthEvent, log, logged};
 pub(crate) use cache::RecordCache;
+pub use delivery::{ChallengeSender, Delivery, Recipient, SentCode};
 pub use index::AccountIndex;
 pub(crate) use index::{FoundAccount, UniqueKey, credentials};
 pub use links::Links;

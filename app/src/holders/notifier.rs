@@ -19,7 +19,7 @@ pub type Notifications = Vec<Notification>;
 #[derive(Clone)]
 pub struct Notifier {
     backend: Arc<Backend>,
-    emails: EmailQueue,
+    pub(crate) emails: EmailQueue,
     links: Links,
 }
 

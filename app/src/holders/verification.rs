@@ -5,6 +5,7 @@ use std::time::Duration;
 use async_trait::async_trait;
 
 use super::activity::{AuthEvent, log, logged};
+use super::delivery::{ChallengeSender, Delivery};
 use super::keys;
 use super::notifier::Notifications;
 use super::service::Holders;
@@ -53,6 +54,11 @@ impl FactorAnswer {
 /// A kind of factor with the verification of its answers.
 #[async_trait]
 pub trait FactorMethod: Factor {
+    /// Returns the hook that sends a code, if the user needs one before they can answer.
+    fn sender(&self) -> Option<&dyn ChallengeSender> {
+        None
+    }
+
     /// Parses an answer and verifies it. Refuses a malformed answer before an attempt is counted.
     async fn verify(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
         let code: Code = answer.parse().map_err(|_| Refusal::NotACode)?;
@@ -103,6 +109,8 @@ pub struct Choice {
     pub name: Option<String>,
     /// The number of digits of its codes, if it has codes and, of several, all have as many.
     pub digits: Option<u8>,
+    /// Present if the kind has a [`ChallengeSender`].
+    pub delivery: Option<Delivery>,
     pub next: NextTry,
 }
 

@@ -5,13 +5,11 @@
 #![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
 
 pub mod document;
-mod email_code;
 mod email_code_forms;
 pub mod parts;
 mod vault;
 pub mod views;
 
-pub use email_code::email_code_page;
 pub use vault::{offline_vault_page, vault_manifest_names, vault_page};
 
 use crate::web::factor::FactorCatalog;
@@ -20,6 +18,5 @@ use crate::web::form::FormRoute;
 /// Returns all forms that need a session, except those of the kinds of second factor. `demo` adds the forms of the
 /// demo's pages.
 pub fn forms(_: &FactorCatalog, _: bool) -> Vec<FormRoute> {
-    let of_pages = [email_code::forms()];
     of_pages.into_iter().flatten().collect()
 }

@@ -3,7 +3,6 @@
 #![allow(clippy::needless_pass_by_value, reason = "samples are made on the spot")]
 
 pub mod cards;
-mod keys;
 pub mod sign_in;
 mod tests;
 mod vault;
@@ -18,8 +17,6 @@ use postern_core::model::FactorKind;
 /// Returns the name and the whole document of each sample.
 pub fn all() -> Vec<(String, String)> {
     let mut pages = Vec::new();
-    cards::email_codes(&mut pages);
-    keys::security_keys(&mut pages);
     vault::vaults(&mut pages);
     let mut samples = Samples(pages);
     crate::account::samples(&mut samples);
@@ -30,6 +27,8 @@ pub fn all() -> Vec<(String, String)> {
     crate::factors::hotp::samples(&mut samples);
     crate::factors::recovery::samples(&mut samples);
     crate::clients::samples(&mut samples);
+    crate::factors::email::samples(&mut samples);
+    crate::factors::webauthn::samples(&mut samples);
     crate::gate::samples(&mut samples);
     crate::quorum::pages::samples::samples(&mut samples);
     samples.0

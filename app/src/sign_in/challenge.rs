@@ -1,10 +1,12 @@
 //! The challenge for a factor in sign-in and step-up, with links to the account's other factors.
 
+use super::service::SignIn;
 use crate::holders::{Choice, FactorAnswer};
 use crate::i18n::{Message, support_contact};
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog};
 use crate::ui::prelude::*;
-use postern_core::model::{FactorKind, NextTry, Refusal, Timestamp};
+use postern_core::engine::UseCaseError;
+use postern_core::model::{FactorKind, Grade, NextTry, Refusal, Timestamp};
 
 /// The scripts of a page with a challenge.
 pub const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "security-key.js", "submit-code.js"];
@@ -68,6 +70,9 @@ impl<'a> Challenge<'a> {
             }
         });
         let Some(form) = form else { return (unsupported(&contact), links).into_any() };
+        if self.is_first_factor(current) {
+            return form;
+        }
         view! {
             {form}
             {links}
@@ -76,6 +81,11 @@ impl<'a> Challenge<'a> {
             </Disclosure>
         }
         .into_any()
+    }
+
+    /// A first factor is only offered alone, so it has no title and no help about lost factors.
+    fn is_first_factor(&self, choice: &Choice) -> bool {
+        self.factors.of(&choice.kind).is_some_and(|factor| factor.grade() == Grade::Mail)
     }
 
     /// Returns the kind of factor that the flash message is about.
@@ -94,10 +104,10 @@ impl<'a> Challenge<'a> {
         wanted.or(unlocked).or(self.choices.first())
     }
 
-    /// Returns the last refusal, unless another factor was requested since.
-    fn refusal(&self) -> Option<&Refusal> {
+    /// Returns the flash message, unless another factor was requested since.
+    fn current_flash(&self) -> Option<&FlashMessage> {
         let kinds = self.requested.as_ref().zip(self.answered_kind());
-        self.flash.refusal().filter(|_| kinds.is_none_or(|(requested, answered)| *requested == answered))
+        kinds.is_none_or(|(requested, answered)| *requested == answered).then_some(self.flash)
     }
 
     /// Returns `None` for a kind that this version does not support.
@@ -112,7 +122,7 @@ impl<'a> Challenge<'a> {
         let factor = self.factors.of(&choice.kind)?;
         let ChallengeForm { above, form } = factor.challenge(ChallengeRequest {
             choice,
-            refusal: self.refusal(),
+            flash: self.current_flash(),
             now: self.now,
             action: (self.flow.action)(choice.kind.clone()),
             key_options: self.flow.key_options,
@@ -120,6 +130,9 @@ impl<'a> Challenge<'a> {
             has_alternatives,
             trust_days: self.trust_days,
         });
+        if self.is_first_factor(choice) {
+            return Some((above, form).into_any());
+        }
         let title = factor.label().name;
         let name = choice.name.clone().filter(|name| *name != title);
         let card = view! {
@@ -158,9 +171,31 @@ fn unsupported(contact: &str) -> AnyView {
     view! { <Note note=NoteView::refused(message) /> }.into_any()
 }
 
-/// Mounts a form once for each kind of factor, with the [`FactorKind`] as context.
-pub fn answer_routes<F: crate::ui::ServerForm>(factors: &FactorCatalog, page: Page) -> Routes {
-    factors.iter().map(|factor| Routes::new().form_at::<F>(factor.kind(), page, &[]).provide(factor.kind())).collect()
+/// Mounts a form for each kind of factor with at least this grade, and one that sends its code if it has a sender. Both
+/// get the [`FactorKind`] as context.
+pub fn answer_routes<F: crate::ui::ServerForm>(factors: &FactorCatalog, min_grade: Grade, page: Page) -> Routes {
+    let routes = factors.iter().filter(|factor| factor.grade() >= min_grade).map(|factor| {
+        let mut routes = Routes::new().form_at::<F>(factor.kind(), page, &[]);
+        if factor.sender().is_some() {
+            let scope = action::<F>(factor.kind());
+            routes = routes.form_at::<SendChallenge>(scope.trim_start_matches("/forms/"), page, &[]).provide(page);
+        }
+        routes.provide(factor.kind())
+    });
+    routes.collect()
+}
+
+#[server(prefix = "/forms", endpoint = "{challenge}/send")]
+async fn send_challenge() -> UiResult {
+    let (context, sign_in) = context::<SignIn>()?;
+    let (page, kind) = (expect_context::<Page>(), expect_context::<FactorKind>());
+    let reply = match sign_in.send_challenge(&context.visit, &kind).await {
+        Ok(true) => Reply::done(Outcome::CodeSentAnew, page),
+        Ok(false) => Reply::redirect(page),
+        Err(UseCaseError::Refused(refusal)) => Reply::flash(refusal, page),
+        Err(error) => return Err(error.into()),
+    };
+    Ok(reply.with(WITH, kind.as_str()))
 }
 
 /// Reads what a person typed into `code`, or else what a script put into `answer`.

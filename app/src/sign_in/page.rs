@@ -15,14 +15,14 @@ use postern_core::engine::UseCaseError;
 use postern_core::factor::email_code::Purpose;
 use postern_core::factor::security_key::AssertionAnswer;
 use postern_core::factor::{is_second, recovery_codes};
-use postern_core::model::{KeyFlaw, Refusal, Timestamp};
+use postern_core::model::{Grade, KeyFlaw, Refusal, Timestamp};
 
 const HERE: Page = Page::SignIn;
 
 pub const FLOW: Flow = Flow { page: HERE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    answer_routes::<VerifyFactor>(factors, HERE)
+    answer_routes::<VerifyFactor>(factors, Grade::Code, HERE)
         .page(HERE, load)
         .form::<SendCode>(HERE, &[field!(SendCode.address)])
         .form::<VerifyCode>(HERE, &[])

@@ -4,14 +4,14 @@ use std::time::Duration;
 
 use super::challenge::{Challenge, Flow};
 use super::page::{self, SignInPage, address_step, code_step, no_account, second_factor_step};
-use super::step_up::{self, StepUpPage, challenge_step, code_form, confirmed_step, send_form};
+use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
 use crate::factors::email::cards::Sent;
-use crate::holders::Choice;
+use crate::holders::{Choice, Delivery, SentCode};
 use crate::samples::sign_in::{NOT_AN_ADDRESS, sent, too_many_sends, void, wrong_code};
 use crate::ui::RefusedForm;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
-use postern_core::factor::{hotp, recovery_codes, security_key, totp};
+use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
 use postern_core::model::{FactorId, FactorKind, KeyFlaw, NextTry, Refusal};
 
 const ADDRESS: &str = "ada@example.org";
@@ -59,7 +59,13 @@ fn first_steps(samples: &mut Samples) {
 
 /// Renders the challenge for `kind` after a refusal, for an account with this many of the four kinds of factor.
 fn challenge(flow: Flow, kind: &FactorKind, refusal: Option<Refusal>, kinds: usize) -> AnyView {
-    let choice = |kind, name: Option<&str>, next| Choice { kind, name: name.map(str::to_owned), digits: Some(6), next };
+    let choice = |kind, name: Option<&str>, next| Choice {
+        kind,
+        name: name.map(str::to_owned),
+        digits: Some(6),
+        delivery: None,
+        next,
+    };
     let next = match refusal {
         Some(Refusal::Throttled { until }) => NextTry::At(until),
         Some(Refusal::Blocked) => NextTry::Never,
@@ -73,16 +79,20 @@ fn challenge(flow: Flow, kind: &FactorKind, refusal: Option<Refusal>, kinds: usi
     ];
     choices.retain(|other| other.kind != *kind);
     choices.insert(0, choice(kind.clone(), (*kind == security_key::KIND).then_some("Security key 1"), next));
+    render(flow, &choices[..kinds], refusal)
+}
+
+fn render(flow: Flow, choices: &[Choice], refusal: Option<Refusal>) -> AnyView {
     let is_sign_in = flow.page == Page::SignIn;
     let challenge = Challenge {
         flow,
-        choices: &choices[..kinds],
-        requested: Some(kind.to_string()),
+        choices,
+        requested: choices.first().map(|choice| choice.kind.to_string()),
         flash: &refusal.map(FlashMessage::from).unwrap_or_default(),
         trust_days: is_sign_in.then_some(30),
         factors: &crate::factors::built_in(1),
         origin: ORIGIN,
-        support: SUPPORT.filter(|_| kinds > 0),
+        support: SUPPORT.filter(|_| !choices.is_empty()),
         now: at(),
     };
     if is_sign_in { second_factor_step(ADDRESS, at(), &challenge) } else { challenge.view() }
@@ -154,11 +164,24 @@ fn step_ups(samples: &mut Samples) {
     };
     let ask = |path, challenge| challenge_step(Some(&form(path)), false, challenge);
     let factor = |kind, refusal| challenge(step_up::FLOW, &kind, refusal, 4);
-    let wait = describe(&too_many_sends(), at(), &General);
-    add("mail", &|| ask("add", send_form(ADDRESS.to_owned(), None)));
-    add("mail-wait", &|| ask("export", send_form(ADDRESS.to_owned(), Some(wait.clone()))));
-    add("mail-sent", &|| ask("recovery-codes", code_form(sent(None))));
-    add("mail-wrong", &|| ask("address/send", code_form(sent(Some(wrong_code())))));
+    let email = |is_sent, refusal| {
+        let (to, ends, resend_at) =
+            (ADDRESS.to_owned(), at() + Duration::from_secs(272), at() + Duration::from_secs(18));
+        let delivery = Some(if is_sent {
+            Delivery::Sent(SentCode { to, digits: 6, ends, resend_at, next: NextTry::Left(4) })
+        } else {
+            Delivery::NotSent { to }
+        });
+        render(
+            step_up::FLOW,
+            &[Choice { kind: email_code::KIND, name: None, digits: None, delivery, next: FREE }],
+            refusal,
+        )
+    };
+    add("mail", &|| ask("add", email(false, None)));
+    add("mail-wait", &|| ask("export", email(false, Some(too_many_sends()))));
+    add("mail-sent", &|| ask("recovery-codes", email(true, None)));
+    add("mail-wrong", &|| ask("address/send", email(true, Some(wrong_code()))));
     add("app", &|| ask("delete", factor(totp::KIND, None)));
     add("rename", &|| ask("rename", factor(totp::KIND, None)));
     add("key", &|| ask("end-others", factor(security_key::KIND, None)));

@@ -7,16 +7,16 @@ use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, Sent};
 use crate::holders::{
-    AuthEvent, Choice, FactorAnswer, FactorMethod, FoundAccount, Holders, NewAccountSession, Passed, RECOVER,
-    RecoveryTicket, SignedIn, UniqueKey, VerificationRequest, VisitState, account_visit, address_factor, address_of,
-    has_address, logged, recovery_ticket_key, restored_address, session_origin,
+    AuthEvent, Choice, Delivery, FactorAnswer, FactorMethod, FoundAccount, Holders, NewAccountSession, Passed, RECOVER,
+    Recipient, RecoveryTicket, SignedIn, UniqueKey, VerificationRequest, VisitState, account_visit, address_factor,
+    address_of, has_address, logged, recovery_ticket_key, restored_address, session_origin,
 };
 use crate::session::Notes;
 use postern_core::assurance;
 use postern_core::engine::{Answer, InternalError};
 use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
 use postern_core::model::{
-    Account, Code, EventKind, FactorRecord, Grade, Holder, HolderId, MailAddress, NextTry, PendingSignIn, Proof,
+    Account, Code, EventKind, FactorKind, FactorRecord, Grade, Holder, HolderId, MailAddress, PendingSignIn, Proof,
     Refusal, Session, SessionEntry, SessionOrigin, Timestamp, Visit,
 };
 use postern_core::port::{Expect, SideEffects};
@@ -63,10 +63,40 @@ impl SignIn {
         Self { backend: Arc::clone(&holders.backend), holders, email_codes, notes, methods }
     }
 
+    fn method(&self, kind: &FactorKind) -> Result<&dyn FactorMethod, Refusal> {
+        self.methods.iter().find(|method| method.kind() == *kind).map(AsRef::as_ref).ok_or(Refusal::NotEnrolled)
+    }
+
+    /// Sends a code for the pending sign-in or for a step-up. Returns whether it replaces an earlier one.
+    pub(super) async fn send_challenge(&self, visit: &Visit, kind: &FactorKind) -> Answer<bool> {
+        let sender = self.method(kind)?.sender().ok_or(Refusal::NotEnrolled)?;
+        let now = self.backend.now();
+        let (account, holder) = if visit.is_signed_in() {
+            (visit.session.holder, self.holders.load_visit_state(visit).await?.holder().clone())
+        } else {
+            let (pending, holder) = self.pending_account(visit, now).await?.ok_or(Refusal::NoSignIn)?;
+            (pending.holder, holder)
+        };
+        let factor = confirmed(&holder, kind).next().ok_or(Refusal::NotEnrolled)?;
+        let to = Recipient { visit, factor, account };
+        let previous = sender.status(&self.holders, to).await?;
+        sender.send(&self.holders, to).await?;
+        Ok(matches!(previous, Delivery::Sent(_)))
+    }
+
+    /// Returns the pending sign-in and its account, with only the factors that can complete it.
+    async fn pending_account(&self, visit: &Visit, now: Timestamp) -> Answer<Option<(PendingSignIn, Holder)>> {
+        let Some((pending, mut holder)) = self.holders.pending_sign_in(visit, now).await? else { return Ok(None) };
+        let former = restored_address(pending, &holder, now);
+        holder.factors.retain(|factor| {
+            factor.kind != EMAIL && former.as_ref().is_none_or(|former| assurance::can_restore(factor, former))
+        });
+        Ok(Some((pending.clone(), holder)))
+    }
+
     /// Verifies an answer by the method of its kind.
     async fn verify_factor(&self, request: VerificationRequest<'_>, answer: &FactorAnswer) -> Answer<Passed> {
-        let method = self.methods.iter().find(|method| method.kind() == answer.kind).ok_or(Refusal::NotEnrolled)?;
-        method.verify(&self.holders, request, answer.text.expose()).await
+        self.method(&answer.kind)?.verify(&self.holders, request, answer.text.expose()).await
     }
 
     /// Verifies the email code of a sign-in. Without a second factor this completes the sign-in. If there is no
@@ -166,13 +196,10 @@ impl SignIn {
     /// Fails if the store is unavailable or a factor cannot be decoded.
     pub async fn pending(&self, visit: &Visit) -> Answer<Option<PendingSignInState>> {
         let now = self.backend.now();
-        let Some((pending, mut holder)) = self.holders.pending_sign_in(visit, now).await? else { return Ok(None) };
-        if let Some(former) = restored_address(pending, &holder, now) {
-            holder.factors.retain(|factor| assurance::can_restore(factor, &former));
-        }
+        let Some((pending, holder)) = self.pending_account(visit, now).await? else { return Ok(None) };
         let needs_recovery = assurance::kinds_with_grade(&holder, Grade::Code).is_empty();
-        let choices = self.choices(pending.holder, &holder, now).await?;
-        let PendingSignIn { address, proved_at, ends_at, .. } = pending.clone();
+        let choices = self.choices(visit, pending.holder, &holder, now).await?;
+        let PendingSignIn { address, proved_at, ends_at, .. } = pending;
         Ok(Some(PendingSignInState { address, proved_at, ends_at, choices, needs_recovery }))
     }
 
@@ -217,11 +244,12 @@ impl SignIn {
     /// # Errors
     ///
     /// Fails if the store is unavailable or a factor cannot be decoded.
-    pub async fn step_up_choices(&self, state: &VisitState) -> Answer<Vec<Choice>> {
-        let choices = self.choices(state.session.holder, state.holder(), state.now).await?;
-        let mail =
-            || Choice { kind: EMAIL, name: None, digits: None, next: NextTry::Left(limits::FACTOR.free_attempts) };
-        Ok(if state.has_second_factor() { choices } else { vec![mail()] })
+    pub async fn step_up_choices(&self, visit: &Visit, state: &VisitState) -> Answer<Vec<Choice>> {
+        let (id, holder) = (state.session.holder, state.holder());
+        if state.has_second_factor() {
+            return self.choices(visit, id, holder, state.now).await;
+        }
+        Ok(Vec::from_iter(self.choice(visit, id, holder, EMAIL, state.now).await?))
     }
 
     /// Verifies a factor of this session's own account, for a step-up.
@@ -233,21 +261,35 @@ impl SignIn {
         self.verify_factor(visit.into(), answer).await
     }
 
-    async fn choices(&self, id: HolderId, holder: &Holder, now: Timestamp) -> Result<Vec<Choice>, InternalError> {
+    /// Returns the kinds of second factor that an account has, the strongest first.
+    async fn choices(&self, visit: &Visit, account: HolderId, holder: &Holder, now: Timestamp) -> Answer<Vec<Choice>> {
         let mut choices = Vec::new();
         for method in self.holders.factors.by_strength() {
-            let kind = method.kind();
-            let has = |factor: &&FactorRecord| factor.kind == kind && factor.confirmed_at.is_some();
-            let found: Vec<&FactorRecord> = holder.factors.iter().filter(has).collect();
-            let Some(first) = found.first() else { continue };
-            let name = (found.len() == 1 && method.has_own_name()).then(|| first.name.clone());
-            let (mut digits, next) = (method.code_digits(&first.state)?, self.holders.next_try(id, &kind, now).await?);
-            for other in &found {
-                digits = digits.filter(|digits| method.code_digits(&other.state).is_ok_and(|of| of == Some(*digits)));
-            }
-            choices.push(Choice { kind, name, digits, next });
+            choices.extend(self.choice(visit, account, holder, method.kind(), now).await?);
         }
         Ok(choices)
+    }
+
+    async fn choice(
+        &self,
+        visit: &Visit,
+        account: HolderId,
+        holder: &Holder,
+        kind: FactorKind,
+        now: Timestamp,
+    ) -> Answer<Option<Choice>> {
+        let (method, factors) = (self.method(&kind)?, Vec::from_iter(confirmed(holder, &kind)));
+        let [factor, others @ ..] = factors.as_slice() else { return Ok(None) };
+        let name = (others.is_empty() && method.has_own_name()).then(|| factor.name.clone());
+        let digits = method.code_digits(&factor.state)?;
+        let digits =
+            digits.filter(|_| others.iter().all(|other| method.code_digits(&other.state).ok() == Some(digits)));
+        let delivery = match method.sender() {
+            Some(sender) => Some(sender.status(&self.holders, Recipient { visit, factor, account }).await?),
+            None => None,
+        };
+        let next = self.holders.next_try(account, &kind, now).await?;
+        Ok(Some(Choice { kind, name, digits, delivery, next }))
     }
 
     /// Returns whether an account trusts the browser of a visit.
@@ -315,4 +357,8 @@ fn session_entry(
     let email = email.ok_or(Refusal::NoSignIn)?;
     let opened = Some(session_origin(as_account));
     Ok(SessionEntry { handle: as_account.session.handle, proofs: vec![Proof::new(email.id, GRADE, proved_at)], opened })
+}
+
+fn confirmed<'h>(holder: &'h Holder, kind: &FactorKind) -> impl Iterator<Item = &'h FactorRecord> {
+    holder.factors.iter().filter(move |factor| factor.kind == *kind && factor.confirmed_at.is_some())
 }

@@ -2,17 +2,14 @@
 
 use super::challenge::{Challenge, Flow, SCRIPTS, WITH, answer_routes, read_answer};
 use super::service::SignIn;
-use crate::email::CodeForm;
-use crate::factors::email::cards::{Sent, SentActions, SentCard};
 use crate::holders::VisitState;
 use crate::ui::factor::FactorCatalog;
 use crate::ui::flash::{FlashContent, FormRefusal};
 use crate::ui::prelude::*;
 use crate::ui::{INTENT, Intent, RefusedForm};
-use postern_core::factor::email_code::{self, Purpose};
 use postern_core::factor::security_key;
 use postern_core::figures;
-use postern_core::model::{FactorKind, Refusal};
+use postern_core::model::{FactorKind, Grade, Refusal};
 
 const HERE: Page = Page::StepUp;
 
@@ -25,11 +22,7 @@ pub const FLOW: Flow = Flow {
 };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    answer_routes::<VerifyFactor>(factors, HERE)
-        .page(HERE, load)
-        .form::<SendCode>(HERE, &[])
-        .form::<VerifyCode>(HERE, &[])
-        .form::<ResendCode>(HERE, &[])
+    answer_routes::<VerifyFactor>(factors, Grade::Mail, HERE).page(HERE, load)
 }
 
 async fn load() -> UiResult {
@@ -62,16 +55,9 @@ async fn load_challenge(
     kinds: &[FactorKind],
 ) -> UiResult<AnyView> {
     let flash = context.message(HERE).await?.unwrap_or_default();
-    let mut choices = sign_in.step_up_choices(state).await?;
+    let mut choices = sign_in.step_up_choices(&context.visit, state).await?;
     choices.retain(|choice| kinds.is_empty() || kinds.contains(&choice.kind));
-    if choices.iter().all(|choice| choice.kind != email_code::KIND) {
-        return Ok(Challenge::new(context, FLOW, &choices, &flash).view());
-    }
-    if let Some(code) = sign_in.email_codes.pending(&context.visit, Purpose::Prove).await? {
-        return Ok(code_form(Sent::new(&code, Some(&flash), state.now)));
-    }
-    let address = state.address()?.map(|address| address.to_string()).unwrap_or_default();
-    Ok(send_form(address, flash.refusal().map(|refusal| describe(refusal, state.now, &General))))
+    Ok(Challenge::new(context, FLOW, &choices, &flash).view())
 }
 
 #[server(prefix = "/forms", endpoint = "step-up/{kind}")]
@@ -82,34 +68,6 @@ async fn verify_factor(code: Input, answer: Input) -> UiResult {
         Ok(resume(&context, &sign_in).await)
     };
     refuse_here(result.await, &expect_context())
-}
-
-#[server(prefix = "/forms", endpoint = "step-up/send")]
-async fn send_code() -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
-    let result = async {
-        let address = context.state().await?.address()?.ok_or(Refusal::NoSession)?;
-        sign_in.email_codes.send(&context.visit, CodeForm::StepUp, &address.to_string()).await?;
-        Ok(Reply::redirect(HERE))
-    };
-    refuse_here(result.await, &email_code::KIND)
-}
-
-#[server(prefix = "/forms", endpoint = "step-up/resend")]
-async fn resend_code() -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
-    let result = sign_in.email_codes.resend(&context.visit, CodeForm::StepUp).await.map_err(UiError::from);
-    refuse_here(result.map(|_| Reply::done(Outcome::CodeSentAnew, HERE)), &email_code::KIND)
-}
-
-#[server(prefix = "/forms", endpoint = "step-up/check")]
-async fn verify_code(code: Input) -> UiResult {
-    let (context, sign_in) = context::<SignIn>()?;
-    let result = async {
-        sign_in.email_codes.verify(&context.visit, &code.code()?).await?;
-        Ok(resume(&context, &sign_in).await)
-    };
-    refuse_here(result.await, &email_code::KIND)
 }
 
 /// Shows any refusal on this page. The default handling could replace the interrupted form with this one.
@@ -149,26 +107,6 @@ pub fn challenge_step(form: Option<&RefusedForm>, needs_approved_key: bool, chal
         <Heading title=t!("step-up-heading") lede />
         {needs_approved_key.then(|| view! { <p>{t!("recovery-use-approved-key")}</p> })}
         {challenge}
-    }
-    .into_any()
-}
-
-pub fn send_form(address: String, note: Option<NoteView>) -> AnyView {
-    view! {
-        {note.map(|note| view! { <Note note /> })}
-        <Card>
-            <p>{t!("challenge-email-goes-to", address = address)}</p>
-            <OneButton once=true action=SendCode::PATH label=t!("challenge-email-send") />
-        </Card>
-    }
-    .into_any()
-}
-
-pub fn code_form(sent: Sent) -> AnyView {
-    view! {
-        {sent.note.clone().map(|note| view! { <Note note /> })}
-        <p class="quiet">{t!("email-code-sent-to", address = &sent.address)}</p>
-        <SentCard sent actions=SentActions { check: VerifyCode::PATH, resend: ResendCode::PATH, another: None } />
     }
     .into_any()
 }

@@ -7,11 +7,11 @@ use leptos::prelude::AnyView;
 
 pub use super::components::FactorLabel;
 use super::components::NoteView;
+use super::flash::FlashMessage;
 use super::path::Page;
 use super::refusals::{Wording, describe};
 use super::routes::Routes;
 use crate::holders::{Choice, FactorMethod, Holders};
-use postern_core::factor::email_code;
 use postern_core::model::{FactorKind, NextTry, Refusal, Timestamp};
 
 pub use FactorModule as FactorDisplay;
@@ -45,32 +45,13 @@ pub trait FactorModule: FactorMethod {
     fn forms(&self) -> Vec<crate::web::form::FormRoute> {
         Vec::new()
     }
-
-    /// Returns the form that signs in by this factor alone, without an email code, if it counts as two.
-    fn sole_challenge(&self, _request: &SoleChallengeRequest<'_>) -> Option<ChallengeForm> {
-        None
-    }
-}
-
-/// What a kind of factor needs to know to build the form that signs in by it alone.
-pub struct SoleChallengeRequest<'a> {
-    /// The note about the last form of the page.
-    pub note: Option<NoteView>,
-    /// Whether the last form was refused because no account has the credential.
-    pub is_unknown: bool,
-    /// The path that the form posts to. The answer is in the field `answer`.
-    pub action: &'static str,
-    /// The path from which a script loads the WebAuthn options.
-    pub key_options: &'static str,
-    /// The portal's own origin.
-    pub origin: &'a str,
 }
 
 /// What a kind of factor needs to know to build its form.
 pub struct ChallengeRequest<'a> {
     pub choice: &'a Choice,
-    /// Why the last answer was refused.
-    pub refusal: Option<&'a Refusal>,
+    /// The result of the last form, unless it was about another factor.
+    pub flash: Option<&'a FlashMessage>,
     pub now: Timestamp,
     /// The path that the form posts to. The answer is in the field `code` or, if a script fills it in, in `answer`.
     pub action: String,
@@ -85,9 +66,14 @@ pub struct ChallengeRequest<'a> {
 }
 
 impl ChallengeRequest<'_> {
+    /// Returns the path of the form that sends a code. It exists if the kind has a [`FactorMethod::sender`].
+    pub fn send_action(&self) -> String {
+        format!("{}/send", self.action)
+    }
+
     /// Returns the state of the form, which follows from the last answer and the throttle.
     pub fn state(&self, wording: &dyn Wording) -> AnswerState {
-        AnswerState::new(self.refusal, self.choice.next, self.now, wording)
+        AnswerState::new(self.flash.and_then(FlashMessage::refusal), self.choice.next, self.now, wording)
     }
 }
 
@@ -99,7 +85,7 @@ pub struct ChallengeForm {
     pub form: AnyView,
 }
 
-/// The kinds of second factor of a portal, in the order of the walkthrough.
+/// The kinds of factor of a portal, in the order of the walkthrough.
 #[derive(Clone)]
 pub struct FactorCatalog(pub(crate) Vec<Arc<dyn FactorModule>>);
 
@@ -129,11 +115,10 @@ impl FactorCatalog {
         self.iter().find(|factor| factor.kind() == *kind)
     }
 
-    /// Returns the words for a kind, including the email code and kinds that only a newer version knows.
+    /// Returns the texts for a kind, or generic ones if it is not registered.
     pub fn label(&self, kind: &FactorKind) -> FactorLabel {
         match self.of(kind) {
             Some(factor) => factor.label(),
-            None if *kind == email_code::KIND => FactorLabel::email_code(),
             None => FactorLabel {
                 name: t!("factor-unknown-name"),
                 technical: t!("factor-unknown-technical"),

@@ -1,18 +1,15 @@
 //! Loads the rail beside the page of a factor: the state of every factor, and the session.
 
-use std::{iter, mem};
+use std::mem;
 
 use leptos::prelude::*;
 
-use super::components::{
-    self, AccountSession, Beside, CardView, FactorCardState, FactorLabel, Link, SessionView, VisitorSession,
-};
+use super::components::{self, AccountSession, Beside, CardView, FactorCardState, Link, SessionView, VisitorSession};
 use super::context::RequestContext;
 use super::flash::Outcome;
 use super::path::{END_SESSION, Page, SIGN_OUT};
 use crate::holders::VisitState;
 use postern_core::engine::Answer;
-use postern_core::factor::email_code;
 use postern_core::model::{FactorKind, Timestamp};
 use postern_core::rules::limits;
 
@@ -20,18 +17,18 @@ use postern_core::rules::limits;
 /// `here`.
 pub fn cards(context: &RequestContext, state: &VisitState, here: Page, done: Option<Outcome>) -> Vec<CardView> {
     let factors = context.app.factors.iter().filter_map(|factor| Some((factor.label(), factor.page()?, factor.kind())));
-    let all = iter::once((FactorLabel::email_code(), Page::EmailCode, email_code::KIND)).chain(factors);
     let mut next_is_named = false;
-    all.map(|(label, page, kind)| {
-        let state = match passed_at(state, &kind) {
-            Some(at) => FactorCardState::Passed(at),
-            None if !mem::replace(&mut next_is_named, true) => FactorCardState::Next,
-            None => FactorCardState::Closed,
-        };
-        let just_passed = page == here && done.is_some_and(Outcome::is_pass);
-        CardView { label, path: page.path(), state, just_passed }
-    })
-    .collect()
+    factors
+        .map(|(label, page, kind)| {
+            let state = match passed_at(state, &kind) {
+                Some(at) => FactorCardState::Passed(at),
+                None if !mem::replace(&mut next_is_named, true) => FactorCardState::Next,
+                None => FactorCardState::Closed,
+            };
+            let just_passed = page == here && done.is_some_and(Outcome::is_pass);
+            CardView { label, path: page.path(), state, just_passed }
+        })
+        .collect()
 }
 
 /// Returns the link to the next step after the page `here` of a factor.

@@ -1,10 +1,10 @@
-//! One-time codes by email. A code is judged against the [`PendingEmailCode`] of the session that requested it, not
-//! against the holder's state, so this kind does not implement [`super::Factor`].
+//! One-time codes by email. A code is verified against the [`PendingEmailCode`] of the session that requested it, because
+//! it can be sent before there is an account.
 
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;
 
-use super::verifier::{Unreadable, read, write};
+use super::verifier::{Factor, Submission, Unreadable, Verdict, read, write};
 use crate::model::{FactorKind, FactorState, Grade, MailAddress, Secret, Timestamp};
 
 /// The name of this kind.
@@ -12,6 +12,28 @@ pub const KIND: FactorKind = FactorKind::new("email");
 
 /// What passing it proves.
 pub const GRADE: Grade = Grade::Mail;
+
+/// The email factor.
+pub struct Email;
+
+impl Factor for Email {
+    fn kind(&self) -> FactorKind {
+        KIND
+    }
+
+    fn grade(&self) -> Grade {
+        GRADE
+    }
+
+    fn has_own_name(&self) -> bool {
+        false
+    }
+
+    /// Accepts nothing, because the state has only the address. See [`PendingEmailCode::matches`].
+    fn judge(&self, _: &FactorState, _: &Submission<'_>, _: Timestamp) -> Result<Verdict, Unreadable> {
+        Ok(Verdict::Wrong)
+    }
+}
 
 /// The purpose of an email code. The code is accepted for no other purpose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,14 +2,13 @@
 
 use postern_core::model::{Refusal, Visit};
 
+use super::service::{EmailCodes, Sent};
 use crate::api::prelude::*;
 use crate::email::CodeForm;
-use crate::factors::email::Sent;
 use crate::factors::oath::api::{Otp, Status, status_of};
-use crate::web::context::AppState;
 use postern_core::engine::UseCaseError;
 
-pub fn routes() -> OpenApiRouter<AppState> {
+pub(super) fn routes() -> OpenApiRouter<EmailCodes> {
     OpenApiRouter::new().routes(routes!(send)).routes(routes!(verify))
 }
 
@@ -52,12 +51,12 @@ struct OtpSent {
     ),
 )]
 async fn send(
-    State(app): State<AppState>,
+    State(codes): State<EmailCodes>,
     Extension(visit): Extension<Visit>,
     Json(SendOtp { email }): Json<SendOtp>,
 ) -> ApiResult<impl IntoResponse> {
-    let sent = app.portal.email_codes.send(&visit, CodeForm::ConfirmAddress, &email).await?;
-    let now = app.portal.backend.now();
+    let sent = codes.send(&visit, CodeForm::ConfirmAddress, &email).await?;
+    let now = codes.backend.now();
     let Sent { to, ends, resend_at } = sent;
     let body =
         OtpSent { sent_to: to.masked(), expires_in: now.secs_until(ends), retry_after: now.secs_until(resend_at) };
@@ -82,13 +81,13 @@ async fn send(
     ),
 )]
 async fn verify(
-    State(app): State<AppState>,
+    State(codes): State<EmailCodes>,
     Extension(visit): Extension<Visit>,
     Json(otp): Json<Otp>,
 ) -> ApiResult<Json<Status>> {
-    let verified = app.portal.email_codes.verify(&visit, &otp.code()?).await;
+    let verified = codes.verify(&visit, &otp.code()?).await;
     // Once a new code can be requested, an exhausted one is reported as missing.
-    if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= app.portal.backend.now())
+    if matches!(verified, Err(UseCaseError::Refused(Refusal::CodeVoid { resend_at })) if resend_at <= codes.backend.now())
     {
         return Err(Refusal::NoCodeAsked.into());
     }

@@ -1,12 +1,11 @@
 //! The email code on all pages that ask for one: first the address, then the code.
 
-use leptos::prelude::*;
+use std::fmt::Display;
 
-use crate::factors::email::EmailCode;
+use crate::holders::{Delivery, SentCode};
 use crate::i18n::Message;
-use crate::pages::parts::{Card, CodeField, Countdown, Kind, NoteView, OneButton, PostForm, Submit, TextField};
-use crate::web::flash::{FlashMessage, Outcome};
-use crate::web::refusals::{Wording, describe};
+use crate::ui::factor::{ChallengeForm, ChallengeRequest};
+use crate::ui::prelude::*;
 use postern_core::model::{Hint, NextTry, Refusal, Timestamp};
 
 /// The targets of the forms. Fields: `address` (send), `code` (check); the others have none.
@@ -76,8 +75,8 @@ pub struct Sent {
 
 impl Sent {
     /// `flash` is the message of the last form.
-    pub fn new(code: &EmailCode, flash: Option<&FlashMessage>, now: Timestamp) -> Self {
-        let fresh = flash.and_then(FlashMessage::done) == Some(Outcome::CodeSentAnew);
+    pub fn new(code: &SentCode<impl Display>, flash: Option<&FlashMessage>, now: Timestamp) -> Self {
+        let is_resent = flash.and_then(FlashMessage::done) == Some(Outcome::CodeSentAnew);
         let refusal = if now >= code.ends {
             Some(&Refusal::NoCodeAsked)
         } else if code.next == NextTry::Never {
@@ -92,7 +91,7 @@ impl Sent {
             tries_left: if let NextTry::Left(left) = code.next { left } else { 0 },
             expires_in_secs: now.secs_until(code.ends),
             resend_in_secs: now.secs_until(code.resend_at),
-            note: note.or_else(|| fresh.then(|| NoteView::info(message!("email-code-new-code")))),
+            note: note.or_else(|| is_resent.then(|| NoteView::info(message!("email-code-new-code")))),
             is_marked: refusal.is_some_and(Refusal::is_about_input),
             is_void: matches!(refusal, Some(Refusal::NoCodeAsked | Refusal::CodeVoid { .. })),
         }
@@ -132,10 +131,41 @@ pub fn AskCard(
 /// The field for the code or, if the code is void, the button that sends a new one.
 #[component]
 pub fn SentCard(sent: Sent, #[prop(into)] actions: SentActions) -> impl IntoView {
-    if sent.is_void { dead_code(sent.resend_in_secs, actions).into_any() } else { live_code(sent, actions).into_any() }
+    code_card(sent, actions.check.to_owned(), actions.resend.to_owned(), actions.another.map(str::to_owned))
 }
 
-fn live_code(sent: Sent, actions: SentActions) -> impl IntoView {
+/// Returns the step-up form of an account without a second factor.
+pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
+    let send = request.send_action();
+    let (note, form) = match &request.choice.delivery {
+        Some(Delivery::Sent(code)) => {
+            let sent = Sent::new(code, request.flash, request.now);
+            let intro = view! { <p class="quiet">{t!("email-code-sent-to", address = &sent.address)}</p> };
+            (sent.note.clone(), (intro, code_card(sent, request.action, send, None)).into_any())
+        }
+        Some(Delivery::NotSent { to }) => {
+            let (intro, label) = (t!("challenge-email-goes-to", address = to), t!("challenge-email-send"));
+            let card = view! { <Card><p>{intro}</p><OneButton once=true action=send label /></Card> };
+            (request.state(&General).note, card.into_any())
+        }
+        None => (None, ().into_any()),
+    };
+    ChallengeForm { above: note.map(|note| view! { <Note note /> }).into_any(), form }
+}
+
+fn code_card(sent: Sent, verify: String, resend: String, another: Option<String>) -> AnyView {
+    // The button is filled only if a new code is needed and can be sent immediately.
+    let kind = if sent.is_void && sent.resend_in_secs == 0 { Kind::Filled } else { Kind::Outlined };
+    let countdown = view! { <Countdown text=countdown!("email-code-resend-in") secs=sent.resend_in_secs /> };
+    let buttons = view! {
+        <div class="actions">
+            <OneButton once=true action=resend label=t!("email-code-resend") kind />
+            {another.map(|action| view! { <OneButton action label=t!("sign-in-wrong-address") kind=Kind::Quiet /> })}
+        </div>
+    };
+    if sent.is_void {
+        return view! { <Card><p class="quiet">{countdown}</p>{buttons}</Card> }.into_any();
+    }
     let tries_left = t!("email-code-attempts-left", count = sent.tries_left);
     let tries = if sent.is_marked { view! { <strong>{tries_left}</strong> }.into_any() } else { tries_left.into_any() };
     let hint = view! {
@@ -147,40 +177,18 @@ fn live_code(sent: Sent, actions: SentActions) -> impl IntoView {
     };
     view! {
         <Card>
-            <PostForm once=true action=actions.check>
+            <PostForm once=true action=verify>
                 <CodeField label=t!("email-code-code") digits=sent.digits refused=sent.is_marked autofocus=true hint=hint.into_any()>
                     <Submit label=t!("email-code-confirm") />
                 </CodeField>
             </PostForm>
             <div class="aside">
                 <h2>{t!("email-code-not-received")}</h2>
-                <p class="quiet">{t!("email-code-check-spam")}" "<Countdown text=countdown!("email-code-resend-in") secs=sent.resend_in_secs /></p>
-                {again(Kind::Outlined, actions)}
+                <p class="quiet">{t!("email-code-check-spam")}" "{countdown}</p>
+                {buttons}
             </div>
         </Card>
-    }
-}
-
-fn dead_code(resend_in: u64, actions: SentActions) -> impl IntoView {
-    // The button is filled only if a new code can be sent immediately.
-    let resend = if resend_in == 0 { Kind::Filled } else { Kind::Outlined };
-    view! {
-        <Card>
-            <p class="quiet"><Countdown text=countdown!("email-code-resend-in") secs=resend_in /></p>
-            {again(resend, actions)}
-        </Card>
-    }
-}
-
-fn again(resend: Kind, actions: SentActions) -> impl IntoView {
-    let another =
-        actions.another.map(|to| view! { <OneButton action=to label=t!("sign-in-wrong-address") kind=Kind::Quiet /> });
-    view! {
-        <div class="actions">
-            <OneButton once=true action=actions.resend label=t!("email-code-resend") kind=resend />
-            {another}
-        </div>
-    }
+    }.into_any()
 }
 
 /// The messages for a refused address.
@@ -193,9 +201,8 @@ impl Wording for AddressWording {
 }
 
 /// The messages for a refused code from an email.
-pub struct CodeWording {
-    /// The number of digits of the code.
-    pub digits: u8,
+struct CodeWording {
+    digits: u8,
 }
 
 impl Wording for CodeWording {

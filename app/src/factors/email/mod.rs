@@ -1,9 +1,84 @@
-//! One-time codes sent by email.
+//! One-time codes sent by email: the first factor of every account, and its step-up until it has a second one.
 
-pub mod api;
+mod api;
 pub mod cards;
 mod forms;
+mod page;
 mod service;
 
+use async_trait::async_trait;
+
+use crate::email::CodeForm;
+use crate::holders::{
+    ChallengeSender, Delivery, FactorMethod, Holders, Passed, Recipient, SentCode, VerificationRequest,
+};
+use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
+use crate::ui::prelude::{FactorLabel, Page, Routes, SessionPolicy};
+use postern_core::engine::Answer;
+use postern_core::factor::email_code::{Email, Purpose, State};
+use postern_core::model::Refusal;
+
 pub use forms::{code_forms, forms};
+#[cfg(test)]
+pub(crate) use page::samples;
 pub use service::{EmailCode, EmailCodes, Sent};
+
+#[async_trait]
+impl FactorMethod for Email {
+    fn sender(&self) -> Option<&dyn ChallengeSender> {
+        Some(self)
+    }
+
+    async fn verify(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
+        // A mailbox is never the second factor of a sign-in.
+        if request.opens.is_some() {
+            return Err(Refusal::NotEnrolled.into());
+        }
+        let code = answer.parse().map_err(|_| Refusal::NotACode)?;
+        EmailCodes::new(holders.clone()).verify(request.visit, &code).await
+    }
+}
+
+#[async_trait]
+impl ChallengeSender for Email {
+    async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Answer<()> {
+        let address = State::read(&to.factor.state)?.address.to_string();
+        EmailCodes::new(holders.clone()).send(to.visit, CodeForm::StepUp, &address).await.map(drop)
+    }
+
+    async fn status(&self, holders: &Holders, to: Recipient<'_>) -> Answer<Delivery> {
+        Ok(match EmailCodes::new(holders.clone()).pending(to.visit, Purpose::Prove).await? {
+            Some(SentCode { to, digits, ends, resend_at, next }) => {
+                Delivery::Sent(SentCode { to: to.to_string(), digits, ends, resend_at, next })
+            }
+            None => Delivery::NotSent { to: State::read(&to.factor.state)?.address.to_string() },
+        })
+    }
+}
+
+impl FactorModule for Email {
+    fn label(&self) -> FactorLabel {
+        FactorLabel {
+            name: t!("factor-email-code-name"),
+            technical: t!("factor-email-code-technical"),
+            summary: t!("factor-email-code-summary"),
+            requirement: t!("factor-email-code-requirement"),
+            set_up: t!("factor-email-code-set-up"),
+            continue_to: t!("factor-email-code-continue"),
+            after_removal: String::new(),
+        }
+    }
+
+    fn page(&self) -> Option<Page> {
+        Some(page::HERE)
+    }
+
+    fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
+        cards::challenge_form(request)
+    }
+
+    fn routes(&self, holders: &Holders) -> Routes {
+        let codes = EmailCodes::new(holders.clone());
+        page::routes().provide(codes.clone()).api(SessionPolicy::Required, api::routes().with_state(codes))
+    }
+}

@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use crate::backend::Backend;
 use crate::email::{self, CodeForm, EmailQueue, Envelope};
-use crate::holders::{AuthEvent, Holders, Passed, Privileges, has_address, keys, logged, set_address};
+use crate::holders::{AuthEvent, Holders, Passed, Privileges, SentCode, has_address, keys, logged, set_address};
 use postern_core::engine::{self, Answer, InternalError, UseCaseError};
 use postern_core::factor::email_code::{GRADE, KIND, PendingEmailCode, Purpose, draw};
 use postern_core::model::{
@@ -16,12 +16,11 @@ use postern_core::rules::limits;
 use postern_core::rules::throttle::Attempt;
 
 /// Limits a session to one email every 30 seconds.
-const PAUSE: Window = Window { limit: 1, span: Duration::from_secs(30) };
+const RESEND_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
 
 /// The number of digits of a code: normally, and after many wrong guesses at codes for its address.
-const SHORT: u8 = 6;
-
-const LONGER: u8 = 8;
+const SHORT_DIGITS: u8 = 6;
+const LONG_DIGITS: u8 = 8;
 
 /// A code that was just sent.
 #[derive(Clone, Debug)]
@@ -31,31 +30,27 @@ pub struct Sent {
     pub resend_at: Timestamp,
 }
 
-/// A code that was sent and not answered yet.
-#[derive(Clone, Debug)]
-pub struct EmailCode {
-    pub to: MailAddress,
-    pub digits: u8,
-    pub ends: Timestamp,
-    pub resend_at: Timestamp,
-    pub next: NextTry,
-}
+/// An email code that was sent and not accepted yet.
+pub type EmailCode = SentCode<MailAddress>;
 
 /// Sends and verifies email codes.
 #[derive(Clone)]
 pub struct EmailCodes {
-    backend: Arc<Backend>,
+    pub(super) backend: Arc<Backend>,
     holders: Holders,
     emails: EmailQueue,
 }
 
 impl EmailCodes {
-    pub(crate) fn new(holders: Holders, emails: EmailQueue) -> Self {
-        Self { backend: Arc::clone(&holders.backend), holders, emails }
+    pub(crate) fn new(holders: Holders) -> Self {
+        Self { backend: Arc::clone(&holders.backend), emails: holders.notifier.emails.clone(), holders }
     }
 
     /// Sends a code to an address and invalidates the earlier one. The result does not reveal whether the address has
     /// an account.
+    ///
+    /// # Errors
+    /// Refuses an invalid address, a foreign one for [`Purpose::Prove`] in an account, and requests over a rate limit.
     pub async fn send(&self, visit: &Visit, form: CodeForm, address: &str) -> Answer<Sent> {
         let outcome = self.try_send(visit, form, address).await;
         logged(visit, &KIND, AuthEvent::CodeRequested, outcome)
@@ -67,9 +62,9 @@ impl EmailCodes {
         let now = self.backend.now();
         visit.session.check_live(now)?;
         self.check_may_request_code(visit, purpose, &to, now).await?;
-        self.count_code(visit, purpose, &to, now).await?;
+        self.apply_rate_limits(visit, purpose, &to, now).await?;
         let guesses = self.backend.store.throttle_state(&self.failures_key(&to), now).await?;
-        let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { LONGER } else { SHORT };
+        let digits = if guesses.failures >= limits::FAILURES_FOR_LONG_CODES { LONG_DIGITS } else { SHORT_DIGITS };
         let code = draw(digits, || self.random_u32());
         let (handle, ends) = (visit.session.handle, visit.session.ends_at.min(now + limits::EMAIL_CODE_LIFETIME));
         let hash = Secret::new(self.code_hash(handle, purpose, code.expose()));
@@ -78,27 +73,22 @@ impl EmailCodes {
         let sealed = self.backend.records.seal(&key, &pending)?;
         // The record outlives the code, so that the page can say that the code has expired.
         let write = Write::new(key, Expect::Anything, sealed, Some(visit.session.ends_at));
-        self.backend
-            .store
-            .write(
-                write.effects(SideEffects {
-                    reset: Some(keys::email_code_attempts(handle, purpose)),
-                    ..SideEffects::default()
-                }),
-                now,
-            )
-            .await?;
-        let cover = Envelope { to: to.clone(), written_at: now, lasts: now.until(ends), asked_by: Some(handle) };
-        let letter = email::email_code(self.emails.sender(), cover, form, code.expose());
-        self.emails.enqueue(Lane::Urgent, &letter).await?;
-        Ok(Sent { to, ends, resend_at: now + PAUSE.span })
+        let effects = SideEffects { reset: Some(keys::email_code_attempts(handle, purpose)), ..SideEffects::default() };
+        self.backend.store.write(write.effects(effects), now).await?;
+        let envelope = Envelope { to: to.clone(), written_at: now, lasts: now.until(ends), asked_by: Some(handle) };
+        let message = email::email_code(self.emails.sender(), envelope, form, code.expose());
+        self.emails.enqueue(Lane::Urgent, &message).await?;
+        Ok(Sent { to, ends, resend_at: now + RESEND_LIMIT.span })
     }
 
     /// Sends a new code to the address that received the last one. If there is none, a code of [`Purpose::Prove`] goes
-    /// to the holder's confirmed address; otherwise refuses with [`Refusal::NoCodeAsked`].
+    /// to the holder's confirmed address.
+    ///
+    /// # Errors
+    /// [`Refusal::NoCodeAsked`] if there is no such address; otherwise as [`Self::send`].
     pub async fn resend(&self, visit: &Visit, form: CodeForm) -> Answer<Sent> {
         let address = match self.pending(visit, form.purpose()).await? {
-            Some(waiting) => waiting.to,
+            Some(pending) => pending.to,
             None if form.purpose() == Purpose::Prove => {
                 self.holders.load_visit_state(visit).await?.address()?.ok_or(Refusal::NoCodeAsked)?
             }
@@ -109,21 +99,27 @@ impl EmailCodes {
 
     /// Returns the session's last code for a purpose, also if it has expired; `None` if none was sent or it was
     /// accepted.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the record is corrupt.
     pub async fn pending(&self, visit: &Visit, purpose: Purpose) -> Answer<Option<EmailCode>> {
         let now = self.backend.now();
         let handle = visit.session.handle;
-        let waiting = self.backend.records.load::<PendingEmailCode>(&keys::email_code(handle, purpose), now).await?;
-        let Some((pending, _)) = waiting else { return Ok(None) };
+        let pending = self.backend.records.load::<PendingEmailCode>(&keys::email_code(handle, purpose), now).await?;
+        let Some((pending, _)) = pending else { return Ok(None) };
         let failures =
             self.backend.store.throttle_state(&keys::email_code_attempts(handle, purpose), now).await?.failures;
         let guesses = self.backend.store.throttle_state(&self.failures_key(&pending.address), now).await?.failures;
-        let next = if is_short_for(&pending, guesses) { NextTry::Never } else { next_try(failures) };
+        let next = if is_too_short(&pending, guesses) { NextTry::Never } else { next_try(failures) };
         let resend_at = resend_at(&pending, now);
         let PendingEmailCode { address: to, digits, ends, .. } = pending;
         Ok(Some(EmailCode { to, digits, ends, resend_at, next }))
     }
 
     /// Deletes the session's code, so that another address can be entered.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn cancel(&self, visit: &Visit, purpose: Purpose) -> Answer<()> {
         let now = self.backend.now();
         self.backend.store.delete(&keys::email_code(visit.session.handle, purpose), Expect::Anything, now).await?;
@@ -131,6 +127,9 @@ impl EmailCodes {
     }
 
     /// Verifies a code that proves an address, and makes it the holder's address.
+    ///
+    /// # Errors
+    /// Refuses a wrong, expired or exhausted code, and one for an address that is not the account's.
     pub async fn verify(&self, visit: &Visit, code: &Code) -> Answer<Passed> {
         let outcome = match self.consume(visit, Purpose::Prove, code).await {
             Ok(address) => self.prove_address(visit, address).await,
@@ -139,8 +138,8 @@ impl EmailCodes {
         logged(visit, &KIND, AuthEvent::Verified, outcome)
     }
 
-    /// Counts the attempt, judges the code and burns it. Returns the address that the code was sent to. An attempt is
-    /// taken back if an internal error prevented judging or burning it.
+    /// Counts the attempt, verifies the code and consumes it. Returns the address that the code was sent to. An attempt is
+    /// taken back if an internal error prevented verifying or consuming it.
     pub(crate) async fn consume(&self, visit: &Visit, purpose: Purpose, code: &Code) -> Answer<MailAddress> {
         let (now, handle) = (self.backend.now(), visit.session.handle);
         let (key, count) = (keys::email_code(handle, purpose), keys::email_code_attempts(handle, purpose));
@@ -151,15 +150,15 @@ impl EmailCodes {
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
         };
         let stored = stored.ok_or(Refusal::NoCodeAsked)?;
-        let judged = self.verify_counted(handle, purpose, code, (failures, stored), now).await;
-        engine::take_back_on_fault(&*self.backend.store, &count, failures, judged, now).await
+        let verified = self.verify_counted(handle, purpose, code, (failures, stored), now).await;
+        engine::take_back_on_fault(&*self.backend.store, &count, failures, verified, now).await
     }
 
-    /// Judges a code, and burns it if it is right.
+    /// Verifies a code, and consumes it if it is correct.
     ///
     /// Each guess is also counted for the address, before anything is compared. So at most
-    /// [`limits::FAILURES_FOR_LONG_CODES`] guesses at short codes for one address are judged, however many such codes
-    /// were requested in advance. The code is deleted on condition that its record is the one that was judged, so that
+    /// [`limits::FAILURES_FOR_LONG_CODES`] guesses at short codes for one address are verified, however many such codes
+    /// were requested in advance. The code is deleted on condition that its record is the one that was verified, so that
     /// only one of several concurrent requests with the right code succeeds.
     async fn verify_counted(
         &self,
@@ -178,7 +177,7 @@ impl EmailCodes {
         // There is no record to load at this key, and the policy never refuses an attempt.
         let (attempt, _) = store.attempt(&guesses, &limits::GUESSES, &guesses, now).await?;
         let Attempt::Go(guess) = attempt else { return Err(InternalError::Contended.into()) };
-        if is_short_for(&pending, guess - 1) {
+        if is_too_short(&pending, guess - 1) {
             store.take_back(&guesses, guess, now).await?;
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
         }
@@ -190,26 +189,26 @@ impl EmailCodes {
             store.take_back(&guesses, guess, now).await?;
             return Err(Refusal::NoCodeAsked.into());
         }
-        // The code is burned, so an error from here on must not refuse it. If the count cannot be reset, codes for the
+        // The code is consumed, so an error from here on must not refuse it. If the count cannot be reset, codes for the
         // address become longer earlier than they should.
-        if let Err(fault) = store.reset_attempts(&guesses).await {
-            tracing::warn!(%fault, "wrong email codes stay counted after a right one");
+        if let Err(error) = store.reset_attempts(&guesses).await {
+            tracing::warn!(%error, "failed to reset the failure count of an email address");
         }
         Ok(pending.address)
     }
 
     async fn prove_address(&self, visit: &Visit, address: MailAddress) -> Answer<Passed> {
-        let (handle, fresh) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
+        let (handle, new_id) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
         self.holders
             .update(visit, |holder, now| {
                 let before = Privileges::of(holder, handle, now);
                 if holder.account.is_some() && !has_address(holder, &address)? {
                     return Err(Refusal::AddressOfAccount.into());
                 }
-                let factor = set_address(holder, &address, Some(handle), fresh, now)?;
+                let factor = set_address(holder, &address, Some(handle), new_id, now)?;
                 holder.record_proof(handle, Proof::new(factor, GRADE, now));
                 let after = Privileges::of(holder, handle, now);
-                let confirmed_now = factor == fresh;
+                let confirmed_now = factor == new_id;
                 let what = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
                 let effects = SideEffects::event(Some(self.holders.activity.event(visit, what, &KIND, now)?));
                 Ok((Passed { factor, confirmed_now, level: after.level, rose: after.exceed(before) }, effects))
@@ -233,19 +232,19 @@ impl EmailCodes {
     }
 
     /// Counts an email with a code against all limits that apply.
-    async fn count_code(&self, visit: &Visit, purpose: Purpose, to: &MailAddress, now: Timestamp) -> Answer<()> {
+    async fn apply_rate_limits(&self, visit: &Visit, purpose: Purpose, to: &MailAddress, now: Timestamp) -> Answer<()> {
         let pause = keys::email_code_sends(visit.session.handle);
-        if let Count::Over(until) = self.backend.store.count(&pause, &PAUSE, now).await? {
+        if let Count::Over(until) = self.backend.store.count(&pause, &RESEND_LIMIT, now).await? {
             return Err(Refusal::SendTooSoon { until }.into());
         }
-        let own = match visit.browser.devices.as_slice() {
+        let device = match visit.browser.devices.as_slice() {
             [] => None,
             devices if purpose == Purpose::SignIn || visit.is_signed_in() => {
                 self.holders.index.known_device(to, devices, now).await?
             }
             _ => None,
         };
-        match own {
+        match device {
             // A browser that signed in to this account before has its own limit, so that others cannot use it up.
             Some(device) => self.emails.count_send_of_device(to, device, now).await,
             None => self.emails.count_send(to, visit.network, now).await,
@@ -271,14 +270,14 @@ impl EmailCodes {
 
 /// Returns whether a code is void because it is short, while codes for its address must be long after so many wrong
 /// guesses.
-const fn is_short_for(pending: &PendingEmailCode, guesses: u32) -> bool {
-    guesses >= limits::FAILURES_FOR_LONG_CODES && pending.digits < LONGER
+const fn is_too_short(pending: &PendingEmailCode, guesses: u32) -> bool {
+    guesses >= limits::FAILURES_FOR_LONG_CODES && pending.digits < LONG_DIGITS
 }
 
 /// Returns when another email may be requested. A code sent in the future was recorded by a clock that was ahead, and
 /// counts as sent now.
 fn resend_at(pending: &PendingEmailCode, now: Timestamp) -> Timestamp {
-    pending.sent_at.min(now) + PAUSE.span
+    pending.sent_at.min(now) + RESEND_LIMIT.span
 }
 
 /// Returns how many attempts a code has left after this many failures. Without any left it is void.

@@ -1,16 +1,13 @@
 //! `/api/v1/security-keys`: the security keys of a session.
 
-use postern_core::factor::security_key::{self, Bytes};
-use postern_core::factor::security_key::{AssertionAnswer, RegistrationAnswer};
-use postern_core::model::{FactorId, Refusal, Visit};
+use postern_core::factor::security_key::{AssertionAnswer, Bytes, RegistrationAnswer};
+use postern_core::model::{Refusal, Visit};
 
 use super::schemas::{AuthenticationResponseJSON, CreationOptions, RegistrationResponseJSON, RequestOptions};
+use super::service::{KeyAdded, SecurityKeys, parse_id};
 use crate::api::prelude::*;
-use crate::factors::webauthn::KeyAdded;
-use crate::web::context::AppState;
-use postern_core::engine::Answer;
 
-pub fn routes() -> OpenApiRouter<AppState> {
+pub(super) fn routes() -> OpenApiRouter<SecurityKeys> {
     OpenApiRouter::new()
         .routes(routes!(begin_registration, finish_registration))
         .routes(routes!(begin_authentication, finish_authentication))
@@ -45,18 +42,18 @@ struct BeginRegistration {
     ),
 )]
 async fn begin_registration(
-    State(app): State<AppState>,
+    State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
     Json(BeginRegistration { name }): Json<BeginRegistration>,
 ) -> ApiResult<impl IntoResponse> {
-    let options = app.portal.security_keys.begin_registration(&visit, name.as_deref()).await?;
+    let options = keys.begin_registration(&visit, name.as_deref()).await?;
     Ok(Json(options))
 }
 
 /// A security key.
 #[derive(Serialize, ToSchema)]
 #[schema(as = SecurityKey)]
-struct Named {
+struct KeySummary {
     /// The id of the factor: 128 random bits in unpadded base64url.
     #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")]
     id: String,
@@ -76,19 +73,18 @@ struct Named {
     security(("session" = [])),
     request_body(content = RegistrationResponseJSON, description = "The response of the browser."),
     responses(
-        (status = CREATED, description = "The key was registered.", body = Named,
+        (status = CREATED, description = "The key was registered.", body = KeySummary,
             headers(("Set-Cookie" = String, description = "The new cookie of the session, if its level rose."))),
         ErrorResponses<(SessionRoute, StateChange, JsonBody, FactorCreation, KeyRegistration)>,
     ),
 )]
 async fn finish_registration(
-    State(app): State<AppState>,
+    State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
     Json(answer): Json<RegistrationAnswer>,
 ) -> ApiResult<impl IntoResponse> {
-    let added = app.portal.security_keys.finish_registration(&visit, &answer, None).await?;
-    let KeyAdded { id, name, .. } = added;
-    Ok((StatusCode::CREATED, Json(Named { id: id.to_string(), name })))
+    let KeyAdded { id, name, .. } = keys.finish_registration(&visit, &answer, None).await?;
+    Ok((StatusCode::CREATED, Json(KeySummary { id: id.to_string(), name })))
 }
 
 /// Start to verify a security key
@@ -106,10 +102,10 @@ async fn finish_registration(
     ),
 )]
 async fn begin_authentication(
-    State(app): State<AppState>,
+    State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
 ) -> ApiResult<impl IntoResponse> {
-    Ok(Json(app.portal.security_keys.begin_authentication(&visit).await?))
+    Ok(Json(keys.begin_authentication(&visit).await?))
 }
 
 /// The verified key.
@@ -142,11 +138,11 @@ pub struct Verified {
     ),
 )]
 async fn finish_authentication(
-    State(app): State<AppState>,
+    State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
     Json(answer): Json<AssertionAnswer>,
 ) -> ApiResult<impl IntoResponse> {
-    let passed = app.portal.security_keys.finish_authentication(&visit, &answer).await?;
+    let passed = keys.finish_authentication(&visit, &answer).await?;
     Ok(Json(Verified { status: true, id: passed.factor.to_string() }))
 }
 
@@ -172,19 +168,19 @@ struct Rename {
     params(("id" = String, Path, description = "The factor's id.", example = "p9Qmdm3yT0mXcJ9mUuVZ1g")),
     request_body(content = Rename, description = "The new name."),
     responses(
-        (status = OK, description = "The renamed key.", body = Named),
+        (status = OK, description = "The renamed key.", body = KeySummary),
         ErrorResponses<(SessionRoute, StateChange, JsonBody, BoundedInput, FactorChange, EnrolledFactor, FactorRename)>,
     ),
 )]
 async fn rename(
-    State(app): State<AppState>,
+    State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
     Path(id): Path<String>,
     Json(Rename { name }): Json<Rename>,
 ) -> ApiResult<impl IntoResponse> {
-    let id = key(&id)?;
-    let name = app.portal.security_keys.rename(&visit, id, &name).await?;
-    Ok(Json(Named { id: id.to_string(), name }))
+    let id = parse_id(&id)?;
+    let name = keys.rename(&visit, id, &name).await?;
+    Ok(Json(KeySummary { id: id.to_string(), name }))
 }
 
 /// Remove a security key
@@ -200,17 +196,12 @@ async fn rename(
     responses((status = NO_CONTENT, description = "The factor was removed."), ErrorResponses<(SessionRoute, StateChange, FactorChange, EnrolledFactor)>),
 )]
 async fn remove(
-    State(app): State<AppState>,
+    State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
     Path(id): Path<String>,
 ) -> ApiResult<StatusCode> {
-    app.portal.security_keys.remove(&visit, key(&id)?).await?;
+    keys.remove(&visit, parse_id(&id)?).await?;
     Ok(StatusCode::NO_CONTENT)
-}
-
-/// Parses the id of a factor. A malformed id gets the same response as an unknown one.
-fn key(id: &str) -> Answer<FactorId> {
-    id.parse().map_err(|_| Refusal::NotEnrolled.into())
 }
 
 /// The security keys of an account.
@@ -234,14 +225,6 @@ struct VaultKey {
     wrapped_vault_id: Option<Bytes>,
 }
 
-impl From<security_key::State> for VaultKey {
-    fn from(key: security_key::State) -> Self {
-        let security_key::State { credential_id, transports, wrapped_vault_id, .. } = key;
-        let wrapped_vault_id = wrapped_vault_id.map(|wrapped| Bytes(wrapped.to_vec()));
-        Self { credential_id: Bytes(credential_id), transports, wrapped_vault_id }
-    }
-}
-
 /// List the keys that can open a vault
 #[utoipa::path(
     get,
@@ -252,11 +235,15 @@ impl From<security_key::State> for VaultKey {
     responses((status = OK, description = "The keys.", body = VaultKeys), ErrorResponses<(SessionRoute,)>),
 )]
 async fn list_vault_keys(
-    State(app): State<AppState>,
+    State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
 ) -> ApiResult<impl IntoResponse> {
-    let keys = app.portal.security_keys.vault_keys(&visit).await?;
-    Ok(Json(VaultKeys { keys: keys.into_iter().map(VaultKey::from).collect() }))
+    let keys = keys.vault_keys(&visit).await?.into_iter().map(|key| VaultKey {
+        credential_id: Bytes(key.credential_id),
+        transports: key.transports,
+        wrapped_vault_id: key.wrapped_vault_id.map(|wrapped| Bytes(wrapped.to_vec())),
+    });
+    Ok(Json(VaultKeys { keys: keys.collect() }))
 }
 
 /// The vault that a key opens from now on.
@@ -290,12 +277,12 @@ struct StoreVaultId {
     ),
 )]
 async fn store_vault_id(
-    State(app): State<AppState>,
+    State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
     Json(StoreVaultId { credential_id, wrapped_vault_id }): Json<StoreVaultId>,
 ) -> ApiResult<StatusCode> {
     let wrapped = wrapped_vault_id.0.try_into();
     let wrapped = wrapped.map_err(|_| Refusal::BadSetting("wrapped_vault_id".to_owned()))?;
-    app.portal.security_keys.store_vault_id(&visit, &credential_id.0, wrapped).await?;
+    keys.store_vault_id(&visit, &credential_id.0, wrapped).await?;
     Ok(StatusCode::NO_CONTENT)
 }

@@ -1,155 +1,315 @@
-//! `/security-keys`: registers keys, verifies them, renames and removes them.
+//! `/security-keys`: registers, verifies, renames and removes keys.
 
-use leptos::prelude::*;
-
-use super::messages::{self, KeyWording, verified_message};
-use super::use_cases::Key;
-use super::view::{Actions, BadName, KeyView, SCRIPTS, SecurityKeysView, security_keys};
+use super::components::{CeremonyForm, KeyWording, NoScript, PASSKEYS_SCRIPT, Passkeys, ScriptNotes};
+use super::service::{Key, SecurityKeys, parse_id};
 use crate::factors::recovery::after_setup;
-use crate::holders::checked_name;
+use crate::holders::{Holders, checked_name};
 use crate::i18n::Message;
-use crate::pages::document::{self, beside, next_step};
-use crate::pages::parts::NoteView;
-use crate::ui::{Input, Reply, UiResult, request};
-use crate::web::answer::AnswerState;
-use crate::web::context::RequestContext;
-use crate::web::flash::{FlashMessage, Outcome};
-use crate::web::form::{FormFields, FormRoute};
-use crate::web::path::Page;
-use postern_core::engine::Answer;
+use crate::ui::factor::AnswerState;
+use crate::ui::prelude::*;
+use crate::ui::{beside, next_step};
 use postern_core::factor::security_key::{AssertionAnswer, KIND, RegistrationAnswer};
-use postern_core::model::{FactorId, NextTry, Refusal, Timestamp};
+use postern_core::model::{NextTry, Refusal, Timestamp};
 use postern_core::rules::limits;
 
-pub const HERE: Page = Page::SecurityKeys;
+pub(super) const HERE: Page = Page::SecurityKeys;
+const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "security-key.js", PASSKEYS_SCRIPT];
 
-const ACTIONS: Actions = Actions {
-    register: "/forms/security-keys/register",
-    authenticate: "/forms/security-keys/authenticate",
-    rename: "/forms/security-keys/rename",
-    remove: "/forms/security-keys/remove",
-    registration_options: "/api/v1/security-keys/registration",
-    authentication_options: "/api/v1/security-keys/authentication",
-    overview: Page::Walkthrough.path(),
-};
-
-pub fn forms() -> Vec<FormRoute> {
-    vec![
-        FormRoute::new(ACTIONS.authenticate, HERE, authenticate),
-        FormRoute::new(ACTIONS.rename, HERE, rename).echo(&["key", "name"]),
-        FormRoute::new(ACTIONS.remove, HERE, remove),
-    ]
+pub(super) fn routes() -> Routes {
+    Routes::new()
+        .page(HERE, load)
+        .form::<Register>(HERE, &[field!(Register.name)])
+        .form::<Authenticate>(HERE, &[])
+        .form::<Rename>(HERE, &[field!(Rename.key), field!(Rename.name)])
+        .form::<Remove>(HERE, &[])
 }
 
-pub fn view() -> impl IntoView {
-    document::page(HERE, t!("webauthn-label-name"), SCRIPTS, load)
-}
-
-async fn load(context: RequestContext) -> Answer<AnyView> {
-    let portal = context.portal();
-    let flash = context.message(HERE).await?;
+async fn load() -> UiResult {
+    let (context, service) = context::<SecurityKeys>()?;
+    let flash = context.message(HERE).await?.unwrap_or_default();
     let state = context.state().await?;
-    let keys = portal.security_keys.list(&state)?;
-    let next = portal.holders.next_attempt(&context.visit, &KIND).await?;
-    let view = SecurityKeysView {
-        actions: Actions { overview: context.app.walkthrough().path(), ..ACTIONS },
-        next: next_step(&context, &state, HERE),
-        origin: context.app.origin.clone(),
-        room_for_more: keys.len() < limits::max_keys(context.visit.is_signed_in()),
-        note: note(flash.as_ref(), &keys, next, state.now),
-        bad_name: flash.as_ref().and_then(bad_name),
-        keys: keys.into_iter().map(key_view).collect(),
-        passkeys: portal.security_keys.passkey_details(&state)?,
+    let next_attempt = expect_context::<Holders>().next_attempt(&context.visit, &KIND).await?;
+    let (keys, details, done) = (service.list(&state)?, service.passkey_details(&state)?, flash.done());
+    let note = flash_note(&flash, &keys, next_attempt, state.now);
+    let (next, max_keys) = (next_step(&context, &state, HERE), limits::max_keys(context.visit.is_signed_in()));
+    let (origin, overview) = (context.app.origin.clone(), context.app.walkthrough());
+    let content = view! {
+        <SecurityKeysPage keys max_keys flash note next origin overview />
+        <Passkeys details />
     };
-    let done = flash.as_ref().and_then(FlashMessage::done);
-    beside(&context, &state, HERE, done, security_keys(view))
-}
-
-fn key_view(key: Key) -> KeyView {
-    let Key { record, state } = key;
-    KeyView {
-        id: record.id.to_string(),
-        name: record.name,
-        transports: state.transports,
-        added: record.added_at,
-        last_used: record.last_used_at,
-        verified: state.verified,
-        is_passkey: state.discoverable,
-    }
-}
-
-/// Returns the refused name, if there is one.
-fn bad_name(flash: &FlashMessage) -> Option<BadName> {
-    if !matches!(flash.refusal(), Some(Refusal::BadSetting(_))) {
-        return None;
-    }
-    Some(BadName { key: flash.typed("key").map(str::to_owned), typed: flash.typed("name")?.to_owned() })
-}
-
-/// Returns the note for the result of the last form or, without one, for a throttled factor.
-fn note(flash: Option<&FlashMessage>, keys: &[Key], next: NextTry, now: Timestamp) -> Option<NoteView> {
-    let done = match flash.and_then(FlashMessage::done) {
-        Some(Outcome::KeyAdded) => {
-            let newest = keys.iter().max_by_key(|key| key.record.added_at);
-            newest.map(|key| {
-                Message::new(t!("webauthn-registered", key = &key.record.name), t!("webauthn-registered", "text"))
-            })
-        }
-        Some(Outcome::KeyPassed) => {
-            let last = keys.iter().max_by_key(|key| key.record.last_used_at);
-            last.map(|key| verified_message(&key.record.name, key.state.verified))
-        }
-        Some(outcome) => messages::outcome(outcome),
-        None => None,
-    };
-    let name_of = |id: FactorId| {
-        let key = keys.iter().find(|key| key.record.id == id);
-        key.map_or_else(|| t!("webauthn-this-key"), |key| key.record.name.clone())
-    };
-    let answer = AnswerState::new(flash.and_then(FlashMessage::refusal), next, now, &KeyWording::on_page(name_of));
-    done.map(NoteView::done).or(answer.note)
-}
-
-fn key_id(fields: &FormFields) -> Result<FactorId, Refusal> {
-    fields.text("key").parse().map_err(|_| Refusal::NotEnrolled)
+    Ok(Reply::page(t!("webauthn-label-name"), SCRIPTS, beside(&context, &state, HERE, done, content.into_any())?))
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/register")]
-pub(super) async fn register(name: Input, answer: Input) -> UiResult {
-    let context = request()?;
+async fn register(name: Input, answer: Input) -> UiResult {
+    let (context, keys) = context::<SecurityKeys>()?;
+    let holders = expect_context::<Holders>();
     let name = checked_name(name.text())?;
-    // Checked before a missing answer is refused: the script sends no answer if a factor has to be passed first.
-    context.portal().holders.check_may_add(&context.visit, &*context.state().await?)?;
+    // Comes first, because the script submits the form without a response if a step-up is needed.
+    holders.check_may_add(&context.visit, &*context.state().await?)?;
     let answer = RegistrationAnswer::read(answer.required()?.trim()).map_err(Refusal::BadRegistration)?;
-    let key = context.portal().security_keys.finish_registration(&context.visit, &answer, Some(&name)).await?;
+    let key = keys.finish_registration(&context.visit, &answer, Some(&name)).await?;
     if context.visit.is_signed_in() {
-        return after_setup(&context, &context.portal().holders, key.id).await;
+        return after_setup(&context, &holders, key.id).await;
     }
     Ok(Reply::done(Outcome::KeyAdded, HERE))
 }
 
-async fn authenticate(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    let answer = AssertionAnswer::read(fields.required("answer")?.trim()).map_err(Refusal::BadAssertion)?;
-    context.portal().security_keys.finish_authentication(&context.visit, &answer).await?;
-    Ok((Outcome::KeyPassed, HERE))
+#[server(prefix = "/forms", endpoint = "security-keys/authenticate")]
+async fn authenticate(answer: Input) -> UiResult {
+    let (context, keys) = context::<SecurityKeys>()?;
+    let answer = AssertionAnswer::read(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
+    keys.finish_authentication(&context.visit, &answer).await?;
+    Ok(Reply::done(Outcome::KeyPassed, HERE))
 }
 
-async fn rename(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    context.portal().security_keys.rename(&context.visit, key_id(&fields)?, fields.text("name")).await?;
-    Ok((Outcome::Renamed, HERE))
+#[server(prefix = "/forms", endpoint = "security-keys/rename")]
+async fn rename(key: Input, name: Input) -> UiResult {
+    let (context, keys) = context::<SecurityKeys>()?;
+    keys.rename(&context.visit, parse_id(key.text())?, name.text()).await?;
+    Ok(Reply::done(Outcome::Renamed, HERE))
 }
 
-async fn remove(context: RequestContext, fields: FormFields) -> Answer<(Outcome, Page)> {
-    let key = key_id(&fields)?;
+#[server(prefix = "/forms", endpoint = "security-keys/remove")]
+async fn remove(key: Input) -> UiResult {
+    let (context, keys) = context::<SecurityKeys>()?;
+    let id = parse_id(key.text())?;
     if context.visit.is_signed_in() {
-        context
-            .leave_message(
-                Page::RemoveFactor,
-                &crate::ui::flash::FlashMessage::default().with("factor", key.to_string()),
-            )
-            .await?;
-        return Ok((Outcome::NoMessage, Page::RemoveFactor));
+        return Ok(Reply::redirect(Page::RemoveFactor).with("factor", id.to_string()));
     }
-    context.portal().security_keys.remove(&context.visit, key).await?;
-    Ok((Outcome::Removed, HERE))
+    keys.remove(&context.visit, id).await?;
+    Ok(Reply::done(Outcome::Removed, HERE))
+}
+
+/// Returns the note for the result of the last form or, without one, for a back-off or lockout.
+fn flash_note(flash: &FlashMessage, keys: &[Key], next: NextTry, now: Timestamp) -> Option<NoteView> {
+    let success = match flash.done() {
+        Some(Outcome::KeyAdded) => keys.iter().max_by_key(|key| key.record.added_at).map(|key| {
+            Message::new(t!("webauthn-registered", key = &key.record.name), t!("webauthn-registered", "text"))
+        }),
+        Some(Outcome::KeyPassed) => keys.iter().max_by_key(|key| key.record.last_used_at).map(|key| {
+            let text = if key.state.verified {
+                t!("webauthn-verified", "user-verified")
+            } else {
+                t!("webauthn-verified", "user-present")
+            };
+            Message::new(t!("webauthn-verified", key = &key.record.name), text)
+        }),
+        Some(Outcome::Renamed) => Some(message!("webauthn-renamed")),
+        Some(Outcome::Removed) => Some(message!("webauthn-removed")),
+        _ => None,
+    };
+    let cloned = keys.iter().find(|key| flash.refusal() == Some(&Refusal::Cloned { factor: key.record.id }));
+    let wording = KeyWording { key_name: cloned.map(|key| key.record.name.clone()), in_challenge: false };
+    success.map(NoteView::done).or_else(|| AnswerState::new(flash.refusal(), next, now, &wording).note)
+}
+
+/// Returns the name that was rejected for the key with this id, or for a new key.
+fn rejected_name(flash: &FlashMessage, id: Option<&str>) -> Option<String> {
+    let applies = matches!(flash.refusal(), Some(Refusal::BadSetting(_))) && flash.typed(field!(Rename.key)) == id;
+    flash.typed(field!(Rename.name)).filter(|_| applies).map(str::to_owned)
+}
+
+#[component]
+fn SecurityKeysPage(
+    keys: Vec<Key>,
+    max_keys: usize,
+    flash: FlashMessage,
+    note: Option<NoteView>,
+    next: Option<Link>,
+    origin: String,
+    overview: Page,
+) -> impl IntoView {
+    let (count, is_verified) = (keys.len(), keys.iter().any(|key| key.record.last_used_at.is_some()));
+    let (title, lede) = match (count, is_verified) {
+        (0, _) => (t!("webauthn-label-set-up"), t!("webauthn-empty-intro")),
+        (_, false) => (t!("webauthn-unverified-heading"), t!("webauthn-unverified-intro")),
+        (_, true) => (t!("webauthn-verified-heading"), t!("webauthn-verified-intro")),
+    };
+    let next = next.filter(|_| is_verified);
+    // A page has at most one filled button: the next step, or else the key.
+    let kind = if next.is_some() { Kind::Outlined } else { Kind::Filled };
+    let list = (count > 0).then(|| {
+        let cards = keys.into_iter().map(|key| key_card(key, &flash)).collect_view();
+        view! {
+            {next.map(|next| view! { <p class="next-step"><ButtonLink label=next.label href=next.path /></p> })}
+            <CeremonyForm action=Authenticate::PATH options="/api/v1/security-keys/authentication" ceremony="get">
+                <Submit label=if is_verified { t!("webauthn-verify") } else { t!("webauthn-try-now") } kind />
+            </CeremonyForm>
+            <ul class="keys" aria-label=t!("webauthn-list")>{cards}</ul>
+        }
+    });
+    let registration = if count < max_keys {
+        registration_form(count, rejected_name(&flash, None)).into_any()
+    } else {
+        view! { <p class="quiet">{t!("refusal-too-many-keys", "text")}</p> }.into_any()
+    };
+    view! {
+        <Heading title lede />
+        <NoScript>{t!("webauthn-no-scripts-text")}" "<a href=overview.path()>{t!("webauthn-no-scripts-link")}</a></NoScript>
+        <ScriptNotes note origin registers=true />
+        {list}
+        {registration}
+    }
+}
+
+/// `count` is the number of keys that are already registered.
+fn registration_form(count: usize, rejected_name: Option<String>) -> impl IntoView {
+    let (refused, number) = (rejected_name.is_some(), count + 1);
+    let fields = view! {
+        <TextField
+            label=t!("webauthn-name")
+            name=field!(Register.name)
+            value=rejected_name.unwrap_or_else(|| t!("webauthn-suggestion", number = number))
+            autocomplete="off"
+            maxlength=40
+            hint=t!("webauthn-name-hint")
+            refused
+            autofocus=refused
+        />
+        // Shown after a failure: some browsers cannot register a key without a PIN if a passkey is preferred.
+        <p hidden=true data-without-passkey="">
+            <label class="tick">
+                <input type="checkbox" />
+                <span>{t!("webauthn-without-passkey")}</span>
+            </label>
+        </p>
+        <div>
+            <Submit label=t!("webauthn-register") kind=if count == 0 { Kind::Filled } else { Kind::Outlined } />
+        </div>
+    };
+    let content = if count == 0 {
+        view! { <Card>{fields}<p class="quiet">{t!("webauthn-kinds")}</p></Card> }.into_any()
+    } else {
+        let open = count == 1 || refused;
+        view! { <Disclosure summary=t!("webauthn-register-another") open>{fields}</Disclosure> }.into_any()
+    };
+    view! {
+        {(count == 1).then(|| view! { <p class="second-key">{t!("webauthn-second")}</p> })}
+        <CeremonyForm action=Register::PATH options="/api/v1/security-keys/registration" ceremony="create">
+            {content}
+        </CeremonyForm>
+    }
+}
+
+fn key_card(Key { record, state }: Key, flash: &FlashMessage) -> impl IntoView + use<> {
+    let (id, name, added) = (record.id, record.name, record.added_at);
+    let used = match record.last_used_at {
+        Some(at) => view! { <Moment at /> }.into_any(),
+        None => t!("webauthn-not-used").into_any(),
+    };
+    let user_check = if state.verified { t!("webauthn-user-verified") } else { t!("webauthn-touched") };
+    let usage = state
+        .discoverable
+        .map(|is_passkey| if is_passkey { t!("webauthn-signs-in-alone") } else { t!("webauthn-second-factor-only") });
+    let rejected = rejected_name(flash, Some(&id.to_string()));
+    let (refused, typed) = (rejected.is_some(), rejected.unwrap_or_else(|| name.clone()));
+    let (rename_label, remove_label) =
+        (t!("webauthn-save-name-label", key = &name), t!("webauthn-remove-now-label", key = &name));
+    view! {
+        <li>
+            <Card class="key-card">
+                <h2>{name}</h2>
+                <Facts>
+                    <Fact name=t!("webauthn-connection")>{describe_transports(&state.transports)}</Fact>
+                    <Fact name=t!("webauthn-added")>
+                        <Moment at=added />
+                    </Fact>
+                    <Fact name=t!("webauthn-last-used")>{used}</Fact>
+                    <Fact name=t!("webauthn-user-check")>{user_check}</Fact>
+                    {usage.map(|usage| view! { <Fact name=t!("webauthn-use")>{usage}</Fact> })}
+                </Facts>
+                <Disclosure summary=t!("webauthn-rename") open=refused>
+                    <PostForm once=true action=Rename::PATH>
+                        <input type="hidden" name=field!(Rename.key) value=id.to_string() />
+                        <TextField
+                            label=t!("webauthn-new-name")
+                            name=field!(Rename.name)
+                            id=format!("name-{id}")
+                            value=typed
+                            autocomplete="off"
+                            maxlength=40
+                            refused
+                            autofocus=refused
+                        >
+                            <Submit label=t!("webauthn-save-name") kind=Kind::Outlined described=rename_label />
+                        </TextField>
+                    </PostForm>
+                </Disclosure>
+                <Disclosure summary=t!("webauthn-remove")>
+                    <p class="quiet">{t!("webauthn-remove-text")}</p>
+                    <OneButton
+                        once=true
+                        action=Remove::PATH
+                        label=t!("webauthn-remove-now")
+                        kind=Kind::Danger
+                        hidden=vec![(field!(Remove.key), id.to_string())]
+                        described=remove_label
+                    />
+                </Disclosure>
+            </Card>
+        </li>
+    }
+}
+
+/// Describes how a key is connected, as in `USB, NFC`.
+fn describe_transports(transports: &[String]) -> String {
+    let label = |name: &String| match name.as_str() {
+        "usb" => Some("USB".to_owned()),
+        "nfc" => Some("NFC".to_owned()),
+        "ble" => Some("Bluetooth".to_owned()),
+        "smart-card" => Some(t!("webauthn-transports-smart-card")),
+        "internal" => Some(t!("webauthn-transports-internal")),
+        "hybrid" | "cable" => Some(t!("webauthn-transports-hybrid")),
+        _ => None,
+    };
+    let mut labels: Vec<String> = transports.iter().filter_map(label).collect();
+    labels.dedup();
+    if labels.is_empty() { t!("webauthn-transports-unknown") } else { labels.join(", ") }
+}
+
+#[cfg(test)]
+pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
+    use crate::samples::cards::{next_of, session, walk};
+    use crate::ui::samples::at;
+    use FactorCardState::{Closed, Next, Passed};
+    use postern_core::factor::security_key::State;
+    use postern_core::model::{FactorId, FactorRecord};
+
+    let id = |n: u8| FactorId::from([n; 16]);
+    let invalid_name = || FlashMessage::from(Refusal::BadSetting("name".to_owned())).with("name", "x".repeat(50));
+    for (name, count, used, flash) in [
+        ("empty", 0, 0, FlashMessage::default()),
+        ("empty-name", 0, 0, invalid_name()),
+        ("empty-already", 0, 0, Refusal::AlreadyEnrolled.into()),
+        ("registered", 1, 0, Outcome::KeyAdded.into()),
+        ("passed", 1, 1, Outcome::KeyPassed.into()),
+        ("two", 2, 1, Outcome::Removed.into()),
+        ("cloned", 2, 1, Refusal::Cloned { factor: id(1) }.into()),
+        ("throttled", 1, 1, FlashMessage::default()),
+        ("rename", 2, 1, invalid_name().with("key", id(2).to_string())),
+        ("name", 2, 1, invalid_name()),
+        ("full", 20, 20, Refusal::TooManyKeys.into()),
+    ] {
+        let key = |n: u8| {
+            let transports = vec!["usb".to_owned(), "nfc".to_owned()];
+            let state = State { transports, verified: n == 1, discoverable: Some(n == 1), ..State::default() };
+            let record = FactorRecord::confirmed(id(n), KIND, format!("Security key {n}"), state.write(), at());
+            Key { record: FactorRecord { last_used_at: (n <= used).then(at), ..record }, state }
+        };
+        let keys: Vec<Key> = (1..=count).map(key).collect();
+        let mut cards = walk(Passed(at()), if name == "two" { Next } else { Passed(at()) }, Closed);
+        (cards[3].state, cards[3].just_passed) = (if used > 0 { Passed(at()) } else { Next }, name == "passed");
+        let back_off = NextTry::At(at() + std::time::Duration::from_secs(30));
+        let note = flash_note(&flash, &keys, if name == "throttled" { back_off } else { NextTry::Left(5) }, at());
+        let (next, origin) = (next_of(&cards, HERE.path()), "http://localhost:3000".to_owned());
+        let session = session(if used > 0 { 3 } else { 2 });
+        samples.add(format!("security-keys-{name}"), HERE, || {
+            view! {
+                <Beside cards session here=HERE.path()>
+                    <SecurityKeysPage keys max_keys=20 flash note next origin overview=Page::Overview />
+                </Beside>
+            }
+        });
+    }
 }

@@ -1,6 +1,6 @@
 //! OpenAPI schemas of the JSON that browsers receive and send (WebAuthn Level 3). The factors write and read this JSON
 //! with types of their own.
-#![expect(dead_code, reason = "described here and never made: the factor has types of its own")]
+#![expect(dead_code, reason = "these types only describe JSON and are never constructed")]
 
 use utoipa::ToSchema;
 

@@ -28,20 +28,6 @@ pub struct FactorLabel {
     pub after_removal: String,
 }
 
-impl FactorLabel {
-    pub fn email_code() -> Self {
-        Self {
-            name: t!("factor-email-code-name"),
-            technical: t!("factor-email-code-technical"),
-            summary: t!("factor-email-code-summary"),
-            requirement: t!("factor-email-code-requirement"),
-            set_up: t!("factor-email-code-set-up"),
-            continue_to: t!("factor-email-code-continue"),
-            after_removal: String::new(),
-        }
-    }
-}
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FactorCardState {
     Closed,

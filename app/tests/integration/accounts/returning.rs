@@ -239,3 +239,14 @@ async fn before_the_mail_was_right_an_address_that_is_known_costs_as_much_as_one
     assert_eq!(costs[..2], costs[2..]);
     assert!(app.store.ping().await.is_ok());
 }
+
+#[tokio::test]
+async fn email_code_is_rejected_as_the_second_factor() {
+    let app = TestApp::open().await;
+    with_totp(&app).await;
+    let visitor = app.visitor().await.waits(ADA).await;
+    app.advance(MINUTE);
+    visitor.asks_for_mail(ADA).await.done();
+    let answer = FactorAnswer::new(factor::email_code::KIND, visitor.mailed_code().await);
+    assert_eq!(visitor.answers_second(&answer).await.refusal(), Refusal::NotEnrolled);
+}

@@ -101,7 +101,7 @@ async fn what_is_asked_for_is_the_second_factor_or_else_the_mail() {
         let choices = app
             .portal
             .sign_in
-            .step_up_choices(&app.portal.holders.load_visit_state(&ada.visit).await.done())
+            .step_up_choices(&ada.visit, &app.portal.holders.load_visit_state(&ada.visit).await.done())
             .await
             .done();
         choices.into_iter().map(|choice| choice.kind).collect::<Vec<_>>()

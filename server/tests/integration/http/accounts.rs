@@ -19,8 +19,8 @@ pub mod forms {
     pub const RECOVERY: &str = "/forms/sign-in/recovery";
     pub const OUT: &str = "/forms/sign-out";
     pub const STEP_UP: &str = "/forms/step-up/totp";
-    pub const STEP_UP_SEND: &str = "/forms/step-up/send";
-    pub const STEP_UP_CHECK: &str = "/forms/step-up/check";
+    pub const STEP_UP_SEND: &str = "/forms/step-up/email/send";
+    pub const STEP_UP_CHECK: &str = "/forms/step-up/email";
     pub const KEEP: &str = "/forms/account/keep";
     pub const RENAME: &str = "/forms/account/rename";
     pub const REMOVE: &str = "/forms/account/remove";

@@ -41,12 +41,11 @@ const FIELDS: [(&str, &[&str]); 20] = [
 ];
 
 /// And those that have none.
-const WITHOUT_FIELDS: [&str; 8] = [
+const WITHOUT_FIELDS: [&str; 7] = [
     forms::RESEND,
     forms::ANOTHER,
     forms::OUT,
     forms::STEP_UP_SEND,
-    "/forms/step-up/resend",
     forms::END_OTHERS,
     "/forms/account/address/resend",
     "/forms/account/address/another",

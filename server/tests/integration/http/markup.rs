@@ -35,7 +35,7 @@ const ELSEWHERE: [(&str, &[&str]); 14] = [
     ("/forms/step-up/hotp", &["code"]),
     ("/forms/step-up/recovery", &["code"]),
     ("/forms/step-up/security-key", &["answer"]),
-    ("/forms/step-up/check", &["code"]),
+    ("/forms/step-up/email", &["code"]),
     ("/forms/security-keys/authenticate", &["answer"]),
     ("/forms/clients/check", &["code"]),
     ("/forms/not-me", &["ticket"]),
@@ -45,7 +45,7 @@ const ELSEWHERE: [(&str, &[&str]); 14] = [
 ];
 
 /// Forms without a field of their own to fill in.
-const BUTTONS: [&str; 17] = [
+const BUTTONS: [&str; 16] = [
     "/forms/account/keep-factor",
     "/forms/account/approve-key",
     "/forms/account/release-address",
@@ -55,8 +55,7 @@ const BUTTONS: [&str; 17] = [
     "/forms/clients/saved",
     "/forms/session/start-over",
     "/forms/account/keep-codes",
-    "/forms/step-up/send",
-    "/forms/step-up/resend",
+    "/forms/step-up/email/send",
     "/forms/sign-in/resend",
     "/forms/account/address/resend",
     "/forms/clients/sign-in",

@@ -1,32 +1,73 @@
-//! A kind of second factor that exists in this file alone: a printed list of codes, each good once. It passes through
-//! enrolment, sign-in, step-up, the page of the account and the session API, so that nothing in them names the kinds.
+//! An SMS factor that exists only in this file. It shows that enrolment, sign-in, step-up, the account page and the
+//! session API need no change for a new kind, even one that sends a challenge.
 
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
+use std::time::Duration;
 
-use leptos::prelude::*;
-use postern_app::factors::FactorModule;
-use postern_app::holders::{FactorAnswer, FactorMethod};
-use postern_app::web::context::RequestContext;
-use postern_app::web::factor::{ChallengeForm, ChallengeRequest, FactorLabel};
-use postern_app::web::flash::Outcome;
-use postern_app::web::form::{FormFields, FormRoute};
-use postern_app::web::path::Page;
+use async_trait::async_trait;
+use postern_app::holders::{ChallengeSender, Delivery, FactorMethod, Holders, Recipient, SentCode};
+use postern_app::ui::factor::{ChallengeForm, ChallengeRequest, FactorModule};
+use postern_app::ui::prelude::*;
+use postern_core::engine::Answer;
 use postern_core::factor::{Factor, Submission, Unreadable, Verdict};
-use postern_core::model::{FactorKind, FactorState, Grade, Secret, Timestamp};
+use postern_core::model::{FactorKind, FactorState, Grade, NextTry, Refusal, Timestamp};
+use serde::{Deserialize, Serialize};
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
+use testkit::browser::Browser;
 
 use crate::http::accounts::{ADA, forms, pending, signed_in};
-use postern_app::web::refusals::General;
 
-const KIND: FactorKind = FactorKind::new("printed-list");
-const BEGIN: &str = "/forms/printed-list/begin";
-const CHECK: &str = "/forms/printed-list/check";
+const KIND: FactorKind = FactorKind::new("sms");
+const NUMBER: &str = "+15550100";
+const TTL: Duration = Duration::from_mins(5);
+const RESEND_INTERVAL: Duration = Duration::from_secs(30);
+const SEND: &str = "/forms/sign-in/sms/send";
+const VERIFY: &str = "/forms/sign-in/sms";
 
-/// Its state is the text of the codes that are left, separated by spaces.
-struct PrintedList;
+#[derive(Serialize, Deserialize)]
+struct Phone {
+    number: String,
+    /// The outstanding code and when it was sent.
+    code: Option<(String, Timestamp)>,
+}
 
-impl Factor for PrintedList {
+impl Phone {
+    fn read(state: &FactorState) -> Self {
+        serde_json::from_slice(state.expose()).expect("a phone")
+    }
+
+    fn write(&self) -> FactorState {
+        FactorState::new(serde_json::to_vec(self).expect("JSON"))
+    }
+}
+
+#[derive(Clone, Default)]
+struct Sms {
+    /// Stands in for the gateway.
+    outbox: Arc<Mutex<Vec<String>>>,
+}
+
+impl Sms {
+    fn next_code(&self) -> String {
+        format!("{:06}", self.sent().len())
+    }
+
+    fn deliver(&self, number: &str, code: String) {
+        assert_eq!(number, NUMBER);
+        self.outbox.lock().expect("not poisoned").push(code);
+    }
+
+    fn sent(&self) -> Vec<String> {
+        self.outbox.lock().expect("not poisoned").clone()
+    }
+
+    fn last_code(&self) -> String {
+        self.sent().pop().expect("a message")
+    }
+}
+
+impl Factor for Sms {
     fn kind(&self) -> FactorKind {
         KIND
     }
@@ -35,94 +76,145 @@ impl Factor for PrintedList {
         Grade::Code
     }
 
-    fn judge(&self, state: &FactorState, submission: &Submission<'_>, _: Timestamp) -> Result<Verdict, Unreadable> {
-        let Submission::Code(code) = submission else { return Ok(Verdict::Wrong) };
-        let codes = String::from_utf8_lossy(state.expose()).into_owned();
-        let left: Vec<&str> = codes.split(' ').filter(|left| *left != code.digits()).collect();
-        if left.len() == codes.split(' ').count() {
-            return Ok(Verdict::Wrong);
-        }
-        Ok(Verdict::Right { state: Secret::new(left.join(" ").into_bytes()) })
+    fn judge(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {
+        let mut phone = Phone::read(state);
+        Ok(match (submission, phone.code.take()) {
+            (Submission::Code(typed), Some((code, sent_at))) if typed.digits() == code && now < sent_at + TTL => {
+                Verdict::Right { state: phone.write() }
+            }
+            _ => Verdict::Wrong,
+        })
     }
 }
 
-impl FactorMethod for PrintedList {}
+impl FactorMethod for Sms {
+    fn sender(&self) -> Option<&dyn ChallengeSender> {
+        Some(self)
+    }
+}
 
-impl FactorModule for PrintedList {
+#[async_trait]
+impl ChallengeSender for Sms {
+    async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Answer<()> {
+        let code = self.next_code();
+        let stored = to.update_state(holders, |state, now| {
+            let mut phone = Phone::read(state);
+            match phone.code.replace((code.clone(), now)).map(|(_, sent_at)| sent_at + RESEND_INTERVAL) {
+                Some(until) if now < until => Err(Refusal::SendTooSoon { until }.into()),
+                _ => Ok(phone.write()),
+            }
+        });
+        stored.await?;
+        self.deliver(&Phone::read(&to.factor.state).number, code);
+        Ok(())
+    }
+
+    async fn status(&self, _: &Holders, to: Recipient<'_>) -> Answer<Delivery> {
+        let Phone { number: to, code } = Phone::read(&to.factor.state);
+        let Some((_, sent_at)) = code else { return Ok(Delivery::NotSent { to }) };
+        let (ends, resend_at) = (sent_at + TTL, sent_at + RESEND_INTERVAL);
+        Ok(Delivery::Sent(SentCode { to, digits: 6, ends, resend_at, next: NextTry::Left(5) }))
+    }
+}
+
+impl FactorModule for Sms {
     fn label(&self) -> FactorLabel {
         FactorLabel {
-            name: "Printed list".to_owned(),
-            technical: "List".to_owned(),
-            summary: "Codes on a sheet.".to_owned(),
-            requirement: "the next code of the list".to_owned(),
-            set_up: "Print a list".to_owned(),
-            continue_to: "Go on: printed list".to_owned(),
-            after_removal: "Throw the sheet away.".to_owned(),
+            name: "Text message".to_owned(),
+            technical: "SMS".to_owned(),
+            summary: "A code sent to your phone.".to_owned(),
+            requirement: "your phone".to_owned(),
+            set_up: "Add a phone number".to_owned(),
+            continue_to: "Continue: text message".to_owned(),
+            after_removal: String::new(),
         }
     }
 
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
-        let refused = request.state(&General).is_marked;
-        let form = view! {
-            <form method="post" action=request.action>
-                <input name="code" aria-invalid=refused.to_string() />
-            </form>
-        };
-        ChallengeForm { above: ().into_any(), form: form.into_any() }
+        let above = request.state(&General).note.map(|note| view! { <Note note /> });
+        let send = view! { <OneButton action=request.send_action() label="Send a code" /> };
+        let verify = matches!(request.choice.delivery, Some(Delivery::Sent(_)))
+            .then(|| view! { <PostForm action=request.action><input name="code" /></PostForm> });
+        ChallengeForm { above: above.into_any(), form: (verify, send).into_any() }
     }
 
-    fn forms(&self) -> Vec<FormRoute> {
-        let begin = async |context: RequestContext, _: FormFields| {
-            let codes = || Secret::new(b"111111 222222 333333 444444".to_vec());
-            context.portal().holders.begin_enrolment(&context.visit, &KIND, 1, "My sheet", |_| Ok(codes())).await?;
-            Ok((Outcome::NoMessage, Page::Account))
-        };
-        let check = async |context: RequestContext, fields: FormFields| {
-            let answer = FactorAnswer::new(KIND, fields.required("code")?);
-            context.portal().sign_in.step_up(&context.visit, &answer).await?;
-            Ok((Outcome::FactorConfirmed, Page::Account))
-        };
-        vec![FormRoute::new(BEGIN, Page::Account, begin), FormRoute::new(CHECK, Page::Account, check)]
+    fn routes(&self, holders: &Holders) -> Routes {
+        let forms = Routes::new().form::<Enrol>(Page::Account, &[]).form::<Confirm>(Page::Account, &[]);
+        forms.provide((self.clone(), holders.clone()))
     }
+}
+
+#[server(prefix = "/forms", endpoint = "sms/enrol")]
+async fn enrol(number: Input) -> UiResult {
+    let (context, (sms, holders)) = context::<(Sms, Holders)>()?;
+    let code = sms.next_code();
+    let phone = Phone { number: number.required()?.to_owned(), code: Some((code.clone(), context.app.now())) };
+    holders.begin_enrolment(&context.visit, &KIND, 1, "My phone", |_| Ok(phone.write())).await?;
+    sms.deliver(&phone.number, code);
+    Ok(Reply::redirect(Page::Account))
+}
+
+#[server(prefix = "/forms", endpoint = "sms/confirm")]
+async fn confirm(code: Input) -> UiResult {
+    let (context, (sms, holders)) = context::<(Sms, Holders)>()?;
+    sms.verify(&holders, (&context.visit).into(), code.required()?).await?;
+    Ok(Reply::redirect(Page::Account))
+}
+
+async fn enrolled() -> (TestApp, Sms, Browser) {
+    let sms = Sms::default();
+    let app = TestApp::with_factors(Backend::Embedded, vec![Arc::new(sms.clone())]).await;
+    let mut ada = signed_in(&app, ADA).await;
+    ada.post_form(Enrol::PATH, &[("number", NUMBER)]).await;
+    ada.post_form(Confirm::PATH, &[("code", &sms.last_code())]).await;
+    (app, sms, ada)
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn kind_of_another_crate_passes_sign_in_step_up_account_page_and_api() {
-    let app = TestApp::with_factors(Backend::Embedded, vec![Arc::new(PrintedList)]).await;
-    let mut ada = signed_in(&app, ADA).await;
-    ada.post_form(BEGIN, &[]).await;
-    ada.post_form(CHECK, &[("code", "111111")]).await;
-
+    let (app, sms, mut ada) = enrolled().await;
     let account = ada.open("/account").await;
     account.page(200, "Your account");
-    assert!(account.body.contains("My sheet") && account.body.contains("Printed list"), "{}", account.body);
-    // Not by `api_get`: the description lists the kinds that every portal offers.
+    assert!(account.body.contains("My phone") && account.body.contains("Text message"), "{}", account.body);
+    // Not by `api_get`: the OpenAPI document lists only the built-in kinds.
     let session = ada.get("/api/v1/session").await.expect(200);
     let kinds: Vec<_> = session["factors"].as_array().expect("a list").iter().map(|it| it["kind"].clone()).collect();
-    assert_eq!((kinds, &session["level"]), (vec![json!("email"), json!("printed-list")], &json!(2)));
+    assert_eq!((kinds, &session["level"]), (vec![json!("email"), json!("sms")], &json!(2)));
 
-    let sign_in = format!("/forms/sign-in/{KIND}");
-    let mut again = pending(&app, ADA).await;
-    let page = again.open("/sign-in").await;
-    assert!(page.body.contains("Printed list") && page.body.contains(&sign_in), "{}", page.body);
-    let page = again.submit(&page, &sign_in, &[("code", "111111")]).await;
-    assert!(page.body.contains("aria-invalid=\"true\""), "a used code is refused: {}", page.body);
-    again.submit(&page, &sign_in, &[("code", "222222")]).await.page(200, "Your account");
+    let (mut browser, used) = (pending(&app, ADA).await, sms.last_code());
+    let page = browser.open("/sign-in").await;
+    assert!(page.body.contains("Text message") && !page.has_form(VERIFY), "{}", page.body);
+    let page = browser.submit(&page, SEND, &[]).await;
+    let page = browser.submit(&page, VERIFY, &[("code", &used)]).await;
+    assert!(page.note().is_some() && page.has_form(VERIFY), "a used code is rejected: {}", page.body);
+    browser.submit(&page, VERIFY, &[("code", &sms.last_code())]).await.page(200, "Your account");
 
     app.advance(11 * 60);
-    let page = again.open("/account").await;
-    let asked = again.submit(&page, forms::NEW_CODES, &[]).await;
+    let page = browser.open("/account").await;
+    let asked = browser.submit(&page, forms::NEW_CODES, &[]).await;
     asked.page(200, "Confirm it’s you");
-    let back = again.submit(&asked, &format!("/forms/step-up/{KIND}"), &[("code", "333333")]).await;
+    let page = browser.submit(&asked, "/forms/step-up/sms/send", &[]).await;
+    let back = browser.submit(&page, "/forms/step-up/sms", &[("code", &sms.last_code())]).await;
     back.page(200, "Identity confirmed");
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn challenge_is_sent_only_during_a_sign_in_and_within_its_rate_limit() {
+    let (app, sms, _) = enrolled().await;
+    let mut browser = pending(&app, ADA).await;
+    browser.post_form(SEND, &[]).await;
+    browser.post_form(SEND, &[]).await;
+    assert!(browser.open("/sign-in").await.note().is_some());
+    assert_eq!(sms.sent().len(), 2, "one for the enrolment and one for the sign-in");
+
+    app.advance(11 * 60);
+    browser.post_form(SEND, &[]).await;
+    assert_eq!(sms.sent().len(), 2, "the sign-in has expired");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn account_whose_only_factor_is_of_an_unknown_kind_is_told_so_at_sign_in() {
-    let mut app = TestApp::with_factors(Backend::Embedded, vec![Arc::new(PrintedList)]).await;
-    let mut ada = signed_in(&app, ADA).await;
-    ada.post_form(BEGIN, &[]).await;
-    ada.post_form(CHECK, &[("code", "111111")]).await;
+    let (mut app, ..) = enrolled().await;
     app.restart_without_more_factors().await;
     app.advance(31);
     let page = pending(&app, ADA).await.open("/sign-in").await;

@@ -16,7 +16,7 @@ use crate::http::journey::{enrol_totp, visitor};
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
 /// Forms that go back, begin anew or end something. They are refused to nobody whose session is valid and fresh.
-const NEVER_REFUSED: [&str; 16] = [
+const NEVER_REFUSED: [&str; 15] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
     "/forms/account/end-others",
@@ -31,7 +31,6 @@ const NEVER_REFUSED: [&str; 16] = [
     "/forms/session/start-over",
     "/forms/sign-in/another",
     "/forms/sign-out",
-    "/forms/step-up/resend",
     "/forms/totp/start-over",
 ];
 
@@ -204,9 +203,9 @@ async fn account_with_email_alone(app: &TestApp, walk: &mut Walk) {
         &mut browser,
         &[
             ("/forms/account/recovery-codes", "no second factor", &[]),
-            ("/forms/step-up/send", "too soon", &[]),
-            ("/forms/step-up/check", "no code", &[("code", "123456")]),
-            ("/forms/step-up/check", "missing", &[("code", "")]),
+            ("/forms/step-up/email/send", "too soon", &[]),
+            ("/forms/step-up/email", "no code", &[("code", "123456")]),
+            ("/forms/step-up/email", "missing", &[("code", "")]),
         ],
     )
     .await;

@@ -1,26 +1,26 @@
-//! Use cases of security keys: register, verify, rename, remove. A ceremony is stored under the handle of its session.
+//! Registration, authentication and management of security keys. A ceremony is stored under the handle of its session.
 
 use std::sync::Arc;
 
 use data_encoding::BASE64URL_NOPAD;
-use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::backend::Backend;
 use crate::email::AccountChange;
 use crate::holders::{
-    AuthEvent, Holders, Passed, Privileges, UniqueKey, VerificationRequest, VisitState, checked_name, logged,
+    AuthEvent, FoundAccount, Holders, Passed, Privileges, SignedIn, UniqueKey, VerificationRequest, VisitState,
+    checked_name, logged,
 };
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::ceremony::{self, CeremonyKind, KeyAttempt};
-use postern_core::engine::{Answer, InternalError, UseCaseError};
+use postern_core::engine::{self, Answer, InternalError, UseCaseError};
 use postern_core::factor::Submission;
 use postern_core::factor::security_key::{
     self, AssertionAnswer, AuthenticationCeremony, CreationChallengeResponse, KIND, KeyForm, RegistrationAnswer,
-    RegistrationCeremony, RelyingParty, RequestChallengeResponse, State, UserEntity, all_keys_of,
+    RegistrationCeremony, RelyingParty, RequestChallengeResponse, State, UserEntity, WrappedVaultId, all_keys_of,
 };
 use postern_core::model::{
-    EventKind, FactorId, FactorRecord, Holder, HolderId, KeyFlaw, Proof, Refusal, SessionHandle, Timestamp, Visit,
+    EventKind, FactorId, FactorRecord, Holder, HolderId, KeyFlaw, Proof, Refusal, Timestamp, Visit,
 };
 use postern_core::port::SideEffects;
 use postern_core::rules::limits;
@@ -62,8 +62,8 @@ pub struct PasskeyDetails {
 /// Registers and verifies security keys and passkeys.
 #[derive(Clone)]
 pub struct SecurityKeys {
-    pub(super) backend: Arc<Backend>,
-    pub(super) holders: Holders,
+    backend: Arc<Backend>,
+    holders: Holders,
 }
 
 impl SecurityKeys {
@@ -72,32 +72,41 @@ impl SecurityKeys {
     }
 
     /// Begins the registration of a key (WebAuthn Level 3 §7.1, step 1). `name` is stored with the ceremony.
+    ///
+    /// # Errors
+    /// Refuses an invalid name, a session that needs a step-up, and too many keys or challenges.
     pub async fn begin_registration(&self, visit: &Visit, name: Option<&str>) -> Answer<CreationChallengeResponse> {
         let name = name.map(checked_name).transpose()?;
         let state = self.holders.load_visit_state(visit).await?;
         self.holders.authorize(AccountAction::AddFactor, visit, state.holder(), state.now)?;
         // Registering again would overwrite a suspended passkey on its authenticator, so those are excluded too.
-        let keys = keys_of(state.holder().all_factors())?;
+        let keys = all_keys_of(state.holder())?;
         if keys.len() >= limits::max_keys(visit.is_signed_in()) {
             return Err(Refusal::TooManyKeys.into());
         }
-        let shown = state.address()?.map_or_else(|| "visitor".to_owned(), |address| address.to_string());
-        let person =
-            UserEntity { handle: self.user_handle(visit.session.holder), name: shown.clone(), display_name: shown };
-        let others: Vec<State> = keys.into_iter().map(|key| key.state).collect();
-        let (ceremony, options) = RegistrationCeremony::begin(self.relying_party(), person, &others)?;
+        let user_name = state.address()?.map_or_else(|| "visitor".to_owned(), |address| address.to_string());
+        let user = UserEntity {
+            handle: self.user_handle(visit.session.holder),
+            name: user_name.clone(),
+            display_name: user_name,
+        };
+        let (ceremony, options) = RegistrationCeremony::begin(self.relying_party(), user, &keys)?;
         let hash = ceremony.challenge_hash();
         let named = NamedRegistration { ceremony, name };
-        self.keep_ceremony(visit.session.handle, CeremonyKind::Registration, &hash, &named, state.now).await?;
+        let scope = (&*visit.session.handle.to_string(), CeremonyKind::Registration);
+        ceremony::store(&self.backend.records, scope, &hash, &named, state.now).await?;
         Ok(options)
     }
 
-    /// Registers the key that answered. `name` replaces the name that the ceremony began with; without either, a name
+    /// Registers the key that responded. `name` replaces the name that the ceremony began with; without either, a name
     /// is generated.
     ///
     /// In the session of an account, the registration counts as passing the key. Otherwise the first key would lock out
-    /// the session that adds it. A forged answer gains nothing by that, as its author could also register a key of
+    /// the session that adds it. A forged response gains nothing by that, as its author could also register a key of
     /// their own. For a visitor it does not count, because nothing proves without attestation that a key signed.
+    ///
+    /// # Errors
+    /// Refuses an invalid response or name, a session that needs a step-up, a known credential, and too many keys.
     pub async fn finish_registration(
         &self,
         visit: &Visit,
@@ -113,15 +122,16 @@ impl SecurityKeys {
         let name = name.map(checked_name).transpose()?;
         let now = self.backend.now();
         let hash = answer.challenge_hash().map_err(Refusal::BadRegistration)?;
-        let begun = self.take_ceremony(visit, CeremonyKind::Registration, &hash, now).await?;
-        let NamedRegistration { ceremony, name: asked_name } =
-            begun.ok_or(Refusal::BadRegistration(KeyFlaw::NoCeremony))?;
+        let scope = (&*visit.session.handle.to_string(), CeremonyKind::Registration);
+        let stored = ceremony::take(&self.backend.records, scope, &hash, now).await?;
+        let NamedRegistration { ceremony, name: initial_name } =
+            stored.ok_or(Refusal::BadRegistration(KeyFlaw::NoCeremony))?;
         let state = security_key::verify_registration(&ceremony, answer)
             .map_err(|error| UseCaseError::of_key_answer(error, Refusal::BadRegistration))?;
         if visit.is_signed_in() {
             self.holders.index.reserve(UniqueKey::Credential(&state.credential_id), visit.session.holder, now).await?;
         }
-        let (id, name) = (self.backend.entropy.id::<FactorId>(), name.or(asked_name));
+        let (id, name) = (self.backend.entropy.id::<FactorId>(), name.or(initial_name));
         let added = self.holders.update_and_notify(visit, |holder, now| {
             let authorized_by = self.holders.authorize(AccountAction::AddFactor, visit, holder, now)?;
             let name = check_new_key(holder, &state, name.as_deref())?;
@@ -134,8 +144,9 @@ impl SecurityKeys {
             }
             let rose = Privileges::of(holder, handle, now).exceed(before);
             let event = Some(self.holders.activity.event(visit, EventKind::Enrolled, &KIND, now)?);
-            let told = self.holders.notifier.prepare(holder, visit, &AccountChange::FactorAdded(name.clone()), now)?;
-            Ok((KeyAdded { id, name, rose }, SideEffects::event(event), told))
+            let notifications =
+                self.holders.notifier.prepare(holder, visit, &AccountChange::FactorAdded(name.clone()), now)?;
+            Ok((KeyAdded { id, name, rose }, SideEffects::event(event), notifications))
         });
         let added = added.await?;
         self.holders.index.protect_addresses(visit).await;
@@ -143,43 +154,41 @@ impl SecurityKeys {
     }
 
     /// Begins an authentication with any key of the session's holder (WebAuthn Level 3 §7.2, step 1).
+    ///
+    /// # Errors
+    /// [`Refusal::NotEnrolled`] without a key; [`Refusal::TooManyChallenges`].
     pub async fn begin_authentication(&self, visit: &Visit) -> Answer<RequestChallengeResponse> {
-        let state = self.holders.load_visit_state(visit).await?;
-        self.request_assertion(visit, state.factors(), state.now).await
+        self.challenge_keys(visit, self.holders.load_visit_state(visit).await?.holder()).await
     }
 
     /// Begins an authentication with any key of the account of the pending sign-in.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSignIn`] if none is pending; otherwise as [`Self::begin_authentication`].
     pub async fn begin_sign_in_authentication(&self, visit: &Visit) -> Answer<RequestChallengeResponse> {
-        let (holder, now) = self.holders.account_of_pending_sign_in(visit).await?;
-        self.request_assertion(visit, holder.factors.iter(), now).await
+        let (holder, _) = self.holders.account_of_pending_sign_in(visit).await?;
+        self.challenge_keys(visit, &holder).await
     }
 
-    async fn request_assertion(
-        &self,
-        visit: &Visit,
-        factors: impl Iterator<Item = &FactorRecord>,
-        now: Timestamp,
-    ) -> Answer<RequestChallengeResponse> {
-        let keys: Vec<State> = keys_of(factors)?.into_iter().map(|key| key.state).collect();
+    async fn challenge_keys(&self, visit: &Visit, holder: &Holder) -> Answer<RequestChallengeResponse> {
+        let keys = security_key::keys_of(holder)?;
         if keys.is_empty() {
             return Err(Refusal::NotEnrolled.into());
         }
         let (ceremony, options) = AuthenticationCeremony::begin(self.relying_party(), &keys)?;
-        self.keep_authentication(visit, &ceremony, now).await?;
+        self.store_authentication(visit, &ceremony).await?;
         Ok(options)
     }
 
-    pub(super) async fn keep_authentication(
-        &self,
-        visit: &Visit,
-        ceremony: &AuthenticationCeremony,
-        now: Timestamp,
-    ) -> Answer<()> {
-        let hash = ceremony.challenge_hash();
-        self.keep_ceremony(visit.session.handle, CeremonyKind::Authentication, &hash, ceremony, now).await
+    async fn store_authentication(&self, visit: &Visit, ceremony: &AuthenticationCeremony) -> Answer<()> {
+        let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
+        ceremony::store(&self.backend.records, scope, &ceremony.challenge_hash(), ceremony, self.backend.now()).await
     }
 
-    /// Verifies an assertion: counts the attempt, takes the ceremony, judges the answer and burns it.
+    /// Counts the attempt, consumes the ceremony and verifies the assertion.
+    ///
+    /// # Errors
+    /// Refuses an invalid assertion, a cloned key, and attempts during a back-off or lockout.
     pub async fn finish_authentication(&self, visit: &Visit, answer: &AssertionAnswer) -> Answer<Passed> {
         self.verify_key(visit.into(), answer).await
     }
@@ -197,9 +206,9 @@ impl SecurityKeys {
         let (visit, now) = (request.visit, self.backend.now());
         let refuse = Refusal::BadAssertion;
         let hash = answer.challenge_hash().map_err(refuse)?;
-        let place = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
+        let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
         let attempt =
-            ceremony::begin_key_attempt(&self.holders.verification(request), place, &hash, |_| true, now).await?;
+            ceremony::begin_key_attempt(&self.holders.verification(request), scope, &hash, |_| true, now).await?;
         let KeyAttempt::<AuthenticationCeremony> { counted, keys, ceremony } = attempt;
         let named = keys.iter().find(|key| key.credential_id == answer.credential_id());
         let key = named.ok_or(refuse(KeyFlaw::UnknownKey))?;
@@ -208,55 +217,136 @@ impl SecurityKeys {
         self.holders.verify_counted(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
     }
 
+    /// Begins a sign-in with any passkey (WebAuthn Level 3 §7.2, step 1). It is not known yet whose it is.
+    ///
+    /// # Errors
+    /// [`Refusal::TooManyChallenges`] if the session has reached its limit.
+    pub async fn begin_passkey_sign_in(&self, visit: &Visit) -> Answer<RequestChallengeResponse> {
+        let (ceremony, options) = AuthenticationCeremony::begin_with_passkey(self.relying_party())?;
+        self.store_authentication(visit, &ceremony).await?;
+        Ok(options)
+    }
+
+    /// Verifies a passkey assertion and signs in to its account. Also returns the id of the key.
+    ///
+    /// # Errors
+    /// Refuses an invalid assertion, an unknown, suspended or cloned key, and a missing user verification.
+    pub async fn sign_in_with_passkey(&self, visit: &Visit, answer: &AssertionAnswer) -> Answer<(FactorId, SignedIn)> {
+        match self.verify_passkey(visit, answer).await {
+            Ok((account_visit, factor, signed_in)) => {
+                logged(&account_visit, &KIND, AuthEvent::Verified, Ok((factor, signed_in)))
+            }
+            Err(error) => logged(visit, &KIND, AuthEvent::Verified, Err(error)),
+        }
+    }
+
+    /// Anybody can send an assertion, so nothing is counted or written for the account before the signature is verified.
+    async fn verify_passkey(&self, visit: &Visit, answer: &AssertionAnswer) -> Answer<(Visit, FactorId, SignedIn)> {
+        let (refuse, now) = (Refusal::BadAssertion, self.backend.now());
+        let hash = answer.challenge_hash().map_err(refuse)?;
+        let (found, key) = self.find_passkey(answer, now).await?;
+        let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
+        let ceremony = ceremony::take(&self.backend.records, scope, &hash, now).await?;
+        let assertion =
+            security_key::verify_assertion(&ceremony.ok_or(refuse(KeyFlaw::NoCeremony))?, &key.state, answer)
+                .map_err(|error| UseCaseError::of_key_answer(error, refuse))?;
+        if found.holder.factor(key.record.id).is_none() {
+            return Err(Refusal::Suspended.into());
+        }
+        if !assertion.verified || !assurance::can_sign_in_alone(&key.record)? {
+            return Err(refuse(KeyFlaw::Unverified).into());
+        }
+        let (account_visit, opening) = self.holders.prepare_passkey_session(visit, &found, now).await?;
+        let request = VerificationRequest::opening(&account_visit, &opening);
+        let loaded = engine::load_uncounted(&self.holders.verification(request), now).await?;
+        let passed =
+            self.holders.verify_counted(request, &KIND, &Submission::Assertion(&assertion), loaded, now).await?;
+        let signed_in = self.holders.complete_sign_in(visit, &account_visit, opening.device, now).await;
+        Ok((account_visit, passed.factor, signed_in))
+    }
+
+    /// Returns the credential of an assertion and its account, which the user handle must name (7.2, step 6).
+    async fn find_passkey(&self, answer: &AssertionAnswer, now: Timestamp) -> Answer<(FoundAccount, Key)> {
+        let refuse = Refusal::BadAssertion;
+        let (id, user) = (answer.credential_id(), answer.user_handle().ok_or(refuse(KeyFlaw::NoUser))?);
+        let found =
+            self.holders.index.find(UniqueKey::Credential(id), now).await?.ok_or(refuse(KeyFlaw::UnknownKey))?;
+        let mut keys = keys_of(found.holder.all_factors())?.into_iter();
+        let key = keys.find(|key| key.state.credential_id == id && key.state.user_handle == user);
+        Ok((found, key.ok_or(refuse(KeyFlaw::OtherUser))?))
+    }
+
+    /// Returns the security keys of an account. A visitor's keys are left out, because they end with the session.
+    pub(super) async fn vault_keys(&self, visit: &Visit) -> Answer<Vec<State>> {
+        if !visit.is_signed_in() {
+            return Ok(Vec::new());
+        }
+        Ok(security_key::keys_of(self.holders.load_visit_state(visit).await?.holder())?)
+    }
+
+    /// Stores a vault ID that the browser encrypted with a key's PRF output (§10.1.4). Refuses with
+    /// [`Refusal::NotEnrolled`] if no account of the visit has the key.
+    pub(super) async fn store_vault_id(
+        &self,
+        visit: &Visit,
+        credential_id: &[u8],
+        wrapped: WrappedVaultId,
+    ) -> Answer<()> {
+        self.holders
+            .update(visit, |holder, _| {
+                let is_account = holder.account.is_some();
+                for factor in holder.factors.iter_mut().filter(|factor| is_account && factor.kind == KIND) {
+                    let state = State::read(&factor.state)?;
+                    if state.credential_id == credential_id {
+                        factor.state = State { wrapped_vault_id: Some(wrapped), ..state }.write();
+                        return Ok(((), SideEffects::default()));
+                    }
+                }
+                Err(Refusal::NotEnrolled.into())
+            })
+            .await
+    }
+
     /// Renames a key and returns the name as it is stored.
+    ///
+    /// # Errors
+    /// Refuses an unknown key, an invalid name, and a session that needs a step-up.
     pub async fn rename(&self, visit: &Visit, id: FactorId, name: &str) -> Answer<String> {
         let state = self.holders.load_visit_state(visit).await?;
         // Checked first, so that a factor with a fixed name is refused for that reason, even if it is not a key.
         if state.factors().any(|factor| factor.id == id && !self.holders.has_own_name(&factor.kind)) {
             return Err(Refusal::FixedName.into());
         }
-        check_holds_key(&state, id)?;
+        ensure_key_exists(&state, id)?;
         self.holders.rename_factor(visit, id, name).await
     }
 
+    /// Removes a key.
+    ///
+    /// # Errors
+    /// Refuses an unknown key and a session that needs a step-up.
     pub async fn remove(&self, visit: &Visit, id: FactorId) -> Answer<()> {
-        check_holds_key(&self.holders.load_visit_state(visit).await?, id)?;
+        ensure_key_exists(&self.holders.load_visit_state(visit).await?, id)?;
         self.holders.remove_factor(visit, id).await
     }
 
     /// Returns the keys of a visit, oldest first.
+    ///
+    /// # Errors
+    /// Fails if a stored key is corrupt.
     pub fn list(&self, state: &VisitState) -> Answer<Vec<Key>> {
         Ok(keys_of(state.factors())?)
     }
 
     /// Returns the portal as a relying party, at its own origin.
-    pub(super) fn relying_party(&self) -> RelyingParty {
+    fn relying_party(&self) -> RelyingParty {
         RelyingParty::of_origin(self.backend.name(), &self.backend.settings.origin)
     }
 
-    async fn keep_ceremony(
-        &self,
-        handle: SessionHandle,
-        what: CeremonyKind,
-        challenge_hash: &str,
-        kept: &impl Serialize,
-        now: Timestamp,
-    ) -> Answer<()> {
-        ceremony::store(&self.backend.records, (&handle.to_string(), what), challenge_hash, kept, now).await
-    }
-
-    /// Takes a ceremony out of the store. Only one caller ever receives it.
-    pub(super) async fn take_ceremony<T: DeserializeOwned>(
-        &self,
-        visit: &Visit,
-        what: CeremonyKind,
-        challenge_hash: &str,
-        now: Timestamp,
-    ) -> Result<Option<T>, InternalError> {
-        ceremony::take(&self.backend.records, (&visit.session.handle.to_string(), what), challenge_hash, now).await
-    }
-
     /// Returns the details of an account's passkeys; `None` for a visitor.
+    ///
+    /// # Errors
+    /// Fails if a stored factor is corrupt.
     pub fn passkey_details(&self, state: &VisitState) -> Result<Option<PasskeyDetails>, InternalError> {
         let Some(address) = state.address()?.filter(|_| state.account().is_some()) else { return Ok(None) };
         // Password managers delete the passkeys that are not listed, but a suspended one may still be kept.
@@ -270,19 +360,19 @@ impl SecurityKeys {
 
     /// Returns the `user.id` of all keys of a holder: a keyed hash of the holder's random id, which reveals nothing and
     /// is the same in every tab.
-    pub(crate) fn user_handle(&self, holder: HolderId) -> Vec<u8> {
+    fn user_handle(&self, holder: HolderId) -> Vec<u8> {
         self.backend.lookup.hash("user handle", &[holder.as_bytes()]).to_vec()
     }
 }
 
 /// Fails with [`Refusal::NotEnrolled`] if the factor does not exist or is not a security key.
-fn check_holds_key(state: &VisitState, id: FactorId) -> Result<(), Refusal> {
+fn ensure_key_exists(state: &VisitState, id: FactorId) -> Result<(), Refusal> {
     let held = state.factors().any(|factor| factor.id == id && factor.kind == KIND);
     if held { Ok(()) } else { Err(Refusal::NotEnrolled) }
 }
 
 /// Returns the security keys among `factors`.
-pub(super) fn keys_of<'f>(factors: impl IntoIterator<Item = &'f FactorRecord>) -> Result<Vec<Key>, InternalError> {
+fn keys_of<'f>(factors: impl IntoIterator<Item = &'f FactorRecord>) -> Result<Vec<Key>, InternalError> {
     let keys = factors.into_iter().filter(|factor| factor.kind == KIND);
     keys.map(|record| Ok(Key { state: State::read(&record.state)?, record: record.clone() })).collect()
 }
@@ -298,16 +388,21 @@ fn check_new_key(holder: &Holder, new: &State, name: Option<&str>) -> Answer<Str
     if keys.len() >= limits::max_keys(holder.account.is_some()) {
         return Err(Refusal::TooManyKeys.into());
     }
-    Ok(name.map_or_else(|| free_name(&keys, new.form()), str::to_owned))
+    Ok(name.map_or_else(|| default_name(&keys, new.form()), str::to_owned))
 }
 
 /// Returns the first unused name of the form `Security key 2`.
-fn free_name(keys: &[Key], form: KeyForm) -> String {
-    let kind = match form {
-        KeyForm::Token => "Security key",
-        KeyForm::BuiltIn => "This device",
-        KeyForm::Phone => "Phone",
+fn default_name(keys: &[Key], form: KeyForm) -> String {
+    let name = |number: usize| match form {
+        KeyForm::Token => t!("webauthn-suggestion", number = number),
+        KeyForm::BuiltIn => t!("webauthn-suggestion-built-in", number = number),
+        KeyForm::Phone => t!("webauthn-suggestion-phone", number = number),
     };
     let taken = |name: &String| keys.iter().any(|key| key.record.name == *name);
-    (1..=keys.len() + 1).map(|n| format!("{kind} {n}")).find(|name| !taken(name)).unwrap_or_default()
+    (1..=keys.len() + 1).map(name).find(|name| !taken(name)).unwrap_or_default()
+}
+
+/// Parses the id of a key. A malformed id is refused like an unknown one.
+pub(super) fn parse_id(id: &str) -> Result<FactorId, Refusal> {
+    id.parse().map_err(|_| Refusal::NotEnrolled)
 }

@@ -1,0 +1,130 @@
+//! `/email-code`: asks for an address, then for the code, then shows the verified address.
+
+use super::cards::{Actions, AddressForm, AddressWording, AskCard, Sent, SentCard};
+use super::forms::forms;
+use super::service::{EmailCode, EmailCodes};
+use crate::email::CodeForm;
+use crate::ui::prelude::*;
+use crate::ui::{beside, next_step};
+use postern_core::factor::email_code::{KIND, Purpose};
+use postern_core::model::{MailAddress, Refusal, Timestamp};
+
+pub(super) const HERE: Page = Page::EmailCode;
+const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "submit-code.js"];
+const SCOPE: &str = "email-code";
+const ACTIONS: Actions = Actions {
+    send: "/forms/email-code/send",
+    check: "/forms/email-code/check",
+    resend: "/forms/email-code/resend",
+    another: "/forms/email-code/another",
+};
+
+pub(super) fn routes() -> Routes {
+    forms(SCOPE, HERE, CodeForm::ConfirmAddress).page(HERE, load)
+}
+
+async fn load() -> UiResult {
+    let (context, codes) = context::<EmailCodes>()?;
+    let flash = context.message(HERE).await?.unwrap_or_default();
+    let state = context.state().await?;
+    let pending = codes.pending(&context.visit, Purpose::Prove).await?;
+    let verified = state.address()?.zip(state.only(&KIND).and_then(|factor| factor.last_used_at));
+    let (next, done, now) = (next_step(&context, &state, HERE), flash.done(), state.now);
+    let content = view! { <EmailCodePage pending verified flash next now /> };
+    Ok(Reply::page(t!("email-code-title"), SCRIPTS, beside(&context, &state, HERE, done, content.into_any())?))
+}
+
+#[component]
+fn EmailCodePage(
+    pending: Option<EmailCode>,
+    verified: Option<(MailAddress, Timestamp)>,
+    flash: FlashMessage,
+    next: Option<Link>,
+    now: Timestamp,
+) -> impl IntoView {
+    let edits_address = flash.done() == Some(Outcome::AnotherAddress) || flash.typed("address").is_some();
+    match (pending, verified, flash.refusal()) {
+        (Some(code), ..) if !edits_address => {
+            let sent = Sent::new(&code, Some(&flash), now);
+            view! {
+                <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
+                {sent.note.clone().map(|note| view! { <Note note /> })}
+                <SentCard sent actions=ACTIONS />
+            }
+            .into_any()
+        }
+        // With a verified address, this refusal means that another tab has already used the code.
+        (None, Some((address, at)), refusal @ (None | Some(Refusal::NoCodeAsked))) if !edits_address => {
+            let note = match flash.done() {
+                Some(Outcome::AddressProved) => Some(NoteView::done(message!("email-code-verified"))),
+                _ => refusal.map(|_| NoteView::info(message!("email-code-already-used"))),
+            };
+            verified_address(address.to_string(), at, note, next).into_any()
+        }
+        _ => {
+            let form = AddressForm::new(Some(&flash), now, &AddressWording);
+            view! {
+                <Heading title=t!("email-code-ask-heading") lede=t!("email-code-ask-intro") />
+                {form.note.clone().map(|note| view! { <Note note /> })}
+                <AskCard send=ACTIONS.send form hint=t!("email-code-address-hint") />
+            }
+            .into_any()
+        }
+    }
+}
+
+fn verified_address(address: String, at: Timestamp, note: Option<NoteView>, next: Option<Link>) -> impl IntoView {
+    view! {
+        <Heading title=t!("email-code-verified-heading") lede=t!("email-code-verified-intro") />
+        {note.map(|note| view! { <Note note=note /> })}
+        <Card>
+            <Facts>
+                <Fact name=t!("email-code-verified-address")>
+                    <Address address=address />
+                </Fact>
+                <Fact name=t!("email-code-verified-at")>
+                    <Moment at=at />
+                </Fact>
+            </Facts>
+            <div class="actions">
+                {next.map(|next| view! { <ButtonLink label=next.label href=next.path /> })}
+                <OneButton once=true action=ACTIONS.resend label=t!("email-code-again") kind=Kind::Outlined />
+                <OneButton action=ACTIONS.another label=t!("email-code-another") kind=Kind::Quiet />
+            </div>
+        </Card>
+    }
+}
+
+#[cfg(test)]
+pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
+    use crate::samples::cards::{next_of, session, walk};
+    use crate::ui::samples::at;
+    use FactorCardState::{Closed, Next, Passed};
+    use postern_core::model::{AddressError, NextTry, SendLimit};
+
+    let after = |secs| at() + std::time::Duration::from_secs(secs);
+    let address = || "ada@example.org".parse::<MailAddress>().expect("an address");
+    let rate_limited = Refusal::TooManySends { until: after(2400), limit: SendLimit::Network };
+    let attempts = NextTry::Left(4);
+    for (name, attempts, flash) in [
+        ("ask", None, FlashMessage::default()),
+        ("ask-bad", None, FlashMessage::from(Refusal::NotAnAddress(AddressError::Malformed)).with("address", "ada@")),
+        ("ask-wait", None, FlashMessage::from(rate_limited).with("address", "ada@example.org")),
+        ("sent", Some(attempts), FlashMessage::default()),
+        ("sent-wrong", Some(attempts), Refusal::Wrong { next: attempts, hint: None }.into()),
+        ("sent-expired", Some(attempts), Refusal::NoCodeAsked.into()),
+        ("sent-void", Some(NextTry::Never), FlashMessage::default()),
+        ("proved", None, Outcome::AddressProved.into()),
+        ("proved-later", None, FlashMessage::default()),
+    ] {
+        let pending =
+            attempts.map(|next| EmailCode { to: address(), digits: 6, ends: after(272), resend_at: after(18), next });
+        let verified = name.starts_with("proved").then(|| (address(), at()));
+        let mut cards = if verified.is_some() { walk(Passed(at()), Next, Closed) } else { walk(Next, Closed, Closed) };
+        cards[0].just_passed = name == "proved";
+        let (next, session) = (next_of(&cards, HERE.path()), session(verified.is_some().into()));
+        samples.add(format!("email-code-{name}"), HERE, || {
+            view! { <Beside cards session here=HERE.path()><EmailCodePage pending verified flash next now=at() /></Beside> }
+        });
+    }
+}

@@ -1,0 +1,165 @@
+//! The markup that `public/security-key.js` and `public/passkeys.js` work with, and the challenge forms built from it.
+
+use super::service::PasskeyDetails;
+use crate::i18n::Message;
+use crate::ui::factor::{ChallengeForm, ChallengeRequest};
+use crate::ui::prelude::*;
+use postern_core::model::FactorId;
+
+/// Returns the form that asks for a key at sign-in and step-up.
+pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
+    let note = request.state(&KeyWording { key_name: request.choice.name.clone(), in_challenge: true }).note;
+    let text =
+        if request.has_alternatives { t!("webauthn-no-scripts-others") } else { t!("webauthn-no-scripts-alone") };
+    let above = view! {
+        <NoScript>{text}</NoScript>
+        <ScriptNotes note origin=request.origin />
+    };
+    let form = view! {
+        <p>{t!("webauthn-challenge-text")}</p>
+        <CeremonyForm action=request.action options=request.key_options ceremony="get">
+            <Submit label=t!("webauthn-challenge") />
+            <TrustBrowser days=request.trust_days />
+        </CeremonyForm>
+    };
+    ChallengeForm { above: above.into_any(), form: form.into_any() }
+}
+
+/// Returns the form that signs in with a passkey alone. With `is_unknown`, the script tells the password manager that no
+/// account has the passkey that was just used.
+pub fn passkey_form(note: Option<NoteView>, is_unknown: bool, action: &'static str, origin: &str) -> ChallengeForm {
+    let above = view! {
+        <ScriptNotes note origin />
+        {is_unknown.then(|| view! { <template data-unknown-passkey=""></template> })}
+    };
+    let form = view! {
+        <CeremonyForm action options="/api/v1/passkeys/authentication" ceremony="get" autofill=true>
+            <Submit label=t!("webauthn-passkey") kind=Kind::Outlined />
+        </CeremonyForm>
+    };
+    ChallengeForm { above: above.into_any(), form: form.into_any() }
+}
+
+/// The script that reads [`Passkeys`].
+pub const PASSKEYS_SCRIPT: &str = "passkeys.js";
+
+/// The passkeys of an account, for the browser's password managers.
+#[component]
+pub fn Passkeys(details: Option<PasskeyDetails>) -> impl IntoView {
+    details.map(|PasskeyDetails { user, name, credentials }| {
+        view! { <template data-passkeys=credentials.join(" ") data-user=user data-name=name></template> }
+    })
+}
+
+/// A form with a field that only a script can fill in. It is hidden until the script shows it.
+#[component]
+pub fn CeremonyForm(
+    #[prop(into)] action: String,
+    /// The URL from which the script requests the options of the ceremony.
+    options: &'static str,
+    /// `create` or `get`.
+    ceremony: &'static str,
+    /// Whether the browser also offers its passkeys in a field with `autocomplete="webauthn"`.
+    #[prop(optional)]
+    autofill: bool,
+    children: Children,
+) -> impl IntoView {
+    view! {
+        <form
+            method="post"
+            action=action
+            class="ceremony"
+            novalidate=true
+            hidden=true
+            data-ceremony=ceremony
+            data-options=options
+            data-offered=autofill.then_some("")
+        >
+            {submission_token()}
+            <input type="hidden" name="answer" value="" />
+            {children()}
+        </form>
+    }
+}
+
+/// The note about the last form, and templates of the notes with which the script can replace it.
+#[component]
+pub fn ScriptNotes(
+    note: Option<NoteView>,
+    #[prop(into)] origin: String,
+    /// Whether the page registers keys, which can fail in more ways.
+    #[prop(optional)]
+    registers: bool,
+) -> impl IntoView {
+    let wrong_origin = t!("webauthn-browser-elsewhere", "text", origin = origin);
+    let mut errors = vec![
+        ("cancelled", message!("webauthn-browser-cancelled")),
+        ("pin", message!("webauthn-browser-pin")),
+        ("elsewhere", Message::new(t!("webauthn-browser-elsewhere"), wrong_origin)),
+        ("unsupported", message!("webauthn-browser-unsupported")),
+        ("often", message!("webauthn-browser-rate-limited")),
+        ("away", message!("webauthn-browser-unavailable")),
+        ("failed", message!("webauthn-browser-failed")),
+    ];
+    if registers {
+        errors.push(("cancelled-new", message!("webauthn-browser-cancelled-new")));
+        errors.push(("already", message!("webauthn-already-registered")));
+    }
+    view! {
+        <div class="says" data-says="">{note.map(|note| view! { <Note note /> })}</div>
+        <NoteTemplate when="waiting" note=NoteView::info(message!("webauthn-browser-waiting")) />
+        {errors.into_iter().map(|(when, text)| view! { <NoteTemplate when note=NoteView::refused(text) /> }).collect_view()}
+    }
+}
+
+/// The note for browsers without JavaScript.
+#[component]
+pub fn NoScript(children: Children) -> impl IntoView {
+    view! {
+        <noscript>
+            <div class="note wait">
+                <p class="note-title">{t!("webauthn-no-scripts")}</p>
+                <p>{children()}</p>
+            </div>
+        </noscript>
+    }
+}
+
+/// The messages for refused security keys.
+pub(super) struct KeyWording {
+    /// The name of the key that responded, if it is known.
+    pub key_name: Option<String>,
+    /// Whether the page is sign-in or step-up, where keys cannot be registered or removed.
+    pub in_challenge: bool,
+}
+
+impl Wording for KeyWording {
+    fn missing(&self) -> Message {
+        message!("webauthn-missing")
+    }
+
+    fn locked(&self) -> Message {
+        message!("webauthn-locked")
+    }
+
+    fn gone(&self) -> Message {
+        message!("webauthn-gone")
+    }
+
+    fn exists(&self) -> Message {
+        message!("webauthn-already-registered")
+    }
+
+    fn unknown_key(&self) -> Message {
+        if self.in_challenge { message!("webauthn-unknown-key-in-challenge") } else { message!("webauthn-unknown-key") }
+    }
+
+    fn cloned(&self, _factor: FactorId) -> Message {
+        let key = self.key_name.clone().unwrap_or_else(|| t!("webauthn-this-key"));
+        if self.in_challenge {
+            Message::new(t!("webauthn-cloned-in-challenge", key = key), t!("webauthn-cloned-in-challenge", "text"))
+        } else {
+            Message::new(t!("webauthn-cloned", key = key), t!("webauthn-cloned", "text"))
+        }
+    }
+}

@@ -1,0 +1,71 @@
+//! The hook for factors whose challenge is a code that is sent to the user, as by email or SMS.
+
+use async_trait::async_trait;
+
+use super::notifier::Notifications;
+use super::service::Holders;
+use postern_core::engine::Answer;
+use postern_core::model::{FactorRecord, FactorState, HolderId, NextTry, Refusal, Timestamp, Visit};
+use postern_core::port::SideEffects;
+
+/// Sends the challenges of a kind of factor at sign-in and step-up.
+#[async_trait]
+pub trait ChallengeSender: Send + Sync {
+    /// Sends a new code, which replaces the previous one.
+    ///
+    /// # Errors
+    /// Refuses requests over a rate limit, which the implementation must enforce.
+    async fn send(&self, holders: &Holders, to: Recipient<'_>) -> Answer<()>;
+
+    /// Returns where a code goes, and whether one was sent.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is corrupt.
+    async fn status(&self, holders: &Holders, to: Recipient<'_>) -> Answer<Delivery>;
+}
+
+/// A confirmed factor that a session may challenge.
+#[derive(Clone, Copy)]
+pub struct Recipient<'a> {
+    /// During a sign-in, this is still a visitor's session.
+    pub visit: &'a Visit,
+    pub factor: &'a FactorRecord,
+    pub(crate) account: HolderId,
+}
+
+impl Recipient<'_> {
+    /// Updates the factor's state by compare-and-set. A code that is stored there is verified, throttled and consumed by
+    /// the engine like any other.
+    ///
+    /// # Errors
+    /// The refusal of `update`, or [`Refusal::NotEnrolled`] if the factor was removed or suspended.
+    pub async fn update_state(
+        self,
+        holders: &Holders,
+        update: impl Fn(&FactorState, Timestamp) -> Answer<FactorState>,
+    ) -> Answer<()> {
+        let updated = holders.update_account(self.account, |holder, now| {
+            let factor = holder.factors.iter_mut().find(|it| it.id == self.factor.id).ok_or(Refusal::NotEnrolled)?;
+            factor.state = update(&factor.state, now)?;
+            Ok(((), SideEffects::default(), Notifications::new()))
+        });
+        updated.await
+    }
+}
+
+/// Whether a code was sent. The destination is formatted for display.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Delivery {
+    NotSent { to: String },
+    Sent(SentCode<String>),
+}
+
+/// A code that was sent and not accepted yet. It may have expired.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SentCode<To> {
+    pub to: To,
+    pub digits: u8,
+    pub ends: Timestamp,
+    pub resend_at: Timestamp,
+    pub next: NextTry,
+}
