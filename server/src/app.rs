@@ -19,7 +19,7 @@ use postern_app::gate::Gate;
 use postern_app::maintenance::{self, Checked, OpenError};
 use postern_app::quorum::{Quorum, Streams};
 use postern_app::session::Sessions;
-use postern_app::vault::Vaults;
+use postern_app::vault::{Vaults, sweep_vaults};
 use postern_app::web::context::AppServices;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock, Entropy};
@@ -44,7 +44,6 @@ use crate::platform::{SystemClock, SystemEntropy};
 use crate::router::{self, RouterConfig};
 use crate::store::{self, OpenStore};
 use crate::telemetry::{Logger, metrics};
-use crate::vault_sweep::sweep_vaults;
 use crate::workers::Workers;
 
 /// How long shutdown waits for requests in flight.

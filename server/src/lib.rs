@@ -18,11 +18,9 @@
 //! | [`health`] | `/healthz` and `/readyz` |
 //! | [`http`] | middleware, in the order in which a request meets it |
 //! | [`render`] | handlers for pages and forms |
-//! | `offline_vault` | the vault's page, service worker and manifest for use without a network |
 //! | [`router`] | the whole URL table |
 //! | [`metrics_listener`] | `/metrics` |
 //! | `shared_log_filter` | the log filter of all instances |
-//! | `vault_sweep` | deletes vaults that are no longer used |
 //! | `acme` | orders the certificate |
 //! | `redirect` | the listener without encryption, which redirects, and answers certificate authorities |
 //! | [`backup`] | backups, and their format |
@@ -45,14 +43,12 @@ pub mod health;
 pub mod listener;
 pub mod mail;
 pub mod middleware;
-mod offline_vault;
 pub mod platform;
 pub mod process;
 pub mod render;
 pub mod router;
 pub mod store;
 pub mod telemetry;
-mod vault_sweep;
 pub mod workers;
 
 // Former paths, until all imports are updated.

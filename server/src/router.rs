@@ -26,6 +26,7 @@ use tower::ServiceBuilder;
 use tower_http::catch_panic::CatchPanicLayer;
 
 use crate::config::PublicOrigin;
+use crate::health;
 use crate::http::body::BodyLimit;
 use crate::http::guard::{self, Guard};
 use crate::http::headers::Https;
@@ -38,7 +39,6 @@ use crate::http::{
     arrival, body, compression, headers, language, network, outcome, run_to_completion, session, slash, unread,
 };
 use crate::render::{form, page};
-use crate::{health, offline_vault};
 
 /// What a request body may weigh.
 const BODY: usize = 64 * 1024;
@@ -74,6 +74,7 @@ fn features(app: &AppState) -> Routes {
         sign_in::routes(app.portal.sign_in.clone(), app.portal.security_keys.clone(), &app.factors),
         postern_app::walkthrough::routes(app.portal.holders.clone(), app.demo.then(|| app.portal.demo.clone())),
         // One line for each feature.
+        vault::routes(app.vaults.clone(), crate::assets::text("vault-worker.js")),
         app.factors.routes(&app.portal.holders),
         gate::routes(app.gate.clone()),
         clients::routes(app.clients.clone(), app.portal.email_codes.clone()),
@@ -142,7 +143,6 @@ pub fn router(wiring: RouterConfig) -> Router {
         .merge(for_operators.unwrap_or_default())
         .merge(quorums)
         .merge(assets)
-        .merge(offline_vault::routes())
         .route("/robots.txt", get(async || ROBOTS))
         .merge(well_known(&app.origin))
         .route(arrival::PATH, get(arrival::answer).with_state(arrivals))
@@ -169,7 +169,7 @@ fn well_known<S: Clone + Send + Sync + 'static>(origin: &str) -> Router<S> {
 }
 
 fn pages(factors: &FactorModules, demo: bool) -> Router<AppState> {
-    let router = Router::new().route(Page::Vault.path(), page(pages::vault_page).layer(compression::without_secrets()));
+    let router = Router::new();
     let of_factors = factors.iter().filter_map(|factor| factor.page().zip(factor.view()));
     of_factors.fold(router, |router, (at, view)| router.route(at.path(), page(view)))
 }

@@ -7,10 +7,7 @@
 pub mod document;
 mod email_code_forms;
 pub mod parts;
-mod vault;
 pub mod views;
-
-pub use vault::{offline_vault_page, vault_manifest_names, vault_page};
 
 use crate::web::factor::FactorCatalog;
 use crate::web::form::FormRoute;

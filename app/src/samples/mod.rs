@@ -5,7 +5,6 @@
 pub mod cards;
 pub mod sign_in;
 mod tests;
-mod vault;
 
 use leptos::prelude::*;
 
@@ -17,7 +16,6 @@ use postern_core::model::FactorKind;
 /// Returns the name and the whole document of each sample.
 pub fn all() -> Vec<(String, String)> {
     let mut pages = Vec::new();
-    vault::vaults(&mut pages);
     let mut samples = Samples(pages);
     crate::account::samples(&mut samples);
     crate::sign_in::samples(&mut samples);
@@ -29,6 +27,7 @@ pub fn all() -> Vec<(String, String)> {
     crate::clients::samples(&mut samples);
     crate::factors::email::samples(&mut samples);
     crate::factors::webauthn::samples(&mut samples);
+    crate::vault::samples(&mut samples);
     crate::gate::samples(&mut samples);
     crate::quorum::pages::samples::samples(&mut samples);
     samples.0

@@ -5,20 +5,23 @@ use axum::extract::FromRequestParts;
 use http::request::Parts;
 use postern_core::model::Network;
 
+use super::entry::{self, EncSecret, Entry, InvalidText, MAX_ENTRIES, Name, UserHash};
+use super::error::{Answer, VaultRefusal};
+use super::service::Vaults;
 use crate::api::prelude::*;
-use crate::vault::Vaults;
-use crate::vault::{self, Answer, EncSecret, Entry, InvalidText, MAX_ENTRIES, Name};
-use crate::vault::{UserHash, VaultRefusal};
 
 pub fn routes() -> OpenApiRouter<Vaults> {
-    OpenApiRouter::new().routes(routes!(alive)).routes(routes!(alive_below)).routes(routes!(list, add, replace, remove))
+    OpenApiRouter::new()
+        .routes(routes!(status))
+        .routes(routes!(status_with_slash))
+        .routes(routes!(list, add, replace, remove))
 }
 
 /// The header that names the vault.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Header)]
 #[expect(dead_code, reason = "described here; the header is read by itself")]
-struct Owner {
+struct UserHashHeader {
     /// Names the vault and authorizes access to it: 1 to 128 printable ASCII characters, which its owner derives from a
     /// secret and keeps secret. The server stores only a keyed hash, and never logs it.
     #[param(rename = "X-User-Hash", pattern = r"^[!-~]{1,128}$", example = "2NEpo7TZRRrLZSi2U0vQ8k")]
@@ -46,7 +49,7 @@ impl FromRequestParts<Vaults> for VaultRequest {
 /// The status of the vault service.
 #[derive(Serialize, ToSchema)]
 #[schema(as = VaultStatus)]
-struct Alive {
+struct Status {
     #[schema(pattern = "^ok$", example = "ok")]
     status: &'static str,
 }
@@ -58,10 +61,10 @@ struct Alive {
     operation_id = "vaultStatus",
     tag = tag::VAULT,
     security(()),
-    responses((status = OK, description = "It is available.", body = Alive), ErrorResponses<(ApiRoute, LargeBody)>),
+    responses((status = OK, description = "It is available.", body = Status), ErrorResponses<(ApiRoute, LargeBody)>),
 )]
-async fn alive() -> Json<Alive> {
-    Json(Alive { status: "ok" })
+async fn status() -> Json<Status> {
+    Json(Status { status: "ok" })
 }
 
 /// Show the status of the vault service
@@ -73,10 +76,10 @@ async fn alive() -> Json<Alive> {
     operation_id = "vaultStatusBelow",
     tag = tag::VAULT,
     security(()),
-    responses((status = OK, description = "It is available.", body = Alive), ErrorResponses<(ApiRoute, LargeBody)>),
+    responses((status = OK, description = "It is available.", body = Status), ErrorResponses<(ApiRoute, LargeBody)>),
 )]
-async fn alive_below() -> Json<Alive> {
-    alive().await
+async fn status_with_slash() -> Json<Status> {
+    status().await
 }
 
 /// The entries of a vault.
@@ -84,7 +87,7 @@ async fn alive_below() -> Json<Alive> {
 #[schema(as = VaultEntries)]
 struct EntryList {
     /// In the order in which they were added.
-    totps: Vec<Kept>,
+    totps: Vec<StoredEntry>,
 }
 
 /// List the entries of a vault
@@ -97,12 +100,12 @@ struct EntryList {
     operation_id = "listVault",
     tag = tag::VAULT,
     security(()),
-    params(Owner),
+    params(UserHashHeader),
     responses((status = OK, description = "The entries.", body = EntryList), ErrorResponses<(ApiRoute, LargeBody, VaultRoute, VaultRead)>),
 )]
-async fn list(State(vaults): State<Vaults>, of: VaultRequest) -> ApiResult<Json<EntryList>> {
-    let entries = vaults.list(&of.user, of.network).await?;
-    Ok(Json(EntryList { totps: entries.into_iter().map(Kept::from).collect() }))
+async fn list(State(vaults): State<Vaults>, request: VaultRequest) -> ApiResult<Json<EntryList>> {
+    let entries = vaults.list(&request.user, request.network).await?;
+    Ok(Json(EntryList { totps: entries.into_iter().map(StoredEntry::from).collect() }))
 }
 
 /// Entries for a vault.
@@ -111,7 +114,7 @@ async fn list(State(vaults): State<Vaults>, of: VaultRequest) -> ApiResult<Json<
 struct NewEntries {
     /// At most 1,000.
     #[schema(max_items = 1000, example = json!([{ "enc_secret": "8rBiAZ5WvqVUtaDQnN9mJn", "name": "Shop" }]))]
-    totps: Vec<Given>,
+    totps: Vec<NewEntry>,
 }
 
 /// The entries of a vault after the change.
@@ -121,7 +124,7 @@ struct Added {
     /// Whether the vault was created by this request.
     user_created: bool,
     /// All entries, in the order in which they were added.
-    totps: Vec<Kept>,
+    totps: Vec<StoredEntry>,
 }
 
 /// Add entries to a vault
@@ -135,7 +138,7 @@ struct Added {
     operation_id = "addToVault",
     tag = tag::VAULT,
     security(()),
-    params(Owner),
+    params(UserHashHeader),
     request_body(content = NewEntries, description = "The entries. At most 4.5 MiB."),
     responses(
         (status = OK, description = "The entries of the vault.", body = Added),
@@ -144,11 +147,11 @@ struct Added {
 )]
 async fn add(
     State(vaults): State<Vaults>,
-    of: VaultRequest,
-    Json(several): Json<NewEntries>,
+    request: VaultRequest,
+    Json(body): Json<NewEntries>,
 ) -> ApiResult<Json<Added>> {
-    let added = vaults.add(&of.user, of.network, parse_entries(several.totps)?).await?;
-    let totps = added.entries.into_iter().map(Kept::from).collect();
+    let added = vaults.add(&request.user, request.network, parse_entries(body.totps)?).await?;
+    let totps = added.entries.into_iter().map(StoredEntry::from).collect();
     Ok(Json(Added { user_created: added.user_created, totps }))
 }
 
@@ -162,19 +165,19 @@ async fn add(
     operation_id = "replaceInVault",
     tag = tag::VAULT,
     security(()),
-    params(Owner),
+    params(UserHashHeader),
     request_body(content = Replacement, description = "The old and the new entry."),
     responses(
-        (status = OK, description = "The new entry.", body = Kept),
+        (status = OK, description = "The new entry.", body = StoredEntry),
         ErrorResponses<(ApiRoute, LargeBody, StateChange, JsonBody, BoundedInput, VaultReplace)>,
     ),
 )]
 async fn replace(
     State(vaults): State<Vaults>,
-    of: VaultRequest,
+    request: VaultRequest,
     Json(replacement): Json<Replacement>,
-) -> ApiResult<Json<Kept>> {
-    Ok(Json(vaults.replace(&of.user, of.network, &replacement.read()?).await?.into()))
+) -> ApiResult<Json<StoredEntry>> {
+    Ok(Json(vaults.replace(&request.user, request.network, &replacement.read()?).await?.into()))
 }
 
 /// How many entries were removed.
@@ -194,7 +197,7 @@ struct Removed {
     operation_id = "removeFromVault",
     tag = tag::VAULT,
     security(()),
-    params(Owner),
+    params(UserHashHeader),
     request_body(content = NewEntries, description = "The entries. Names are ignored. At most 4.5 MiB."),
     responses(
         (status = OK, description = "How many entries were removed.", body = Removed),
@@ -203,18 +206,18 @@ struct Removed {
 )]
 async fn remove(
     State(vaults): State<Vaults>,
-    of: VaultRequest,
-    Json(several): Json<NewEntries>,
+    request: VaultRequest,
+    Json(body): Json<NewEntries>,
 ) -> ApiResult<Json<Removed>> {
-    let secrets: Vec<_> = parse_entries(several.totps)?.into_iter().map(|entry| entry.enc_secret).collect();
-    let deleted = vaults.remove(&of.user, &secrets).await?;
+    let secrets: Vec<_> = parse_entries(body.totps)?.into_iter().map(|entry| entry.enc_secret).collect();
+    let deleted = vaults.remove(&request.user, &secrets).await?;
     Ok(Json(Removed { deleted }))
 }
 
 /// An entry.
 #[derive(Deserialize, ToSchema)]
 #[schema(as = GivenVaultEntry)]
-struct Given {
+struct NewEntry {
     /// The encrypted entry: 1 to 4,096 printable ASCII characters.
     #[schema(pattern = "^[!-~]{1,4096}$", example = "8rBiAZ5WvqVUtaDQnN9mJn")]
     enc_secret: String,
@@ -242,7 +245,7 @@ struct Replacement {
 /// A stored entry.
 #[derive(Serialize, ToSchema)]
 #[schema(as = VaultEntry)]
-struct Kept {
+struct StoredEntry {
     /// The encrypted entry.
     #[schema(pattern = "^[!-~]{1,4096}$", example = "8rBiAZ5WvqVUtaDQnN9mJn")]
     enc_secret: String,
@@ -251,7 +254,7 @@ struct Kept {
     name: Option<String>,
 }
 
-impl From<Entry> for Kept {
+impl From<Entry> for StoredEntry {
     fn from(entry: Entry) -> Self {
         let name = entry.name.as_ref().map(|name| name.expose().to_owned());
         Self { enc_secret: entry.enc_secret.expose().to_owned(), name }
@@ -263,18 +266,18 @@ fn name(name: Option<String>) -> Result<Option<Name>, InvalidText> {
 }
 
 /// Parses entries. Fails if one is invalid, or if there are more than a vault may have.
-fn parse_entries(given: Vec<Given>) -> Answer<Vec<Entry>> {
+fn parse_entries(given: Vec<NewEntry>) -> Answer<Vec<Entry>> {
     if given.len() > MAX_ENTRIES {
         return Err(InvalidText::Totps.into());
     }
-    let entry = |it: Given| Ok(Entry { enc_secret: EncSecret::read(it.enc_secret)?, name: name(it.name)? });
+    let entry = |it: NewEntry| Ok(Entry { enc_secret: EncSecret::read(it.enc_secret)?, name: name(it.name)? });
     given.into_iter().map(entry).collect()
 }
 
 impl Replacement {
-    fn read(self) -> Answer<vault::Replacement> {
+    fn read(self) -> Answer<entry::Replacement> {
         let replaces = EncSecret::read(self.replaces).map_err(|_| InvalidText::Replaces)?;
-        Ok(vault::Replacement { replaces, enc_secret: EncSecret::read(self.enc_secret)?, name: name(self.name)? })
+        Ok(entry::Replacement { replaces, enc_secret: EncSecret::read(self.enc_secret)?, name: name(self.name)? })
     }
 }
 

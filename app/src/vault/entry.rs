@@ -2,41 +2,43 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::MAX_ENTRIES;
 use postern_core::model::Secret;
 use postern_core::model::typed_text::overrides_direction;
 
+/// The maximum number of entries in a vault.
+pub const MAX_ENTRIES: usize = 1_000;
+
 /// The maximum lengths of a user hash and of an entry, in ASCII characters, and of a name, in characters.
-const LONGEST_HASH: usize = 128;
-const LONGEST_ENTRY: usize = 4096;
-const LONGEST_NAME: usize = 512;
+const MAX_HASH_LEN: usize = 128;
+const MAX_ENTRY_LEN: usize = 4096;
+const MAX_NAME_LEN: usize = 512;
 
 /// The size of an entry in a record besides its texts, in bytes.
 const ENCODING_OVERHEAD: usize = 32;
-/// The weight of an entry besides its texts, in bytes: its part of what the store needs for a record.
+/// The storage overhead of an entry that counts against the quota, in bytes.
 const ENTRY_OVERHEAD: usize = 256;
-/// Weights are rounded up to a multiple of this, so that a counter with one more digit needs no additional storage.
+/// Usage is rounded up to a multiple of this, so that a counter with one more digit needs no additional storage.
 const STEP: usize = 256;
 
 /// A text outside its limits, by its name in the API.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidText {
-    #[error("a user hash has 1 to {LONGEST_HASH} printable ASCII characters")]
+    #[error("a user hash has 1 to {MAX_HASH_LEN} printable ASCII characters")]
     UserHash,
-    #[error("an entry has 1 to {LONGEST_ENTRY} printable ASCII characters")]
+    #[error("an entry has 1 to {MAX_ENTRY_LEN} printable ASCII characters")]
     EncSecret,
-    #[error("an entry has 1 to {LONGEST_ENTRY} printable ASCII characters")]
+    #[error("an entry has 1 to {MAX_ENTRY_LEN} printable ASCII characters")]
     Replaces,
     #[error(
-        "a name has at most {LONGEST_NAME} characters, none of them a control character or one that changes the direction of text"
+        "a name has at most {MAX_NAME_LEN} characters, none of them a control character or one that changes the direction of text"
     )]
     Name,
     #[error("at most {MAX_ENTRIES} entries come at a time")]
     Totps,
 }
 
-fn is_printable(text: &str, longest: usize) -> bool {
-    (1..=longest).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic())
+fn is_printable(text: &str, max_len: usize) -> bool {
+    (1..=max_len).contains(&text.len()) && text.bytes().all(|byte| byte.is_ascii_graphic())
 }
 
 /// Identifies a vault and authorizes access to it: reading and changing all entries.
@@ -44,8 +46,11 @@ fn is_printable(text: &str, longest: usize) -> bool {
 pub struct UserHash(Secret<String>);
 
 impl UserHash {
+    /// # Errors
+    ///
+    /// The text is not 1 to 128 printable ASCII characters.
     pub fn read(text: &str) -> Result<Self, InvalidText> {
-        if is_printable(text, LONGEST_HASH) { Ok(Self(text.to_owned().into())) } else { Err(InvalidText::UserHash) }
+        if is_printable(text, MAX_HASH_LEN) { Ok(Self(text.to_owned().into())) } else { Err(InvalidText::UserHash) }
     }
 
     pub(super) fn expose(&self) -> &str {
@@ -59,8 +64,11 @@ impl UserHash {
 pub struct EncSecret(Secret<String>);
 
 impl EncSecret {
+    /// # Errors
+    ///
+    /// The text is not 1 to 4,096 printable ASCII characters.
     pub fn read(text: String) -> Result<Self, InvalidText> {
-        if is_printable(&text, LONGEST_ENTRY) { Ok(Self(text.into())) } else { Err(InvalidText::EncSecret) }
+        if is_printable(&text, MAX_ENTRY_LEN) { Ok(Self(text.into())) } else { Err(InvalidText::EncSecret) }
     }
 
     pub fn expose(&self) -> &str {
@@ -74,10 +82,13 @@ impl EncSecret {
 pub struct Name(Secret<String>);
 
 impl Name {
+    /// # Errors
+    ///
+    /// The text has more than 512 characters, a control character or a bidirectional override.
     pub fn read(text: String) -> Result<Self, InvalidText> {
         // Stored as it was sent, so that a client can compare it.
         let rearranges = |c: char| c.is_control() || overrides_direction(c);
-        let fits = text.chars().count() <= LONGEST_NAME && !text.chars().any(rearranges);
+        let fits = text.chars().count() <= MAX_NAME_LEN && !text.chars().any(rearranges);
         if fits { Ok(Self(text.into())) } else { Err(InvalidText::Name) }
     }
 
@@ -108,8 +119,8 @@ impl Entry {
         ENCODING_OVERHEAD + self.enc_secret.expose().len() + name
     }
 
-    /// Returns the entry's part of the weight of all vaults, in bytes.
-    pub(super) fn weight(&self) -> u64 {
+    /// Returns how many bytes the entry counts against the storage quota.
+    pub(super) fn usage(&self) -> u64 {
         let bytes = (ENTRY_OVERHEAD - ENCODING_OVERHEAD + self.bytes()).next_multiple_of(STEP);
         u64::try_from(bytes).unwrap_or(u64::MAX)
     }
@@ -121,12 +132,12 @@ mod tests {
 
     #[test]
     fn texts_are_taken_up_to_their_bounds_and_not_beyond() {
-        for (longest, fits) in [
+        for (max_len, fits) in [
             (128, (|text| UserHash::read(&text).is_ok()) as fn(String) -> bool),
             (4096, |text| EncSecret::read(text).is_ok()),
         ] {
-            assert!(fits("!".to_owned()) && fits("~".repeat(longest)));
-            assert!(!fits("~".repeat(longest + 1)), "{longest}");
+            assert!(fits("!".to_owned()) && fits("~".repeat(max_len)));
+            assert!(!fits("~".repeat(max_len + 1)), "{max_len}");
             for odd in ["", " ", "a b", "a\n", "\0", "\u{7f}", "é", "１"] {
                 assert!(!fits(odd.to_owned()), "{odd:?}");
             }
@@ -139,13 +150,13 @@ mod tests {
 
     #[test]
     fn an_entry_weighs_its_texts_and_what_stands_beside_them_in_steps() {
-        let weight = |blob: usize, name: Option<usize>| {
+        let usage = |blob: usize, name: Option<usize>| {
             let enc_secret = EncSecret::read("b".repeat(blob)).expect("an entry");
-            Entry { enc_secret, name: name.map(|name| Name::read("ß".repeat(name)).expect("a name")) }.weight()
+            Entry { enc_secret, name: name.map(|name| Name::read("ß".repeat(name)).expect("a name")) }.usage()
         };
-        assert_eq!([weight(1, None), weight(256, None), weight(257, None)], [512, 512, 768]);
-        assert_eq!([weight(240, Some(8)), weight(240, Some(9))], [512, 768]);
-        assert_eq!(weight(4096, Some(512)), 5_376);
+        assert_eq!([usage(1, None), usage(256, None), usage(257, None)], [512, 512, 768]);
+        assert_eq!([usage(240, Some(8)), usage(240, Some(9))], [512, 768]);
+        assert_eq!(usage(4096, Some(512)), 5_376);
     }
 
     #[test]

@@ -1,6 +1,6 @@
-//! The limit for the weight of all vaults together.
+//! The limit for the usage of all vaults together.
 //!
-//! The store has one sum: the weight that is reserved. Each process reserves it in blocks, so that not every change of a
+//! The store has one sum: the storage that is reserved. Each process reserves it in blocks, so that not every change of a
 //! vault writes the same record. What a process had reserved and not used when it ended stays reserved until the next
 //! [count](Quota::correct).
 //!
@@ -9,16 +9,16 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use super::keys;
+use super::records::quota_key;
 use postern_core::port::{Store, StoreFault, Tally};
 
-/// The part of the limit that a process reserves at a time. A limit below [`EXACT`] is not divided.
-const BLOCK: u64 = 1_024;
-const EXACT: u64 = 1 << 20;
+/// The number of blocks into which the quota is divided. A smaller quota is reserved byte by byte.
+const BLOCKS: u64 = 1_024;
+const MIN_DIVIDED_BYTES: u64 = 1 << 20;
 
 pub(super) struct Quota {
     max_bytes: u64,
-    /// The weight that this process has reserved and not used, in bytes.
+    /// The storage that this process has reserved and not used, in bytes.
     unused: Mutex<u64>,
 }
 
@@ -32,18 +32,18 @@ impl Quota {
     }
 
     const fn block(&self) -> u64 {
-        if self.max_bytes < EXACT { 0 } else { self.max_bytes / BLOCK }
+        if self.max_bytes < MIN_DIVIDED_BYTES { 0 } else { self.max_bytes / BLOCKS }
     }
 
-    /// Reserves weight. Returns whether the limit allows it.
+    /// Reserves storage. Returns whether the limit allows it.
     pub async fn reserve(&self, store: &dyn Store, bytes: u64) -> Result<bool, StoreFault> {
         let missing = bytes - self.take(bytes);
         if missing == 0 {
             return Ok(true);
         }
-        for further in [self.block(), 0] {
-            if self.change(store, missing.saturating_add(further).cast_signed()).await?.is_some() {
-                self.put_back(further);
+        for extra in [self.block(), 0] {
+            if self.change(store, missing.saturating_add(extra).cast_signed()).await?.is_some() {
+                self.put_back(extra);
                 return Ok(true);
             }
         }
@@ -51,7 +51,7 @@ impl Quota {
         Ok(false)
     }
 
-    /// Gives back weight that is not needed any more.
+    /// Releases storage that is not needed any more.
     pub async fn release(&self, store: &dyn Store, bytes: u64) -> Result<(), StoreFault> {
         let unused = self.put_back(bytes);
         if unused > 2 * self.block() {
@@ -61,21 +61,21 @@ impl Quota {
         Ok(())
     }
 
-    /// Returns the reserved weight, as the beginning of a count.
+    /// Returns the reserved storage, as the beginning of a count.
     pub async fn begin_count(&self, store: &dyn Store) -> Result<u64, StoreFault> {
         self.take(u64::MAX);
         Ok(self.change(store, 0).await?.unwrap_or_default())
     }
 
-    /// Corrects the reserved weight. `reserved` is what it was when the count began, and `counted` the weight of all
+    /// Corrects the reserved storage. `reserved` is what it was when the count began, and `counted` the usage of all
     /// vaults. What changed since then stays.
     pub async fn correct(&self, store: &dyn Store, reserved: u64, counted: u64) -> Result<(), StoreFault> {
         let by = counted.cast_signed() - reserved.cast_signed();
-        store.tally(&Tally { key: keys::weight(), by, most: u64::MAX }).await.map(drop)
+        store.tally(&Tally { key: quota_key(), by, most: u64::MAX }).await.map(drop)
     }
 
     async fn change(&self, store: &dyn Store, by: i64) -> Result<Option<u64>, StoreFault> {
-        store.tally(&Tally { key: keys::weight(), by, most: self.max_bytes }).await
+        store.tally(&Tally { key: quota_key(), by, most: self.max_bytes }).await
     }
 
     /// Takes up to `bytes` of what this process has reserved.
@@ -100,10 +100,10 @@ mod tests {
     use super::*;
 
     /// A limit with blocks of 1,024 bytes.
-    const LIMIT: u64 = EXACT;
+    const LIMIT: u64 = MIN_DIVIDED_BYTES;
 
     async fn reserved(store: &MemoryStore) -> u64 {
-        store.tally(&Tally { key: keys::weight(), by: 0, most: 0 }).await.expect("a store").expect("a sum")
+        store.tally(&Tally { key: quota_key(), by: 0, most: 0 }).await.expect("a store").expect("a sum")
     }
 
     #[tokio::test]

@@ -4,4 +4,3 @@ pub use crate::factors::email::cards as email_code_cards;
 pub mod message {
     pub use crate::ui::ErrorPage as Message;
 }
-pub mod vault;

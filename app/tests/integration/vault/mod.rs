@@ -4,7 +4,6 @@ pub mod app;
 mod dump;
 mod faults;
 mod growth;
-mod layout_1;
 mod limits;
 mod lists;
 mod races;

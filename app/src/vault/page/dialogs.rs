@@ -1,11 +1,7 @@
 //! The dialogs of an open vault: adding an entry, editing one, and import and export.
 
-use leptos::prelude::*;
-
-use super::fields::{Field, Names, Settings};
-use super::notes::Place;
-use super::{ScriptForm, VaultButton};
-use crate::pages::parts::{CopyButton, Kind};
+use super::controls::{Field, MessageArea, NameFields, ScriptForm, SettingFields, VaultButton};
+use crate::ui::prelude::*;
 
 #[component]
 fn Dialog(name: &'static str, #[prop(optional)] title: String, children: Children) -> impl IntoView {
@@ -13,7 +9,7 @@ fn Dialog(name: &'static str, #[prop(optional)] title: String, children: Childre
     view! {
         <dialog class="card vault-dialog" aria-labelledby=heading.clone() data-dialog=name>
             <h2 id=heading.clone()>{title}</h2>
-            <Place />
+            <MessageArea />
             {children()}
         </dialog>
     }
@@ -23,7 +19,7 @@ fn Dialog(name: &'static str, #[prop(optional)] title: String, children: Childre
 pub fn AddDialog() -> impl IntoView {
     view! {
         <Dialog name="add" title=t!("vault-new-entry")>
-            <ScriptForm does="add">
+            <ScriptForm action="add">
                 <Field
                     id="add-key"
                     label=t!("vault-key")
@@ -34,8 +30,8 @@ pub fn AddDialog() -> impl IntoView {
                 />
                 <VaultButton press="scan-key" label=t!("vault-scan") kind=Kind::Outlined />
                 <FileField id="add-picture" label=t!("vault-picture") hint=t!("vault-picture-hint") accept="image/*" />
-                <Names of="add" />
-                <Settings of="add" />
+                <NameFields of="add" />
+                <SettingFields of="add" />
                 <div>
                     <label class="tick">
                         <input type="checkbox" id="add-old" autocomplete="off" aria-describedby="add-old-hint" data-errors="old" />
@@ -70,9 +66,9 @@ pub fn CameraDialog() -> impl IntoView {
 pub fn EntryDialog() -> impl IntoView {
     view! {
         <Dialog name="entry">
-            <ScriptForm does="change">
-                <Names of="edit" />
-                <Settings of="edit" />
+            <ScriptForm action="change">
+                <NameFields of="edit" />
+                <SettingFields of="edit" />
                 <p class="actions">
                     <button type="submit" class=Kind::Filled.class()>{t!("vault-save")}</button>
                     <VaultButton press="leave" label=t!("vault-cancel") kind=Kind::Quiet />
@@ -121,7 +117,7 @@ pub fn ImportExportDialog() -> impl IntoView {
                 </div>
             </div>
             <div class="aside">
-                <ScriptForm does="export-encrypted">
+                <ScriptForm action="export-encrypted">
                     <p>{t!("vault-encrypted-text")}</p>
                     <Field
                         id="export-password"
@@ -149,7 +145,7 @@ pub fn ImportExportDialog() -> impl IntoView {
 #[component]
 fn ImportForm() -> impl IntoView {
     view! {
-        <ScriptForm does="import-entries">
+        <ScriptForm action="import-entries">
             <FileField id="file" label=t!("vault-file") hint=t!("vault-file-hint") multiple=true />
             <div class="field" data-locked="" hidden=true>
                 <label for="file-password">{t!("vault-file-password")}</label>

@@ -3,6 +3,16 @@
 //!
 //! A page is never changed. A change writes a new page in place of the old one, so that a reader who has loaded the
 //! record of a vault finds either all of its pages or notices that one is missing.
+//!
+//! The slot of a vault is a keyed hash of its user hash, which spreads vaults over the nodes of a Redis Cluster.
+//!
+//! | Slot | Name | Record |
+//! |---|---|---|
+//! | the vault | `vault` | its entries, or the pages that contain them |
+//! | the vault | `vault/` and a number | a page |
+//! | `vaults` | `weight` | the storage that is reserved for all vaults |
+//! | `vaults` | `counted-at` | when their usage was last counted |
+//! | `vaults` | `unused-began` | since when unused vaults are deleted |
 
 use std::collections::{HashMap, HashSet};
 
@@ -10,7 +20,42 @@ use serde::{Deserialize, Serialize};
 
 use super::entry::{EncSecret, Entry, Replacement};
 use postern_core::model::Timestamp;
-use postern_core::port::Entropy;
+use postern_core::port::{Entropy, Key};
+
+/// The slot of what belongs to no single vault.
+const SHARED_SLOT: &str = "vaults";
+
+/// The name of the records of vaults.
+pub(super) const VAULT: &str = "vault";
+
+/// The keys of the records of one vault.
+pub(super) struct VaultKeys {
+    pub slot: String,
+}
+
+impl VaultKeys {
+    pub fn vault(&self) -> Key {
+        Key::new(&self.slot, VAULT)
+    }
+
+    pub fn page(&self, number: PageNumber) -> Key {
+        Key::new(&self.slot, format_args!("{VAULT}/{number:016x}"))
+    }
+}
+
+pub(super) fn quota_key() -> Key {
+    Key::new(SHARED_SLOT, "weight")
+}
+
+pub(super) fn last_count_key() -> Key {
+    Key::new(SHARED_SLOT, "counted-at")
+}
+
+/// Returns the key of the time since which unused vaults are deleted. Until then nothing recorded whether a vault is
+/// used, so that without this record, vaults in use would be deleted as soon as an operator enables the deletion.
+pub(super) fn expiry_enabled_key() -> Key {
+    Key::new(SHARED_SLOT, "unused-began")
+}
 
 /// The maximum size of the entries in one record, in bytes.
 const PAGE_BYTES: usize = 64 << 10;
@@ -24,8 +69,8 @@ pub(super) type PageNumber = u64;
 pub(super) struct VaultRecord {
     /// When the vault was last used, with the precision of a day.
     pub opened_at: Timestamp,
-    /// The weight of all entries, in bytes.
-    pub weight: u64,
+    /// The usage of all entries, in bytes.
+    pub usage: u64,
     /// All entries, if there are no pages.
     entries: Vec<Entry>,
     /// The pages that contain the entries, in order.
@@ -33,13 +78,13 @@ pub(super) struct VaultRecord {
 }
 
 impl VaultRecord {
-    /// What stands for the record of a vault that does not exist.
+    /// The record of a vault that does not exist.
     pub const NONE: Self =
-        Self { opened_at: Timestamp::from_secs(0), weight: 0, entries: Vec::new(), pages: Vec::new() };
+        Self { opened_at: Timestamp::from_secs(0), usage: 0, entries: Vec::new(), pages: Vec::new() };
 
     /// Whether the vault was emptied. Its record expires at once, but a clock that is behind may still see it.
     pub const fn is_empty(&self) -> bool {
-        self.weight == 0
+        self.usage == 0
     }
 }
 
@@ -58,7 +103,7 @@ impl Page {
 }
 
 /// The records of a vault: what has to be written to store it.
-pub(super) struct Division {
+pub(super) struct PageChanges {
     pub record: VaultRecord,
     /// The pages to write.
     pub new: Vec<(PageNumber, Vec<Entry>)>,
@@ -81,42 +126,37 @@ impl Contents {
     }
 
     pub fn into_entries(self) -> Vec<Entry> {
-        let mut pages = self.0.into_iter().map(|page| page.entries);
-        let first = pages.next().unwrap_or_default();
-        pages.fold(first, |mut all, entries| {
-            all.extend(entries);
-            all
-        })
+        self.0.into_iter().flat_map(|page| page.entries).collect()
     }
 
     pub fn len(&self) -> usize {
         self.0.iter().map(|page| page.entries.len()).sum()
     }
 
-    /// Returns the weight of all entries, in bytes.
-    pub fn weight(&self) -> u64 {
-        self.0.iter().flat_map(|page| &page.entries).map(Entry::weight).sum()
+    /// Returns the usage of all entries, in bytes.
+    pub fn usage(&self) -> u64 {
+        self.0.iter().flat_map(|page| &page.entries).map(Entry::usage).sum()
     }
 
     /// Returns page and position of every entry.
-    fn places(&self) -> HashMap<&str, (usize, usize)> {
+    fn positions(&self) -> HashMap<&str, (usize, usize)> {
         let pages = self.0.iter().enumerate();
-        let places =
+        let positions =
             pages.flat_map(|(page, it)| it.entries.iter().zip(0..).map(move |(entry, at)| (entry, (page, at))));
-        places.map(|(entry, place)| (entry.enc_secret.expose(), place)).collect()
+        positions.map(|(entry, position)| (entry.enc_secret.expose(), position)).collect()
     }
 
     /// Adds entries at the end. One that exists keeps its position and gets the new name, and of several names for one
     /// entry the last one counts. Returns whether this changed anything.
     pub fn put(&mut self, entries: &[Entry]) -> bool {
         let (end, mut added) = (self.0.len(), 0..);
-        let mut places = self.places();
-        let mut place =
-            |entry| *places.entry(EncSecret::expose(entry)).or_insert_with(|| (end, added.next().unwrap_or(0)));
-        let places: Vec<_> = entries.iter().map(|entry| place(&entry.enc_secret)).collect();
+        let mut positions = self.positions();
+        let mut position =
+            |entry| *positions.entry(EncSecret::expose(entry)).or_insert_with(|| (end, added.next().unwrap_or(0)));
+        let positions: Vec<_> = entries.iter().map(|entry| position(&entry.enc_secret)).collect();
         self.0.push(Page { number: None, entries: Vec::new() });
         let mut has_changed = false;
-        for (entry, (page, at)) in entries.iter().zip(places) {
+        for (entry, (page, at)) in entries.iter().zip(positions) {
             let page = &mut self.0[page];
             match page.entries.get_mut(at) {
                 Some(there) if there.name == entry.name => continue,
@@ -135,21 +175,13 @@ impl Contents {
         has_changed
     }
 
-    /// Adds those entries at the end that do not exist.
-    pub fn add_missing(&mut self, entries: &[Entry]) {
-        let places = self.places();
-        let is_missing = |entry: &&Entry| !places.contains_key(entry.enc_secret.expose());
-        let missing: Vec<Entry> = entries.iter().filter(is_missing).cloned().collect();
-        self.put(&missing);
-    }
-
     /// Puts an entry in the position of the one that it replaces, and returns it; `None` if there is none to replace. If
     /// the vault already has the new entry, that one is removed from its position.
     pub fn replace(&mut self, replacement: &Replacement) -> Option<Entry> {
         let Replacement { replaces, enc_secret, name } = replacement;
         let (old, same) = {
-            let places = self.places();
-            (*places.get(replaces.expose())?, places.get(enc_secret.expose()).copied())
+            let positions = self.positions();
+            (*positions.get(replaces.expose())?, positions.get(enc_secret.expose()).copied())
         };
         let page = &mut self.0[old.0];
         let entry = &mut page.entries[old.1];
@@ -178,12 +210,12 @@ impl Contents {
     }
 
     /// Divides the entries into records. `before` are the pages that the vault had.
-    pub fn divide(self, before: &[PageNumber], opened_at: Timestamp, entropy: &dyn Entropy) -> Division {
-        let weight = self.weight();
-        let record = |entries, pages| VaultRecord { opened_at, weight, entries, pages };
+    pub fn paginate(self, before: &[PageNumber], opened_at: Timestamp, entropy: &dyn Entropy) -> PageChanges {
+        let usage = self.usage();
+        let record = |entries, pages| VaultRecord { opened_at, usage, entries, pages };
         if self.0.iter().map(Page::bytes).sum::<usize>() <= PAGE_BYTES {
             let record = record(self.into_entries(), Vec::new());
-            return Division { record, new: Vec::new(), obsolete: before.to_vec() };
+            return PageChanges { record, new: Vec::new(), obsolete: before.to_vec() };
         }
         let (mut pages, mut new) = (Vec::with_capacity(self.0.len()), Vec::new());
         for page in self.join_changed() {
@@ -198,7 +230,7 @@ impl Contents {
             }
         }
         let obsolete = before.iter().copied().filter(|number| !pages.contains(number)).collect();
-        Division { record: record(Vec::new(), pages), new, obsolete }
+        PageChanges { record: record(Vec::new(), pages), new, obsolete }
     }
 
     /// Joins changed pages with the changed pages behind them.
@@ -214,10 +246,10 @@ impl Contents {
     }
 }
 
-fn random(entropy: &dyn Entropy) -> PageNumber {
+pub(super) fn random(entropy: &dyn Entropy) -> u64 {
     let mut bytes = [0; 8];
     entropy.fill(&mut bytes);
-    PageNumber::from_be_bytes(bytes)
+    u64::from_be_bytes(bytes)
 }
 
 /// Divides entries into pages of at most [`PAGE_BYTES`].
@@ -273,8 +305,8 @@ mod tests {
         fn change(&mut self, change: impl FnOnce(&mut Contents)) -> usize {
             let mut contents = self.load();
             change(&mut contents);
-            let Division { record, new, obsolete } =
-                contents.divide(&self.record.pages, Timestamp::from_secs(1), &self.entropy);
+            let PageChanges { record, new, obsolete } =
+                contents.paginate(&self.record.pages, Timestamp::from_secs(1), &self.entropy);
             let written = new.len();
             self.pages.retain(|(number, _)| !obsolete.contains(number));
             self.pages.extend(new);
@@ -339,11 +371,11 @@ mod tests {
         let entries: Vec<_> =
             (0..1_000).map(|number| Entry { name: Some(name.clone()), ..entry(number, 4_096) }).collect();
         let stored = Stored::new(&entries);
-        let most = postern_core::rules::record_sizes::max_bytes("vault").expect("a size");
+        let limit = postern_core::rules::record_sizes::max_bytes("vault").expect("a size");
         let bytes = |it: Result<Vec<u8>, _>| it.expect("bytes").len();
-        assert!(bytes(rmp_serde::to_vec_named(&stored.record)) < most);
+        assert!(bytes(rmp_serde::to_vec_named(&stored.record)) < limit);
         for (_, page) in &stored.pages {
-            assert!(bytes(rmp_serde::to_vec_named(page)) < most);
+            assert!(bytes(rmp_serde::to_vec_named(page)) < limit);
         }
     }
 }

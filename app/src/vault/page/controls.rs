@@ -1,8 +1,28 @@
-//! Fields that only the script reads. They have no name, and browsers do not fill them in.
+//! Fields and buttons that only the script reads. Fields have no name, and browsers do not fill them in.
 
-use leptos::prelude::*;
+use crate::ui::prelude::*;
 
-use crate::pages::parts::Disclosure;
+/// A button that the script handles by its name.
+#[component]
+pub fn VaultButton(press: &'static str, #[prop(into)] label: String, #[prop(optional)] kind: Kind) -> impl IntoView {
+    view! { <button type="button" class=kind.class() data-press=press>{label}</button> }
+}
+
+/// A form that only the script reads.
+#[component]
+pub fn ScriptForm(action: &'static str, children: Children) -> impl IntoView {
+    view! {
+        <form method="dialog" class="stack" novalidate=true autocomplete="off" data-do=action>
+            {children()}
+        </form>
+    }
+}
+
+/// The element that shows a message. Each stage and each dialog has one.
+#[component]
+pub fn MessageArea() -> impl IntoView {
+    view! { <div class="vault-says" data-says=""></div> }
+}
 
 #[component]
 pub fn Field(
@@ -60,7 +80,7 @@ pub fn Select(
 
 /// The fields for the service and the account of an entry. The old format has one name for both.
 #[component]
-pub fn Names(of: &'static str) -> impl IntoView {
+pub fn NameFields(of: &'static str) -> impl IntoView {
     view! {
         <div class="field-pair">
             <div data-not-old="">
@@ -73,7 +93,7 @@ pub fn Names(of: &'static str) -> impl IntoView {
 
 /// The fields for the settings of an entry's codes. The script shows those that the type has.
 #[component]
-pub fn Settings(of: &'static str) -> impl IntoView {
+pub fn SettingFields(of: &'static str) -> impl IntoView {
     let kinds = vec![("totp", t!("vault-type-totp")), ("hotp", t!("vault-type-hotp")), ("steam", t!("vault-steam"))];
     let algorithms = Vec::from(["SHA1", "SHA256", "SHA512"].map(|name| (name, name.to_owned())));
     let digits = Vec::from(["6", "7", "8"].map(|count| (count, count.to_owned())));

@@ -1,11 +1,9 @@
-//! The refusals of vaults. Their problem documents are in `server/src/api/vault/errors.rs`. No page has messages for
-//! them, because the vault's page is a script that uses the API.
+//! Why requests for vaults are refused. `api` maps them to problem documents, and the page's script to messages.
 
 use postern_core::engine;
 use postern_core::model::Timestamp;
 
-use super::MAX_ENTRIES;
-use super::entry::InvalidText;
+use super::entry::{InvalidText, MAX_ENTRIES};
 
 /// The reason why a use case of vaults was refused.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]

@@ -1,38 +1,85 @@
-//! The messages of the scripts: the elements that show them, and a template for each message.
-
-use leptos::prelude::*;
+//! The templates that the script fills in: the row of an entry, and messages.
 
 use crate::i18n::{Message, time};
-use crate::pages::parts::{Kind, NoteTemplate};
-use crate::web::note::{NoteKind, NoteView};
+use crate::ui::prelude::*;
+
+/// The badge of entries in the format of the open2fa program.
+const OLD_BADGE: &str = "open2fa";
 
 #[component]
-pub fn WithoutScripts() -> impl IntoView {
-    let message = message!("vault-no-scripts");
+pub fn RowTemplate() -> impl IntoView {
+    let errors = [
+        ("changed", t!("vault-entry-error-changed")),
+        ("shape", t!("vault-entry-error-shape")),
+        ("content", t!("vault-entry-error-content")),
+        ("superseded", t!("vault-entry-error-superseded")),
+    ]
+    .map(|(when, text)| view! { <template data-flaw=when>{text}</template> })
+    .collect_view();
     view! {
-        <noscript>
-            <div class="note wait">
-                <p class="note-title">{message.title}</p>
-                <p>{message.text}</p>
-            </div>
-        </noscript>
+        <template
+            data-row=""
+            data-copy-code=t!("vault-copy-code", code = "{code}", name = "{name}")
+            data-next=t!("vault-next", code = "{code}")
+            data-press=t!("vault-press-label", name = "{name}")
+            data-edit=t!("vault-edit-label", name = "{name}")
+            data-no-name=t!("vault-no-name")
+            data-broken=t!("vault-broken")
+        >
+            <li class="vault-row">
+                <div class="row-words">
+                    <p class="vault-name" data-name=""></p>
+                    <p class="quiet" data-account=""></p>
+                    <span class="badge off" data-badge="" hidden=true>{OLD_BADGE}</span>
+                </div>
+                <div class="vault-code">
+                    <button type="button" class="code-button" data-code="">
+                        <span data-digits=""></span>
+                        <CopyIcon />
+                    </button>
+                    <span class="quiet next-code" data-next-code=""></span>
+                </div>
+                <svg class="ring" viewBox="0 0 36 36" width="30" height="30" aria-hidden="true" focusable="false" data-ring="">
+                    <circle class="ring-ground" cx="18" cy="18" r="15" />
+                    <circle
+                        class="ring-left"
+                        cx="18"
+                        cy="18"
+                        r="15"
+                        pathLength="100"
+                        stroke-dasharray="100"
+                        stroke-dashoffset="0"
+                        transform="rotate(-90 18 18)"
+                        data-left=""
+                    />
+                </svg>
+                <button type="button" class="button outlined small" data-next-press="" hidden=true>{t!("vault-press")}</button>
+                <button type="button" class="button quiet small" data-edit="">{t!("vault-edit")}</button>
+            </li>
+        </template>
+        {errors}
     }
 }
 
-/// The element that shows a message. Each stage and each dialog has one.
+/// The icon for copying: two overlapping sheets.
 #[component]
-pub fn Place() -> impl IntoView {
-    view! { <div class="vault-says" data-says=""></div> }
+fn CopyIcon() -> impl IntoView {
+    view! {
+        <svg class="copy-sign" viewBox="0 0 20 20" width="18" height="18" aria-hidden="true" focusable="false">
+            <path d="M6 14H4.5A1.5 1.5 0 0 1 3 12.5v-8A1.5 1.5 0 0 1 4.5 3h6A1.5 1.5 0 0 1 12 4.5V6" />
+            <rect x="7.5" y="7" width="9.5" height="10" rx="1.5" />
+        </svg>
+    }
 }
 
 #[component]
-pub fn Notes() -> impl IntoView {
+pub fn NoteTemplates() -> impl IntoView {
     let notes = script_notes()
         .map(|(when, kind, message)| view! { <NoteTemplate when=when note=NoteView::new(kind, message) /> })
         .collect_view();
-    let acts = [("undo", t!("vault-undo")), ("start", t!("vault-start"))].map(|(act, label)| {
+    let actions = [("undo", t!("vault-undo")), ("start", t!("vault-start"))].map(|(action, label)| {
         view! {
-            <template data-act=act>
+            <template data-act=action>
                 <p><button type="button" class=Kind::Outlined.class()>{label}</button></p>
             </template>
         }
@@ -40,7 +87,7 @@ pub fn Notes() -> impl IntoView {
     view! {
         <template data-forms=time::Units::Long.script_patterns()></template>
         {notes}
-        {acts.collect_view()}
+        {actions.collect_view()}
     }
 }
 

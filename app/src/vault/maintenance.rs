@@ -1,0 +1,166 @@
+//! Work on all vaults: the daily sweep, and consistent copies for backups.
+
+use std::collections::HashSet;
+use std::time::Duration;
+
+use super::error::UseCaseError;
+use super::records::{VAULT, VaultKeys, VaultRecord, expiry_enabled_key, last_count_key};
+use super::service::{Vault, Vaults};
+use postern_core::engine::{InternalError, TRIES, records};
+use postern_core::model::Timestamp;
+use postern_core::port::{Content, Expect, Key, LoadedRecord, Scope, SideEffects, StoredValue};
+use postern_core::seal::Sealer;
+
+/// How often all vaults are swept. Each time the whole store is scanned.
+const SWEEP_INTERVAL: Duration = Duration::from_hours(24);
+const RETRY_INTERVAL: Duration = Duration::from_mins(10);
+
+/// Sweeps all vaults at start and once a day, until `stop`.
+pub async fn sweep_vaults(vaults: Vaults, stop: impl Future<Output = ()>) {
+    let sweeping = async {
+        loop {
+            let wait = match vaults.sweep().await {
+                Ok(_) => SWEEP_INTERVAL,
+                Err(error) => {
+                    tracing::warn!(%error, retry_minutes = RETRY_INTERVAL.as_secs() / 60, "vault sweep failed");
+                    RETRY_INTERVAL
+                }
+            };
+            tokio::time::sleep(wait).await;
+        }
+    };
+    tokio::select! {
+        () = sweeping => {}
+        () = stop => {}
+    }
+}
+
+impl Vaults {
+    /// Counts the usage of all vaults, and deletes those that were not used for the time that the operator set.
+    /// Returns how many were deleted.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable.
+    pub async fn sweep(&self) -> Result<usize, InternalError> {
+        let (now, store) = (self.backend.now(), &*self.backend.store);
+        let used_after = self.used_after(now).await?;
+        let (key, records) = (last_count_key(), &self.backend.records);
+        let last_count = records.load::<Timestamp>(&key, now).await?;
+        let reserved = self.quota.begin_count(store).await?;
+        let (mut usage, mut deleted, mut seen) = (0, 0, HashSet::new());
+        let mut scan = store.scan(Scope::Named(VAULT.to_owned()), now).await?;
+        while let Some(values) = scan.next().await? {
+            for value in values {
+                let Some(record) = records.open_scanned::<VaultRecord>(&value)? else { continue };
+                // A scan may return a vault twice.
+                if !seen.insert(value.key.slot().to_owned()) {
+                    continue;
+                }
+                usage += record.usage;
+                if let Some(time) = used_after.filter(|time| record.opened_at <= *time) {
+                    let keys = VaultKeys { slot: value.key.slot().to_owned() };
+                    deleted += usize::from(self.delete_unused(&keys, time, now).await?);
+                }
+            }
+        }
+        // Of several instances that count at the same time, one corrects the sum.
+        let expect = last_count.map_or(Expect::Absent, |(_, revision)| Expect::Revision(revision));
+        if records.write(&key, expect, &now, None, SideEffects::default(), now).await?.is_some() {
+            self.quota.correct(store, reserved, usage).await?;
+        }
+        if deleted > 0 {
+            tracing::info!(deleted, "unused vaults deleted");
+        }
+        Ok(deleted)
+    }
+
+    /// Returns the time after which a vault must have been used to be kept; `None` if all vaults are kept.
+    async fn used_after(&self, now: Timestamp) -> Result<Option<Timestamp>, InternalError> {
+        let (records, key) = (&self.backend.records, expiry_enabled_key());
+        let Some(ttl) = self.unused_ttl else {
+            records.store.delete(&key, Expect::Anything, now).await?;
+            return Ok(None);
+        };
+        let since = match records.load::<Timestamp>(&key, now).await? {
+            Some((at, _)) if at <= now => at,
+            _ => {
+                records.write(&key, Expect::Anything, &now, None, SideEffects::default(), now).await?;
+                now
+            }
+        };
+        Ok((now >= since + ttl).then_some(now - ttl))
+    }
+
+    /// Deletes a vault unless it was used meanwhile. Returns whether it was deleted.
+    async fn delete_unused(
+        &self,
+        keys: &VaultKeys,
+        used_after: Timestamp,
+        now: Timestamp,
+    ) -> Result<bool, InternalError> {
+        let key = keys.vault();
+        let mut update = self.backend.records.update(&key, now);
+        let found = update.load::<VaultRecord>().await?;
+        let Some(before) = found.filter(|record| record.opened_at <= used_after) else { return Ok(false) };
+        match self.save(keys, &update, &Vault::empty(before), now).await {
+            Ok(is_deleted) => Ok(is_deleted),
+            Err(UseCaseError::InternalError(error)) => Err(error),
+            Err(UseCaseError::Refused(_)) => Ok(false),
+        }
+    }
+
+    /// Returns the keys of the pages that a vault's record refers to, or `None` if the record is unreadable.
+    pub fn page_keys(sealer: &Sealer, key: &Key, record: &[u8]) -> Option<Vec<Key>> {
+        let vault: VaultRecord = records::open(sealer, key, record).ok()?;
+        let keys = VaultKeys { slot: key.slot().to_owned() };
+        Some(vault.pages.iter().map(|number| keys.page(*number)).collect())
+    }
+
+    /// Reloads the pages of each scanned vault, because a scan reads a record and its pages at different times.
+    ///
+    /// # Errors
+    ///
+    /// Fails if the store is unavailable, or a vault keeps changing while it is read.
+    pub async fn with_pages(&self, values: Vec<StoredValue>) -> Result<Vec<StoredValue>, InternalError> {
+        let mut complete = Vec::with_capacity(values.len());
+        for StoredValue { key, content } in values {
+            match content {
+                Content::Record(record, None) if key.name() == VAULT => {
+                    let keys = VaultKeys { slot: key.slot().to_owned() };
+                    complete.extend(self.record_with_pages(&keys, record).await?);
+                }
+                // Pages are loaded with their record.
+                _ if key.name().starts_with("vault/") => {}
+                content => complete.push(StoredValue { key, content }),
+            }
+        }
+        Ok(complete)
+    }
+
+    async fn record_with_pages(
+        &self,
+        keys: &VaultKeys,
+        mut record: LoadedRecord,
+    ) -> Result<Vec<StoredValue>, InternalError> {
+        let (records, now) = (&self.backend.records, self.backend.now());
+        for _ in 0..TRIES {
+            let vault = InternalError::skip_unreadable(records.open(&keys.vault(), &record.value).map(Some))?;
+            let pages = vault.map_or_else(Vec::new, |vault: VaultRecord| vault.pages);
+            let page_keys: Vec<_> = pages.iter().map(|number| keys.page(*number)).collect();
+            let found: Option<Vec<_>> = records.store.load_each(&page_keys, now).await?.into_iter().collect();
+            if let Some(found) = found {
+                let all = std::iter::once((keys.vault(), record)).chain(page_keys.into_iter().zip(found));
+                return Ok(all
+                    .map(|(key, record)| StoredValue { key, content: Content::Record(record, None) })
+                    .collect());
+            }
+            // A page was replaced after the record was read.
+            match records.store.load(&keys.vault(), now).await? {
+                Some(changed) => record = changed,
+                None => return Ok(Vec::new()),
+            }
+        }
+        Err(InternalError::Contended)
+    }
+}

@@ -1,0 +1,64 @@
+//! Offline use: the page without a session, the service worker that caches it, and the web app manifest.
+
+use std::collections::BTreeSet;
+
+use axum::Json;
+use axum::extract::State;
+use axum::response::{Html, IntoResponse};
+use axum::routing::get;
+use data_encoding::HEXLOWER;
+use http::header::CONTENT_TYPE;
+use serde_json::json;
+use sha2::{Digest, Sha256};
+
+use super::page::render_offline;
+use super::service::Vaults;
+use crate::ui::path::{Page, VAULT_MANIFEST, VAULT_OFFLINE, VAULT_WORKER};
+use crate::ui::{Routes, SessionPolicy, Site};
+
+/// The folders of the modules that the page can load later.
+const MODULES: [&str; 2] = ["vault/", "qr/"];
+
+pub(super) fn routes(vaults: Vaults, script: &'static str) -> Routes {
+    let page = {
+        let vaults = vaults.clone();
+        async move |State(site): State<Site>| Html(render_offline(&site, &vaults))
+    };
+    let worker = async move |State(site): State<Site>| worker(&site, &vaults, script);
+    Routes::new()
+        .route(SessionPolicy::None, VAULT_OFFLINE, get(page))
+        .route(SessionPolicy::None, VAULT_WORKER, get(worker))
+        .route(SessionPolicy::None, VAULT_MANIFEST, get(manifest))
+}
+
+/// Prepends the list of files to cache. Browsers reinstall a worker whose text changed, so a new version of the portal
+/// replaces the cached files.
+fn worker(site: &Site, vaults: &Vaults, script: &str) -> impl IntoResponse + use<> {
+    let page = render_offline(site, vaults);
+    let named = page.split('"').filter(|text| text.starts_with("/assets/"));
+    let scripts = site.assets.scripts.iter();
+    let modules = scripts.filter(|script| MODULES.iter().any(|folder| script.name.starts_with(folder)));
+    let files: BTreeSet<&str> = named.chain(modules.map(|script| &*script.path)).chain([VAULT_OFFLINE]).collect();
+    let version = HEXLOWER.encode(&Sha256::digest(&page)[..6]);
+    let stored = json!({ "version": version, "page": VAULT_OFFLINE, "files": files });
+    let script = format!("self.stored = {stored};\n{script}");
+    ([(CONTENT_TYPE, "text/javascript; charset=utf-8")], script)
+}
+
+/// See <https://www.w3.org/TR/appmanifest/>.
+async fn manifest(State(site): State<Site>) -> impl IntoResponse {
+    let manifest = json!({
+        "name": t!("layout-title", page = t!("vault-title"), portal = site.name()),
+        "short_name": t!("vault-title"),
+        "start_url": Page::Vault.path(),
+        "scope": Page::Vault.path(),
+        "display": "standalone",
+        "background_color": "#f4f1ea",
+        "theme_color": "#f4f1ea",
+        "icons": [
+            { "src": site.assets.icon, "sizes": "any", "type": "image/svg+xml" },
+            { "src": site.assets.touch_icon, "sizes": "180x180", "type": "image/png" },
+        ],
+    });
+    ([(CONTENT_TYPE, "application/manifest+json")], Json(manifest))
+}
