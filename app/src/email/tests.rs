@@ -225,15 +225,18 @@ fn user_text_is_escaped_in_html() {
 
 #[test]
 fn each_language_has_sentences_of_its_own() {
-    let [english, german] = Language::ALL.map(|language| write_in(language, samples));
-    for (english, german) in english.iter().zip(&german) {
-        assert!(german.letter.html.expose().contains("lang=\"de\""));
-        let (english_lines, german_lines) =
-            (visible(english.letter.html.expose()), visible(german.letter.html.expose()));
-        let code = english.code.as_ref();
-        // Only the name of the portal and the code may be the same in both languages.
-        let same = english_lines.iter().skip(1).filter(|line| Some(*line) != code && german_lines.contains(line));
-        assert_eq!(same.count(), 0, "{}", english.name);
+    for language in Language::ALL.into_iter().filter(|language| *language != Language::English) {
+        for (english, translated) in samples().iter().zip(write_in(language, samples)) {
+            let html = translated.letter.html.expose();
+            assert!(html.contains(&format!("lang=\"{}\"", language.tag())));
+            let (english_lines, lines) = (visible(english.letter.html.expose()), visible(html));
+            // Only the name of the portal and the code may be the same in both languages.
+            let same = english_lines
+                .iter()
+                .skip(1)
+                .filter(|line| Some(*line) != english.code.as_ref() && lines.contains(line));
+            assert_eq!(same.count(), 0, "{} in {language:?}", english.name);
+        }
     }
 }
 

@@ -4,6 +4,7 @@ mod accounts;
 mod architecture;
 mod clients;
 mod harness;
+mod i18n;
 mod operator;
 mod quorum;
 mod rules;

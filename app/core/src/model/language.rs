@@ -4,38 +4,39 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-/// A language of pages and emails.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Language {
-    /// English.
+/// Declares [`Language`] from a list of variants, each with its tag and its own name.
+macro_rules! languages {
+    ($($(#[$attribute:meta])? $variant:ident: $tag:literal, $name:literal;)+) => {
+        /// A language of pages and emails. Its texts are in `app/i18n/<tag>`.
+        #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+        pub enum Language {
+            $(#[doc = $name] #[serde(rename = $tag)] $(#[$attribute])? $variant,)+
+        }
+
+        impl Language {
+            /// All languages, in the order of declaration and of the language menu.
+            pub const ALL: [Self; [$($tag),+].len()] = [$(Self::$variant),+];
+
+            /// Returns the language tag (RFC 5646).
+            pub const fn tag(self) -> &'static str {
+                match self { $(Self::$variant => $tag),+ }
+            }
+
+            /// Returns the name of the language in the language itself.
+            pub const fn name(self) -> &'static str {
+                match self { $(Self::$variant => $name),+ }
+            }
+        }
+    };
+}
+
+languages! {
     #[default]
-    #[serde(rename = "en")]
-    English,
-    /// German.
-    #[serde(rename = "de")]
-    German,
+    English: "en", "English";
+    German: "de", "Deutsch";
 }
 
 impl Language {
-    /// All languages, in the order of the language menu.
-    pub const ALL: [Self; 2] = [Self::English, Self::German];
-
-    /// Returns the language tag (RFC 5646).
-    pub const fn tag(self) -> &'static str {
-        match self {
-            Self::English => "en",
-            Self::German => "de",
-        }
-    }
-
-    /// Returns the name of the language in the language itself.
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::English => "English",
-            Self::German => "Deutsch",
-        }
-    }
-
     /// Chooses a language by the value of an `Accept-Language` header (RFC 9110 12.5.4): the one with the highest
     /// quality value, or the first of several with the same value. Each range is shortened until it matches (lookup,
     /// RFC 4647 3.4), so `de-CH` selects German. Returns `None` if no range matches.
@@ -83,12 +84,12 @@ mod tests {
         for (header, language) in [
             ("de", Some(Language::German)),
             ("de-CH, en;q=0.9", Some(Language::German)),
-            ("fr, en;q=0.5, de;q=0.7", Some(Language::German)),
+            ("tlh, en;q=0.5, de;q=0.7", Some(Language::German)),
             ("en-GB,en;q=0.9,de;q=0.9", Some(Language::English)),
             ("DE-at", Some(Language::German)),
             ("de;q=0, en;q=0.1", Some(Language::English)),
             ("de;q=nonsense", None),
-            ("fr, *;q=0.5", None),
+            ("tlh, *;q=0.5", None),
             ("", None),
             ("den, english", None),
         ] {
