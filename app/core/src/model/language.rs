@@ -34,6 +34,7 @@ languages! {
     #[default]
     English: "en", "English";
     German: "de", "Deutsch";
+    French: "fr", "Français";
 }
 
 impl Language {

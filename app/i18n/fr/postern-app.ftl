@@ -1,0 +1,1955 @@
+## Page layout
+
+layout-title = { $page } · { $portal }
+layout-title-refused = Erreur : { $page } · { $portal }
+layout-description = { $portal } : connectez-vous avec un second facteur.
+layout-skip = Aller au contenu principal
+layout-home = { $portal }, accueil
+layout-menu = Menu
+layout-nav = Navigation principale
+layout-account-nav = Compte
+layout-walkthrough = Découverte
+layout-vault = Coffre
+layout-quorum = Quorum
+layout-api = API
+layout-sign-in = Se connecter
+layout-account = Compte
+layout-sign-out = Se déconnecter
+layout-footer = À propos
+layout-api-reference = Référence de l’API
+layout-language = Langue
+layout-scripts = Fonctionne sans JavaScript, sauf pour les clés de sécurité et le coffre.
+layout-created = Créé sur { $origin } le { $day }
+layout-enlarge = Agrandir
+layout-shrink = Réduire
+layout-submit-at = Valider automatiquement après { $digits } chiffres
+layout-demo = Démo
+layout-demo-text = Démo : les e-mails arrivent dans la { $outbox }. Si vous n’avez pas de téléphone sous la main, utilisez l’{ $authenticator }. Rien ne quitte cet ordinateur.
+    .outbox = boîte d’envoi
+    .authenticator = authentificateur de démonstration
+
+## Error pages
+
+error-home = Aller à l’accueil
+error-begin = Ouvrir une nouvelle session
+error-sign-in = Se reconnecter
+error-try-again = Réessayer
+error-reference = Référence : { $reference }
+error-support = Si vous avez besoin d’aide, contactez { $contact }.
+error-wait = Réessayez dans { $duration }.
+error-not-found = Page introuvable
+    .text = Vérifiez que l’adresse est correcte. Il se peut aussi que la page ait été supprimée.
+error-cross-origin = Cette requête ne provient pas de ce portail
+    .text = Le formulaire a été envoyé par un autre site ou programme et n’a donc pas été traité. Ouvrez la page sur ce portail et réessayez.
+error-unreadable = Impossible de lire ce formulaire
+    .text = Un élément manquait ou figurait en double. Le formulaire n’a donc pas été traité. Rouvrez la page et remplissez-le.
+error-too-large = Le formulaire contient trop de données
+    .text = Il dépasse la taille autorisée et n’a donc pas été traité. Raccourcissez votre texte et réessayez.
+error-already-submitted = Vous avez déjà envoyé ce formulaire
+    .text = L’action n’a pas été répétée et son résultat ne peut plus être affiché. Rouvrez la page pour voir l’état actuel.
+error-page-too-old = Cette page a expiré
+    .text = Vous l’avez ouverte il y a plus d’une heure. Votre demande n’a donc pas été traitée. Rouvrez la page.
+error-session-expired = Votre session est terminée
+    .text = Une session dure 60 minutes. Tout ce que vous y avez configuré a été supprimé. Vous pouvez recommencer.
+error-signed-out = Votre session est fermée
+    .text = Une session prend fin après 60 minutes d’inactivité, et au plus tard après 12 heures. Elle prend aussi fin si vous la fermez depuis un autre navigateur ou supprimez le facteur utilisé pour vous connecter. Votre compte n’a pas été modifié.
+error-ended = Vous avez fermé cette session
+    .text = Tout ce que vous y avez configuré a été supprimé. Vous pouvez recommencer.
+error-rate-limited = Trop de requêtes
+    .text = Votre réseau a envoyé trop de requêtes en peu de temps.
+error-internal = Une erreur s’est produite
+    .text = Le problème vient de nous et rien n’a été enregistré. S’il se reproduit, transmettez la référence ci-dessous à l’administrateur de ce portail.
+error-unavailable = Le service est momentanément indisponible
+    .text = Votre dernière modification n’a peut-être pas été enregistrée.
+error-busy = Le service est surchargé
+    .text = Rien n’a été enregistré et cette tentative ne compte pas.
+error-other-host = Ce portail a une autre adresse
+error-answers-at = Ce portail est accessible à l’adresse { $origin }.
+error-go-to = Aller sur { $origin }
+default-contact = l’administrateur de ce portail
+
+## Refused forms
+
+refusal-try-in = Réessayez dans { $time }.
+    .elapsed = Vous pouvez maintenant réessayer.
+refusal-missing = Un champ est vide.
+    .text = Remplissez-le et renvoyez le formulaire.
+refusal-malformed = Ce code n’est pas valide.
+    .text = Un code comporte 6 ou 8 chiffres.
+refusal-wrong = Ce code est incorrect.
+    .text = Vérifiez-le et réessayez.
+refusal-used = Ce code a déjà été utilisé.
+    .text = Chaque code ne sert qu’une fois. Utilisez le suivant.
+refusal-throttled = Trop de tentatives infructueuses.
+refusal-locked = Ce facteur est bloqué après trop de tentatives infructueuses.
+    .text = Pour le débloquer, confirmez un autre facteur, utilisez un code de récupération ou contactez l’administrateur de ce portail.
+refusal-exists = Vous avez déjà ajouté ce facteur.
+    .text = Pour le remplacer, supprimez-le d’abord.
+refusal-bad-name = Ce nom ne peut pas être utilisé.
+    .text = Utilisez 1 à 40 caractères sur une seule ligne, sans caractère modifiant le sens d’écriture.
+refusal-cloned = Cette clé a été refusée, car il en existe peut-être une copie.
+    .text = Son compteur de signatures n’a pas augmenté. Utilisez un autre facteur, puis supprimez cette clé.
+refusal-unknown-key = Cette clé n’est pas enregistrée ici.
+    .text = Utilisez l’une de vos clés enregistrées ou enregistrez celle-ci.
+refusal-address-of-account = Votre session est ouverte avec une autre adresse e-mail.
+    .text = Vous pouvez modifier l’adresse e-mail sur la page de votre compte.
+refusal-session-ended = Votre session est terminée.
+    .text = Reconnectez-vous.
+refusal-too-many-keys = Vous ne pouvez pas enregistrer d’autre clé de sécurité.
+    .text = Vous avez atteint le maximum. Supprimez une clé pour en enregistrer une autre.
+refusal-too-many-challenges = Vous avez utilisé des clés de sécurité trop souvent en peu de temps.
+refusal-step-up = Confirmez d’abord votre identité.
+    .text = Utilisez l’un de vos facteurs, puis réessayez.
+refusal-too-many-sessions = Trop de sessions ont été ouvertes depuis votre réseau.
+    .text = Réessayez dans { $duration }.
+refusal-key-too-late = La demande envoyée à votre clé de sécurité a expiré.
+    .text = Une demande est valable 5 minutes et n’accepte qu’une réponse. Réessayez.
+refusal-key-of-other-site = Votre clé de sécurité a répondu pour un autre site.
+    .text = Vérifiez que vous utilisez la bonne adresse de ce portail, puis réessayez.
+refusal-key-unsupported = Cette clé de sécurité n’est pas prise en charge.
+    .text = Elle utilise un type de signature que ce portail ne peut pas vérifier. Utilisez une autre clé.
+refusal-key-backup-withdrawn = Cette clé de sécurité a été refusée, car elle n’est plus synchronisable.
+    .text = Elle l’était auparavant : il s’agit peut-être d’une autre clé. Utilisez un autre facteur, supprimez cette clé, puis enregistrez-la à nouveau.
+refusal-key-untouched = Vous n’avez pas touché votre clé de sécurité.
+    .text = Réessayez et touchez la clé lorsqu’elle clignote.
+refusal-key-unverified = Cette clé ne suffit pas encore pour vous connecter.
+    .text = Elle doit vérifier un code PIN, votre empreinte ou votre visage. Configurez l’une de ces options, puis connectez-vous une fois avec un code par e-mail et la clé.
+refusal-key-signature = La signature de votre clé de sécurité n’est pas valide.
+    .text = Réessayez ou utilisez une autre clé.
+refusal-key-malformed = Impossible de lire la réponse de votre clé de sécurité.
+    .text = Réessayez. Si le problème persiste, utilisez un autre navigateur ou une autre clé.
+
+## Dates
+
+date-month =
+    { $month ->
+        [1] janvier
+        [2] février
+        [3] mars
+        [4] avril
+        [5] mai
+        [6] juin
+        [7] juillet
+        [8] août
+        [9] septembre
+        [10] octobre
+        [11] novembre
+       *[12] décembre
+    }
+date-month-short =
+    { $month ->
+        [1] janv.
+        [2] févr.
+        [3] mars
+        [4] avr.
+        [5] mai
+        [6] juin
+        [7] juil.
+        [8] août
+        [9] sept.
+        [10] oct.
+        [11] nov.
+       *[12] déc.
+    }
+date-format =
+    { $day ->
+        [1] 1er { $month } { $year }
+       *[other] { $day } { $month } { $year }
+    }
+date-just-now = à l’instant
+date-minutes-ago =
+    { $count ->
+        [one] il y a { $count } minute
+       *[other] il y a { $count } minutes
+    }
+date-hours-ago =
+    { $count ->
+        [one] il y a { $count } heure
+       *[other] il y a { $count } heures
+    }
+
+## Durations
+
+duration-seconds =
+    { $count ->
+        [one] { $count } seconde
+       *[other] { $count } secondes
+    }
+duration-minutes =
+    { $count ->
+        [one] { $count } minute
+       *[other] { $count } minutes
+    }
+duration-seconds-short = { $count } s
+duration-minutes-short = { $count } min
+duration-hours =
+    { $count ->
+        [one] { $count } heure
+       *[other] { $count } heures
+    }
+
+## Session
+
+session-label = Votre session
+session-bar = Temps restant dans cette session
+session-end = Fermer cette session
+session-start-over = Recommencer
+session-ends = Fin de la session dans { $time }
+    .elapsed = Cette session est terminée.
+session-account-label = Votre compte
+session-signed-in-as = Compte connecté : { $address }
+session-browser = { $browser } sur { $system }
+session-sign-out = Se déconnecter
+
+## Session levels
+
+session-level-0 = Niveau 0 sur 3 : aucune adresse e-mail confirmée.
+session-level-1 = Niveau 1 sur 3 : e-mail uniquement.
+session-level-2 = Niveau 2 sur 3 : e-mail et code, ou navigateur de confiance.
+session-level-3 = Niveau 3 sur 3 : e-mail et clé de sécurité, ou clé d’accès.
+
+## Factors
+
+factor-email-code-name = Code par e-mail
+factor-email-code-technical = E-mail
+factor-email-code-summary = Un code envoyé à votre adresse e-mail.
+factor-email-code-requirement = un code reçu par e-mail
+factor-email-code-set-up = Confirmer votre adresse e-mail
+factor-email-code-continue = Continuer : code par e-mail
+factor-unknown-name = Autre facteur
+factor-unknown-technical = Inconnu
+factor-unknown-requirement = un facteur que cette version du portail ne prend pas en charge
+factor-list = Méthodes
+factor-verified-at = Vérifié à { $time }
+factor-next = Étape suivante
+factor-not-set-up = Non configuré
+factor-short-verified-at = vérifié à { $time }
+factor-short-next = à suivre
+
+## Home page
+
+home-title = Accueil
+home-intro = { $portal } protège votre compte avec un second facteur, comme une application d’authentification ou une clé de sécurité : un mot de passe volé ou une messagerie piratée ne suffit plus pour se connecter.
+home-sign-in = Se connecter
+home-account = Accéder à votre compte
+home-walkthrough = Essayer sans compte
+
+## Walkthrough
+
+walkthrough-title = Découverte
+walkthrough-heading = Quatre façons de prouver votre identité
+walkthrough-intro = Essayez chaque type de second facteur dans ce navigateur. Ce que vous configurez ici est supprimé après 60 minutes.
+walkthrough-intro-account = Voici les seconds facteurs de votre compte. Ce que vous ajoutez ici y est enregistré.
+walkthrough-heading-verified = Les quatre méthodes fonctionnent
+walkthrough-intro-verified = Vous avez essayé toutes les méthodes. Vous pouvez les réutiliser jusqu’à la fin de la session.
+walkthrough-keep = Enregistrer dans un compte
+walkthrough-keep-text = Sinon, tout sera supprimé à la fin de la session.
+walkthrough-deletes = Tout ce que vous avez configuré dans cette session sera supprimé.
+walkthrough-end-deleting = Supprimer et fermer
+walkthrough-start-over-deleting = Supprimer et recommencer
+walkthrough-continue = Continuer : comparer les méthodes
+
+## Walkthrough: comparison of factors
+
+comparison-heading = Comparer les méthodes
+comparison-caption = La méthode vous protège-t-elle si quelqu’un…
+comparison-factor = Méthode
+comparison-threat-phishing = imite ce site (hameçonnage)
+comparison-threat-theft = prend votre téléphone
+comparison-threat-mailbox = lit vos e-mails
+comparison-threat-replay = intercepte un code (rejeu)
+comparison-yes = Oui
+comparison-partly = En partie
+comparison-no = Non
+comparison-email = Code par e-mail
+    .phishing = Une fausse page peut relayer votre code tant qu’il est valable.
+    .theft = Vos e-mails s’y trouvent aussi : tout dépend du verrouillage du téléphone.
+    .mailbox = Le code se trouve dans votre messagerie.
+    .replay = Chaque code ne sert qu’une fois, et seulement dans le navigateur qui l’a demandé.
+comparison-totp = Application d’authentification
+    .phishing = Une fausse page a trente secondes pour relayer votre code.
+    .theft = Tout dépend du verrouillage du téléphone.
+    .mailbox = La clé de configuration n’est jamais envoyée par e-mail.
+    .replay = Chaque code ne sert qu’une fois.
+comparison-hotp = Jeton à compteur
+    .phishing = Un code reste valable tant que vous n’en utilisez pas un plus récent : une fausse page a donc tout son temps.
+    .theft = Un jeton physique n’est pas sur le téléphone. Avec une application, tout dépend du verrouillage du téléphone.
+    .mailbox = La clé de configuration n’est jamais envoyée par e-mail.
+    .replay = Chaque code ne sert qu’une fois et les codes sautés sont annulés.
+comparison-webauthn = Clé de sécurité
+    .phishing = Elle ne fonctionne que sur ce site.
+    .theft = Une clé physique n’est pas sur le téléphone. Avec une clé d’accès, tout dépend du verrouillage du téléphone.
+    .mailbox = Rien n’est envoyé par e-mail.
+    .replay = Chaque réponse ne sert qu’une fois.
+
+## Walkthrough: save to an account
+
+save-account-title = Enregistrer dans un compte
+save-account-heading = Enregistrer dans un compte
+save-account-intro = Créez un compte pour { $address } et conservez les facteurs que vous avez configurés.
+    .no-address = Créez un compte et conservez les facteurs que vous avez configurés.
+save-account-factors = Seconds facteurs à enregistrer
+save-account-none = Vous n’avez pas configuré de second facteur. Tant que vous n’en ajoutez pas, quiconque a accès à votre messagerie peut se connecter.
+save-account-none-selected = Si vous n’en sélectionnez aucun, quiconque a accès à votre messagerie pourra se connecter jusqu’à ce que vous en ajoutiez un.
+save-account-confirmed = confirmation : { $time }
+save-account-not-confirmed = pas encore confirmé
+save-account-confirm-again = Reconfirmer d’abord
+save-account-keep = Créer le compte
+save-account-back = Plus tard
+save-account-sign-in = Se connecter
+save-account-confirm-address-again = Reconfirmer votre adresse e-mail
+save-account-confirm-address = Confirmer votre adresse e-mail
+save-account-exists = Un compte existe déjà avec cette adresse e-mail.
+    .text = Connectez-vous à ce compte, puis configurez-y à nouveau vos facteurs.
+save-account-sign-up-closed = La création de compte se fait uniquement sur invitation.
+save-account-no-address = Vous n’avez pas encore confirmé d’adresse e-mail.
+    .text = Il vous en faut une pour vous connecter à votre compte. Confirmez-la, puis revenez ici.
+save-account-address-stale = Vous avez confirmé votre adresse e-mail il y a plus de 10 minutes.
+    .text = Confirmez-la à nouveau pour créer le compte.
+save-account-factor-stale = Vous avez confirmé l’un de ces facteurs il y a plus de 10 minutes.
+    .text = Confirmez-le à nouveau ou créez le compte sans ce facteur.
+
+## Demo outbox
+
+demo-outbox-title = Boîte d’envoi
+demo-outbox-intro = Les e-mails que vous avez demandés dans cette session. La démo les affiche ici au lieu de les envoyer.
+demo-outbox-empty-heading = Aucun e-mail pour le moment
+demo-outbox-empty = Demandez un code par e-mail : le message apparaîtra ici.
+demo-outbox-sent = Pour { $to }, à { $time }
+demo-outbox-go = Aller à la page du code par e-mail
+demo-outbox-back = Revenir à la page du code par e-mail
+
+## Demo authenticator
+
+demo-authenticator-title = Authentificateur de démonstration
+demo-authenticator-intro = Il remplace l’application d’authentification de votre téléphone, dans cette session uniquement.
+demo-authenticator-waiting = La page de l’application d’authentification affiche un code QR.
+demo-authenticator-scan = Scanner le code de la page de l’application
+demo-authenticator-waiting-hotp = La page du jeton à compteur affiche un code QR.
+demo-authenticator-scan-hotp = Scanner le code de la page du jeton
+demo-authenticator-waiting-both = Les pages de l’application d’authentification et du jeton à compteur affichent chacune un code QR.
+demo-authenticator-scan-both = Scanner les deux codes
+demo-authenticator-empty-heading = Aucune entrée pour le moment
+demo-authenticator-empty = Affichez un code QR sur la page de l’application d’authentification ou du jeton à compteur, puis revenez le scanner.
+demo-authenticator-to-totp = Aller à la page de l’application
+demo-authenticator-to-hotp = Aller à la page du jeton
+demo-authenticator-back-totp = Revenir à la page de l’application
+demo-authenticator-back-hotp = Revenir à la page du jeton
+demo-authenticator-entries = Entrées
+demo-authenticator-refresh = Afficher les codes suivants
+demo-authenticator-changes = Change dans { $time }.
+    .elapsed = Ce code a changé.
+demo-authenticator-press = Générer le code suivant
+demo-authenticator-press-label = Générer le code suivant pour { $issuer }, { $account }
+demo-authenticator-created-from = Généré avec le compteur à { $counter }. Il reste affiché jusqu’à ce que vous génériez le suivant.
+demo-authenticator-remove = Supprimer
+demo-authenticator-remove-label = Supprimer { $issuer }, { $account }
+demo-authenticator-scanned = Code scanné.
+    .text = Saisissez le code ci-dessous sur la page qui affiche le code QR.
+demo-authenticator-nothing-to-scan = Il n’y a aucun code QR à scanner.
+    .text = Affichez-en d’abord un sur la page de l’application d’authentification ou du jeton à compteur.
+
+## Email code
+
+email-code-title = Code par e-mail
+email-code-ask-heading = Confirmer votre adresse e-mail
+email-code-ask-intro = Nous vous enverrons par e-mail un code à saisir ici.
+email-code-address = Adresse e-mail
+email-code-address-hint = Elle sert uniquement à envoyer le code et sera supprimée à la fin de la session.
+email-code-send = Envoyer le code
+email-code-sent-heading = Saisissez le code reçu par e-mail
+email-code-sent-to = Nous avons envoyé un code à { $address }. Vous pouvez quitter cette page pour consulter vos e-mails.
+email-code-code = Code reçu par e-mail
+email-code-confirm = Confirmer
+email-code-spaces = Les espaces sont acceptés.
+email-code-attempts-left =
+    { $count ->
+        [one] Il reste { $count } tentative.
+       *[other] Il reste { $count } tentatives.
+    }
+email-code-expires = Le code expire dans { $time }.
+    .elapsed = Le code a expiré. Demandez-en un nouveau.
+email-code-not-received = Vous n’avez pas reçu l’e-mail ?
+email-code-check-spam = Vérifiez votre courrier indésirable. Tout nouveau code remplace le précédent.
+email-code-resend = Envoyer un nouveau code
+email-code-resend-in = Vous pourrez demander un nouveau code dans { $time }.
+    .elapsed = Vous pouvez maintenant demander un nouveau code.
+email-code-another = Utiliser une autre adresse
+email-code-verified-heading = Adresse e-mail confirmée
+email-code-verified-intro = Elle reste confirmée jusqu’à la fin de la session.
+email-code-verified-address = Adresse
+email-code-verified-at = Confirmée à
+email-code-again = Confirmer à nouveau
+email-code-verified = Code accepté.
+    .text = Vous avez bien accès aux e-mails envoyés à cette adresse.
+email-code-new-code = Nous avons envoyé un nouveau code.
+    .text = Seul le code le plus récent est valable.
+email-code-already-used = Ce code a déjà été utilisé.
+    .text = L’adresse a été confirmée, peut-être dans un autre onglet.
+email-code-no-address = Saisissez votre adresse e-mail.
+    .text = Par exemple : ada@example.org.
+email-code-not-an-address = Cette adresse e-mail n’est pas valide.
+    .text = Saisissez une adresse composée d’un nom, d’une arobase et d’un domaine, comme ada@example.org.
+email-code-not-ascii = De nombreux serveurs de messagerie refusent les lettres saisies avant l’arobase.
+    .text = Avant l’arobase, utilisez uniquement les lettres de a à z sans accent, des chiffres et la ponctuation courante.
+email-code-address-too-long = Cette adresse est trop longue.
+    .text = Une adresse comporte au plus 254 caractères, dont 64 au plus avant l’arobase.
+email-code-no-code = Saisissez le code.
+    .text = Il figure dans l’e-mail que nous vous avons envoyé.
+email-code-malformed = Ce n’est pas un code reçu par e-mail.
+    .text = Le code se compose uniquement de { $digits } chiffres.
+email-code-wrong = Ce code est incorrect.
+    .text = Comparez-le à celui du dernier e-mail. Après 5 erreurs, il vous faudra un nouveau code.
+email-code-expired = Ce code a expiré.
+    .text = Un code est valable 5 minutes. Demandez-en un nouveau.
+email-code-invalidated = Ce code n’est plus utilisable.
+    .text = Il y a eu 5 tentatives infructueuses. Demandez un nouveau code.
+email-code-sent-too-soon = Nous venons d’envoyer un code.
+email-code-too-many-to-address = Trop d’e-mails ont été envoyés à cette adresse.
+email-code-too-many-from-network = Trop de codes ont été demandés depuis votre réseau.
+email-code-too-many-from-network-to-address = Trop de codes ont été demandés pour cette adresse depuis votre réseau.
+email-code-too-many-from-browser = Trop de codes ont été demandés pour cette adresse depuis ce navigateur.
+email-code-too-many-of-portal = Ce portail a atteint sa limite d’envoi d’e-mails.
+email-code-try-later = Réessayez dans { $time }.
+    .elapsed = Vous pouvez maintenant réessayer.
+email-code-try-later-or-other-network = Votre adresse n’est pas en cause. Réessayez dans { $time } ou utilisez un autre réseau.
+    .elapsed = Vous pouvez maintenant réessayer.
+email-code-try-later-or-other-address = Réessayez dans { $time } ou utilisez une autre adresse.
+    .elapsed = Vous pouvez maintenant réessayer.
+
+## TOTP and HOTP
+
+oath-show = Afficher le code QR
+oath-apps = Pas encore d’application d’authentification ? Cherchez « Google Authenticator », « 2FAS Authenticator » ou « FreeOTP Authenticator » dans votre boutique d’applications.
+oath-algorithm = Algorithme
+oath-digits = Chiffres
+oath-qr = Code QR pour votre application d’authentification. La même clé figure aussi sur cette page sous forme de texte.
+oath-no-camera = Impossible de le scanner ? Saisissez cette clé dans votre application
+oath-copy = Copier la clé
+oath-copied = Copié.
+oath-not-copied = Votre navigateur n’a pas autorisé la copie. Sélectionnez la clé et copiez-la vous-même.
+oath-open-in-app = Ouvrir dans une application de cet appareil
+oath-code = Code de l’application
+oath-confirm = Confirmer
+oath-try-in = Vous pourrez réessayer dans { $time }.
+    .elapsed = Vous pouvez maintenant réessayer.
+oath-key-expires = Cette clé expire dans { $time } si vous ne saisissez pas de code.
+    .elapsed = Cette clé a expiré. Recommencez.
+oath-restart = Modifier les paramètres ou recommencer
+oath-restart-text = Cette clé sera supprimée. Si vous l’avez déjà scannée, supprimez aussi l’entrée dans votre application.
+oath-start-over = Recommencer
+oath-verify = Vérifier
+oath-name = Nom
+oath-setting = Paramètres
+oath-added = Ajout
+oath-last-used = Dernière utilisation
+oath-not-used = aucune depuis l’ajout
+oath-rename = Renommer
+oath-new-name = Nouveau nom
+oath-save-name = Enregistrer le nom
+oath-remove = Supprimer
+oath-change = Renommer ou supprimer une application
+oath-remove-text = Ses codes cesseront aussitôt de fonctionner. Supprimez aussi l’entrée dans votre application.
+oath-attempts-left =
+    { $count ->
+        [one] Il vous reste { $count } tentative avant de devoir patienter.
+       *[other] Il vous reste { $count } tentatives avant de devoir patienter.
+    }
+oath-renamed = Nom enregistré.
+    .text = Seul ce portail l’utilise. Le nom ne change pas dans votre application.
+oath-bad-setting = Ces paramètres ne sont pas valides.
+    .text = Choisissez 6 ou 8 chiffres.
+oath-missing = Saisissez le code.
+    .text = Il s’affiche dans votre application.
+oath-malformed = Ce n’est pas un code de l’application.
+    .text = Le code se compose uniquement de { $digits } chiffres.
+oath-used = Ce code a déjà été utilisé.
+oath-used-wait = Chaque code ne sert qu’une fois. Le suivant s’affichera dans environ { $time }.
+    .elapsed = Chaque code ne sert qu’une fois. Saisissez celui que votre application affiche maintenant.
+oath-used-or-skipped = Ce code a déjà été utilisé ou sauté.
+    .text = Chaque code ne sert qu’une fois et annule tous les précédents. Générez le code suivant.
+oath-throttled = Trop de codes incorrects.
+oath-throttled-wait = Patientez { $time }, puis saisissez le code affiché par votre application.
+    .elapsed = Vous pouvez réessayer. Saisissez le code que votre application affiche maintenant.
+oath-gone = Cette clé n’existe plus.
+    .text = Elle a expiré après 10 minutes sans code, ou vous l’avez supprimée dans un autre onglet. Affichez un nouveau code QR et supprimez l’ancienne entrée dans votre application.
+oath-count-digits = { $count } chiffres
+oath-count-seconds = { $count } secondes
+oath-setting-ignored = Votre application ne prend pas en charge ces paramètres : { $ignored }.
+    .totp = Ses codes ne fonctionneront pas. Recommencez avec SHA1, 6 chiffres et 30 secondes, ou utilisez une autre application.
+    .hotp = Ses codes ne fonctionneront pas. Recommencez avec SHA1 et 6 chiffres, ou utilisez une autre application.
+oath-clock-ahead = L’horloge de votre téléphone avance d’environ { $duration }.
+    .text = Activez le réglage automatique de la date et de l’heure sur votre téléphone, puis saisissez le code suivant.
+oath-clock-behind = L’horloge de votre téléphone retarde d’environ { $duration }.
+    .text = Activez le réglage automatique de la date et de l’heure sur votre téléphone, puis saisissez le code suivant.
+oath-ahead = Votre jeton a { $codes } codes d’avance.
+    .text = C’est plus que l’écart toléré. Générez deux autres codes et saisissez-les ci-dessous.
+oath-counter-ignored = Votre application ne prend pas en charge le compteur initial { $expected }.
+    .text = Elle commence à 0. Recommencez avec un compteur initial de 0 ou utilisez une autre application.
+
+## TOTP
+
+totp-label-name = Application d’authentification
+totp-label-technical = TOTP
+totp-label-summary = Un nouveau code toutes les 30 secondes sur votre téléphone.
+totp-label-requirement = un code de votre téléphone
+totp-label-set-up = Configurer une application d’authentification
+totp-label-continue = Continuer : application d’authentification
+totp-label-after-removal = Supprimez aussi l’entrée dans votre application.
+totp-challenge = Code de l’application
+totp-choose-intro = Affichez le code QR, scannez-le avec une application de votre téléphone, puis saisissez le code qu’elle indique.
+totp-advanced = Options avancées : algorithme, chiffres, intervalle
+totp-advanced-warning = Certaines applications n’acceptent que SHA1, 6 chiffres et 30 secondes. Ne modifiez ces paramètres que si vous savez que la vôtre les prend en charge.
+totp-interval = Secondes entre deux codes
+totp-interval-hint = De 30 à 60.
+totp-scan-heading = Associez votre application d’authentification
+totp-scan-intro = Scannez le code QR avec votre application, puis saisissez le code qu’elle affiche.
+totp-next-code = Les espaces sont acceptés. Prochain code dans { $time }.
+    .elapsed = Les espaces sont acceptés.
+totp-confirmed-heading = Votre application d’authentification est configurée
+totp-several-heading = Vos applications d’authentification
+totp-confirmed-intro = Vous pouvez vérifier autant de codes que vous le souhaitez. Chaque code ne sert qu’une fois.
+totp-another = Ajouter une autre application
+totp-another-text = Par exemple sur un second téléphone, au cas où vous perdriez le premier.
+totp-another-name = Nom de l’application
+totp-remove-now = Supprimer l’application d’authentification
+totp-setting = { $algorithm }, { $digits } chiffres, toutes les { $period } secondes
+totp-bad-setting = Ces paramètres ne sont pas valides.
+    .text = Choisissez 6 ou 8 chiffres et un intervalle de 30 à 60 secondes.
+totp-wrong = Ce code est incorrect.
+    .text = Saisissez le code affiché par votre application avant qu’il ne change.
+totp-confirmed = Code accepté.
+    .text = Votre application génère désormais des codes pour ce portail.
+totp-verified = Code accepté.
+    .text = Chaque code ne sert qu’une fois. Le prochain sera différent.
+totp-other-app = Ce code provient d’une application déjà configurée.
+    .text = Saisissez le code que votre application affiche pour la nouvelle entrée.
+totp-removed = Application d’authentification supprimée.
+    .text = Supprimez aussi l’entrée dans votre application.
+
+## HOTP
+
+hotp-label-name = Jeton à compteur
+hotp-label-technical = HOTP
+hotp-label-summary = Un nouveau code à chaque pression.
+hotp-label-requirement = le prochain code de votre jeton
+hotp-label-set-up = Configurer un jeton à compteur
+hotp-label-continue = Continuer : jeton à compteur
+hotp-label-after-removal = Supprimez aussi l’entrée dans votre application.
+hotp-challenge = Prochain code du jeton
+hotp-choose-intro = Un jeton ou une application génère un nouveau code à chaque pression. Affichez le code QR, scannez-le, puis saisissez le premier code.
+hotp-advanced = Options avancées : algorithme, chiffres, compteur, codes sautés
+hotp-advanced-warning = Certaines applications n’acceptent que SHA1, 6 chiffres et un compteur qui commence à 0. Ne modifiez ces paramètres que si vous savez que la vôtre les prend en charge.
+hotp-counter = Compteur initial
+hotp-counter-hint = Un nombre entier, à partir de 0. Il sert à générer le premier code.
+hotp-look-ahead = Codes sautés tolérés
+hotp-look-ahead-hint = De 5 à 10. Le nombre de codes que vous pouvez générer sans les saisir.
+hotp-scan-heading = Associez votre jeton à compteur
+hotp-scan-intro = Scannez le code QR avec une application qui gère les compteurs. Générez ensuite un code et saisissez-le ici.
+hotp-next-code = Les espaces sont acceptés. Le code reste valable jusqu’à son utilisation.
+hotp-confirmed-heading = Votre jeton à compteur est configuré
+hotp-confirmed-intro = Vous pouvez vérifier autant de codes que vous le souhaitez. Chaque code ne sert qu’une fois et annule tous les précédents.
+hotp-counter-next = Prochain compteur
+hotp-remove-now = Supprimer le jeton à compteur
+hotp-setting = { $algorithm }, { $digits } chiffres, jusqu’à { $look_ahead } codes sautés
+hotp-scan-setting = { $algorithm }, { $digits } chiffres, compteur initial { $counter }
+hotp-resync = Jeton désynchronisé ?
+hotp-resync-text = Si vous générez beaucoup de codes sans les saisir, ce portail ne reconnaît plus les suivants. Générez deux codes consécutifs et saisissez-les.
+hotp-resync-first = Premier code
+hotp-resync-second = Second code
+hotp-resync-try = Les deux codes comptent pour une seule tentative.
+hotp-resync-now = Synchroniser
+hotp-bad-setting = Ces paramètres ne sont pas valides.
+    .text = Choisissez 6 ou 8 chiffres, un nombre entier comme compteur initial et 5 à 10 codes sautés tolérés.
+hotp-wrong-first = Ce code est incorrect.
+    .text = Saisissez le dernier code généré par votre application avec cette clé.
+hotp-wrong = Ce code est incorrect.
+    .text = Saisissez le code le plus récent. Si vous en avez généré beaucoup sans les saisir, synchronisez votre jeton ci-dessous.
+hotp-wrong-challenge = Ce code est incorrect.
+    .text = Saisissez le code le plus récent. Si vous en avez généré beaucoup sans les saisir, utilisez une autre méthode, puis synchronisez votre jeton sur sa page.
+hotp-not-in-a-row = Ces deux codes ne se suivent pas.
+    .text = Générez deux nouveaux codes consécutifs et saisissez-les dans l’ordre.
+hotp-confirmed = Code accepté.
+    .text = Votre jeton génère désormais des codes pour ce portail.
+hotp-verified = Code accepté.
+    .text = Chaque code ne sert qu’une fois. Générez-en un nouveau la prochaine fois.
+hotp-in-sync = Votre jeton est synchronisé.
+    .text = Générez un nouveau code la prochaine fois.
+hotp-removed = Jeton à compteur supprimé.
+    .text = Supprimez aussi l’entrée dans votre application.
+
+## Security keys and passkeys
+
+webauthn-label-name = Clé de sécurité
+webauthn-label-technical = WebAuthn
+webauthn-label-summary = Touchez votre clé. Elle ne fonctionne que sur ce site et résiste donc à l’hameçonnage.
+webauthn-label-requirement = touchez votre clé
+webauthn-label-set-up = Enregistrer une clé de sécurité
+webauthn-label-continue = Continuer : clé de sécurité
+webauthn-label-after-removal = La clé peut encore contenir une clé d’accès pour ce site. Vous pouvez la supprimer avec le logiciel du fabricant.
+webauthn-challenge-text = Branchez votre clé de sécurité ou approchez-la de cet appareil.
+webauthn-challenge = Utiliser la clé de sécurité
+webauthn-passkey = Se connecter avec une clé d’accès
+webauthn-no-scripts = JavaScript est désactivé dans ce navigateur.
+webauthn-no-scripts-others = Les clés de sécurité nécessitent JavaScript. Utilisez l’une des méthodes ci-dessous, ou activez JavaScript pour ce site et rechargez la page.
+webauthn-no-scripts-alone = Les clés de sécurité nécessitent JavaScript. Activez-le pour ce site et rechargez la page.
+webauthn-no-scripts-text = Les clés de sécurité nécessitent JavaScript, contrairement aux autres méthodes.
+webauthn-no-scripts-link = Choisir une autre méthode
+webauthn-empty-intro = Une clé de sécurité ne fonctionne que sur ce site : personne ne peut vous la soutirer par la ruse.
+webauthn-kinds = Vous pouvez utiliser une clé de sécurité USB ou NFC, votre téléphone, ou encore l’empreinte digitale, la reconnaissance faciale ou le code PIN de cet appareil.
+webauthn-unverified-heading = Essayez votre clé de sécurité
+webauthn-unverified-intro = La clé est enregistrée. Touchez-la encore une fois pour vérifier qu’elle fonctionne.
+webauthn-verified-heading = Vos clés de sécurité
+webauthn-verified-intro = Vous pouvez utiliser n’importe laquelle de ces clés.
+webauthn-name = Nom de la clé
+webauthn-name-hint = Il vous aide à reconnaître la clé et n’est visible que par vous.
+webauthn-suggestion = Clé de sécurité { $number }
+webauthn-suggestion-built-in = Cet appareil { $number }
+webauthn-suggestion-phone = Téléphone { $number }
+webauthn-without-passkey = Utiliser cette clé sans code PIN (simple contact)
+webauthn-register = Enregistrer la clé
+webauthn-register-another = Enregistrer une autre clé
+webauthn-try-now = Essayer maintenant
+webauthn-verify = Vérifier avec une clé
+webauthn-list = Clés enregistrées
+webauthn-second = Une clé peut se perdre. Enregistrez-en une seconde et rangez-la ailleurs.
+webauthn-connection = Connexion
+webauthn-transports-smart-card = lecteur de carte
+webauthn-transports-internal = intégrée à un appareil
+webauthn-transports-hybrid = téléphone à proximité
+webauthn-transports-unknown = inconnue
+webauthn-added = Ajout
+webauthn-last-used = Dernière utilisation
+webauthn-not-used = aucune utilisation
+webauthn-user-check = Vérification
+webauthn-user-verified = code PIN, empreinte ou visage
+webauthn-touched = simple contact
+webauthn-use = Usage
+webauthn-signs-in-alone = connexion sans e-mail
+webauthn-second-factor-only = second facteur uniquement
+webauthn-rename = Renommer
+webauthn-new-name = Nouveau nom
+webauthn-save-name = Enregistrer le nom
+webauthn-save-name-label = Enregistrer le nom de { $key }
+webauthn-remove = Supprimer
+webauthn-remove-text = La clé cessera aussitôt de fonctionner ici. Vous pourrez la réenregistrer à tout moment.
+webauthn-remove-now = Supprimer la clé
+webauthn-remove-now-label = Supprimer la clé { $key }
+webauthn-registered = La clé « { $key } » est enregistrée.
+    .text = Elle figure sous ce nom dans la liste de vos clés.
+webauthn-verified = La clé « { $key } » fonctionne.
+    .user-verified = Elle a aussi vérifié votre code PIN, votre empreinte ou votre visage.
+    .user-present = Elle a seulement vérifié que quelqu’un la touchait.
+webauthn-renamed = Nom enregistré.
+    .text = Seul ce portail l’utilise.
+webauthn-removed = Clé supprimée.
+    .text = La clé peut encore contenir une clé d’accès pour ce site. Vous pouvez la supprimer avec le logiciel du fabricant.
+webauthn-this-key = cette clé
+webauthn-missing = Nous n’avons reçu de réponse d’aucune clé.
+    .text = Activez JavaScript, puis utilisez le bouton de cette page.
+webauthn-locked = Vos clés de sécurité sont bloquées.
+    .text = Il y a eu trop d’échecs consécutifs. Pour les débloquer, utilisez un autre facteur ou un code de récupération, ou contactez l’administrateur de ce portail.
+webauthn-gone = Cette clé n’existe plus.
+    .text = Vous l’avez peut-être supprimée dans un autre onglet.
+webauthn-already-registered = Cette clé est déjà enregistrée.
+    .text = Elle figure dans la liste ci-dessous. Utilisez une autre clé ou essayez celle-ci.
+webauthn-unknown-key = Cette clé n’est pas enregistrée ici.
+    .text = Utilisez l’une des clés ci-dessous ou enregistrez celle-ci.
+webauthn-unknown-key-in-challenge = Cette clé n’appartient pas à ce compte.
+    .text = Utilisez une clé ajoutée à ce compte ou une autre méthode.
+webauthn-cloned = Il existe peut-être une copie de { $key }.
+    .text = Nous avons refusé la clé, car son compteur de signatures n’a pas augmenté. Si vous en ignorez la raison, supprimez-la et utilisez-en une autre.
+webauthn-cloned-in-challenge = Il existe peut-être une copie de { $key }.
+    .text = Nous avons refusé la clé, car son compteur de signatures n’a pas augmenté. Utilisez une autre méthode, puis supprimez cette clé.
+webauthn-browser-waiting = Votre navigateur attend la clé.
+    .text = Branchez-la ou approchez-la de cet appareil, puis touchez-la lorsqu’elle clignote.
+webauthn-browser-cancelled-new = Aucune clé n’a répondu.
+    .text = La demande a été annulée ou a expiré. Si votre clé n’a pas de code PIN, cochez l’option ci-dessous et réessayez. Rien n’a été modifié.
+webauthn-browser-cancelled = Aucune clé n’a répondu.
+    .text = La demande a été annulée ou a expiré, ou la clé n’est pas enregistrée ici. Rien n’a été modifié.
+webauthn-browser-pin = La clé n’a pas pu vérifier votre identité.
+    .text = Elle n’a peut-être pas encore de code PIN. Définissez-en un dans les paramètres du système ou avec le logiciel du fabricant, ou utilisez une autre clé.
+webauthn-browser-elsewhere = Les clés ne fonctionnent pas à cette adresse.
+    .text = Ouvrez { $origin } et réessayez.
+webauthn-browser-unsupported = Ce navigateur ne prend pas en charge cette clé.
+    .text = Utilisez un navigateur plus récent ou une autre méthode.
+webauthn-browser-rate-limited = Trop de tentatives.
+    .text = Patientez un instant, puis réessayez. Rien n’a été modifié.
+webauthn-browser-unavailable = Le portail n’a pas répondu.
+    .text = Vérifiez votre connexion Internet et réessayez. Rien n’a été modifié.
+webauthn-browser-failed = Votre navigateur n’a pas pu traiter la demande.
+    .text = Réessayez ou utilisez une autre clé. Rien n’a été modifié.
+
+## Recovery codes
+
+recovery-codes-label-name = Code de récupération
+recovery-codes-label-technical = Codes
+recovery-codes-label-summary = Dix codes pour vous connecter si vous perdez vos autres facteurs.
+recovery-codes-label-requirement = l’un des codes que vous avez conservés
+recovery-codes-code-hint = Cinq groupes de quatre caractères, comme k7qm-x3fp-9t2w-hc4v-b8nd. Chaque code ne sert qu’une fois et nous vous signalons chaque utilisation par e-mail.
+recovery-codes-title = Codes de récupération
+recovery-codes-heading = Conservez vos codes de récupération
+recovery-codes-intro = Ces codes ne s’affichent qu’une fois. Conservez-les sur papier ou dans un gestionnaire de mots de passe, mais pas sur le téléphone qui vous sert de second facteur.
+recovery-codes-intro-after-setup = Le facteur « { $factor } » a été ajouté. Si vous le perdez, il vous faudra l’un de ces codes pour vous connecter. Ils ne s’affichent qu’une fois : enregistrez-les maintenant.
+recovery-codes-old-ones-work = Vos anciens codes restent valables. Les nouveaux les remplaceront lorsque vous sélectionnerez « Je les ai enregistrés ».
+recovery-codes-list = Codes
+recovery-codes-copy = Copier les codes
+recovery-codes-copied = Copié.
+recovery-codes-not-copied = Votre navigateur n’a pas autorisé la copie. Sélectionnez les codes et copiez-les vous-même.
+recovery-codes-download = Télécharger
+recovery-codes-file = codes-de-recuperation.txt
+recovery-codes-print = Imprimer
+recovery-codes-saved = Je les ai enregistrés
+recovery-codes-sheet-title = Codes de récupération pour { $portal }
+recovery-codes-of-account = Compte : { $address }
+recovery-codes-purpose = Si vos autres facteurs sont indisponibles, saisissez l’un de ces codes après le code reçu par e-mail. Chaque code ne sert qu’une fois. Générer de nouveaux codes annule ceux-ci.
+recovery-codes-missing = Il manque le code de récupération.
+    .text = Saisissez l’un des codes que vous avez conservés.
+recovery-codes-malformed = Ce n’est pas un code de récupération.
+    .text = Un code de récupération comporte 20 lettres et chiffres, en cinq groupes de quatre.
+recovery-codes-wrong = Ce code de récupération est incorrect.
+    .text = Vérifiez chaque caractère. Si vous avez des codes plus récents, eux seuls sont valables.
+recovery-codes-used = Ce code de récupération a déjà été utilisé.
+    .text = Chaque code ne sert qu’une fois. Rayez-le et utilisez le suivant.
+
+## Sign-in
+
+sign-in-title = Se connecter
+sign-in-heading = Se connecter
+sign-in-intro = Nous vous enverrons un code par e-mail. Si votre compte a un second facteur, il vous sera demandé ensuite.
+sign-in-to-open = Connectez-vous pour ouvrir { $host }.
+sign-in-not-saved = Enregistrez d’abord ce que vous avez configuré.
+    .text = Si vous vous connectez maintenant, les facteurs de cette session seront supprimés. Enregistrez-les plutôt dans un nouveau compte.
+sign-in-creates-account = Pas encore de compte ? Il sera créé à la connexion.
+sign-in-address-hint = L’adresse e-mail de votre compte.
+sign-in-wrong-address = Mauvaise adresse ? Modifiez-la
+sign-in-steps = Étapes
+sign-in-first-step = Code par e-mail
+sign-in-second-step = Second facteur
+sign-in-step-now = en cours
+sign-in-step-done = terminé
+sign-in-step-if-any = si vous en avez un
+sign-in-second-heading = Confirmez votre second facteur
+sign-in-second-intro = Vous vous connectez avec { $address }. Le code reçu par e-mail est correct.
+sign-in-not-you = Ce n’est pas vous ?
+sign-in-start-over = Recommencer
+sign-in-no-account-heading = Aucun compte ne correspond à cette adresse e-mail
+sign-in-no-account-intro = Vous avez confirmé { $address }. La création de compte se fait uniquement sur invitation.
+sign-in-ask-for-invitation = Pour recevoir une invitation, contactez { $contact }.
+    .no-contact = Pour recevoir une invitation, contactez l’administrateur de ce portail.
+sign-in-other-address = Utiliser une autre adresse
+sign-in-signed-out = Votre session est fermée.
+    .text = Ce navigateur n’a plus accès à votre compte.
+sign-in-account-deleted = Votre compte et toutes ses données ont été supprimés.
+    .text = Nous vous avons envoyé un e-mail de confirmation.
+sign-in-address-replaced = Un compte a récemment remplacé cette adresse e-mail par une autre.
+    .text = Si ce n’était pas vous, ouvrez le lien de l’e-mail envoyé à cette adresse lors du changement. Personne ne peut créer de compte avec cette adresse avant le { $time }.
+sign-in-expired = Cette tentative de connexion a expiré.
+    .text = Vous avez 10 minutes pour confirmer votre second facteur. Recommencez.
+sign-in-unknown-passkey = Aucun compte ne correspond à cette clé d’accès.
+    .text = Elle a peut-être été supprimée du compte. Connectez-vous par e-mail ou utilisez une autre clé d’accès.
+sign-in-address-taken = Un compte est en cours de création pour cette adresse.
+    .text = Si c’est vous, continuez dans l’autre fenêtre. Sinon, patientez 10 minutes et demandez un nouveau code.
+
+## Challenge
+
+challenge-others = Autres méthodes de confirmation
+challenge-locked-label = Bloqué : trop de tentatives infructueuses
+challenge-no-factor = Vous ne pouvez utiliser aucune de ces méthodes ?
+challenge-no-factor-text = Votre e-mail ne suffit pas pour vous connecter. Si vous avez perdu tous vos facteurs, contactez { $contact }.
+challenge-code-hint = Les espaces sont acceptés.
+challenge-confirm = Confirmer
+challenge-trust-browser =
+    { $count ->
+        [one] Faire confiance à ce navigateur pendant un jour
+       *[other] Faire confiance à ce navigateur pendant { $count } jours
+    }
+challenge-trust-meaning = Un code par e-mail suffira alors pour vous y connecter. Ne cochez pas cette case sur un appareil partagé.
+challenge-email-send = Envoyer le code
+challenge-email-goes-to = Nous enverrons un code à { $address }, l’adresse de ce compte.
+challenge-locked = Ce facteur est bloqué après trop de tentatives infructueuses.
+    .text = Utilisez un autre facteur ci-dessous pour le débloquer.
+    .only-factor = Vous n’avez pas d’autre facteur. Contactez l’administrateur de ce portail pour le débloquer.
+challenge-unsupported = Votre second facteur est inutilisable pour le moment.
+    .text = Il a été ajouté avec une version plus récente de ce portail, et celle-ci ne peut pas le vérifier. Réessayez plus tard ou contactez { $contact }.
+
+## Step-up
+
+step-up-title = Confirmez votre identité
+step-up-heading = Confirmez votre identité
+step-up-intro-application = Pour ouvrir { $host }, vous devez confirmer un facteur.
+step-up-intro-change = Vous allez modifier votre compte. { step-up-reason }
+step-up-intro-add-factor = Vous allez ajouter un facteur. { step-up-reason }
+step-up-intro-rename-factor = Vous allez renommer un facteur. { step-up-reason }
+step-up-intro-remove-factor = Vous allez supprimer un facteur. { step-up-reason }
+step-up-intro-recovery-codes = Vous allez générer de nouveaux codes de récupération. { step-up-reason }
+step-up-intro-change-address = Vous allez modifier votre adresse e-mail. { step-up-reason }
+step-up-intro-end-session = Vous allez fermer une session. { step-up-reason }
+step-up-intro-end-other-sessions = Vous allez fermer vos autres sessions. { step-up-reason }
+step-up-intro-keep-factor = Vous allez conserver ce facteur. { step-up-reason }
+step-up-intro-approve-key = Vous allez approuver cette clé. { step-up-reason }
+step-up-intro-release-address = Vous allez libérer cette adresse. { step-up-reason }
+step-up-intro-export = Vous allez exporter vos données. { step-up-reason }
+step-up-intro-delete-account = Vous allez supprimer votre compte. { step-up-reason }
+step-up-intro-disable-key = Vous allez désactiver une clé d’API. { step-up-reason }
+step-up-intro-create-app-password = Vous allez créer un mot de passe d’application. { step-up-reason }
+step-up-intro-remove-app-password = Vous allez supprimer un mot de passe d’application. { step-up-reason }
+step-up-reason = Un facteur vous est redemandé si votre dernière confirmation remonte à plus de 10 minutes.
+step-up-back = Annuler sans rien modifier
+step-up-confirmed-heading = Identité confirmée
+step-up-confirmed-intro = Cette confirmation est valable 10 minutes. Vous pouvez reprendre là où vous en étiez.
+step-up-submit-continue = Continuer
+step-up-submit-rename-factor-named = Renommer le facteur en « { $name } »
+step-up-submit-rename-factor = Renommer le facteur
+step-up-submit-remove-factor-named = Supprimer « { $name } »
+step-up-submit-remove-factor = Supprimer le facteur
+step-up-submit-recovery-codes = Générer de nouveaux codes de récupération
+step-up-submit-send-code = Envoyer un code à { $address }
+step-up-submit-resend-code = Envoyer un nouveau code
+step-up-submit-end-session = Fermer la session
+step-up-submit-end-other-sessions = Fermer les autres sessions
+step-up-submit-keep-factor = Conserver le facteur
+step-up-submit-approve-key = Approuver la clé
+step-up-submit-release-address = Libérer l’adresse
+step-up-submit-export = Exporter les données
+step-up-submit-delete-account = Supprimer le compte
+step-up-submit-disable-key = Désactiver la clé d’API
+step-up-submit-create-app-password-named = Créer le mot de passe d’application « { $name } »
+step-up-submit-create-app-password = Créer un mot de passe d’application
+step-up-submit-remove-app-password = Supprimer le mot de passe d’application
+step-up-confirmed = Identité confirmée.
+    .text = Cette confirmation est valable 10 minutes. Vous pouvez reprendre là où vous en étiez.
+
+## Account recovery
+
+recovery-review-title = Examiner les facteurs suspendus
+recovery-review-text = Ces facteurs ont été suspendus après un signalement « Ce n’était pas moi ». Personne ne peut les utiliser. Ne conservez que ceux que vous avez ajoutés vous-même.
+recovery-keep = Conserver
+recovery-approve = Approuver
+recovery-fingerprint = Empreinte :
+recovery-used-here = Vous avez utilisé cette clé dans cette session.
+recovery-needs-approval = Cette clé donne le niveau 2 tant qu’elle n’est pas approuvée. Pour le niveau 3, approuvez-la avec une clé déjà approuvée ou communiquez son empreinte à l’administrateur de ce portail. N’approuvez qu’une clé que vous avez utilisée vous-même.
+recovery-use-approved-key = Utilisez une clé de sécurité approuvée. Une clé en attente d’approbation ne suffit pas.
+recovery-approved = La clé a été approuvée.
+    .text = Elle donnera le niveau 3 dès sa prochaine utilisation.
+recovery-approved-key-needed = Cette action nécessite une clé de sécurité approuvée.
+    .text = Ajoutez une clé si vous n’en avez pas. Communiquez ensuite son empreinte, affichée dans votre compte, à l’administrateur de ce portail, qui pourra l’approuver.
+recovery-last-approved-key = C’est votre dernière clé de sécurité approuvée.
+    .text = Sans elle, quiconque parvient à vous soutirer vos codes peut ajouter sa propre clé et atteindre le niveau 3.
+recovery-last-usable-factor = Sans ce facteur, vous ne pourriez plus vous connecter.
+    .text = Ajoutez d’abord un autre second facteur.
+recovery-suspended = Ce facteur est suspendu.
+    .text = Choisissez d’abord de le conserver ou de le supprimer dans votre compte. Pour vous connecter, utilisez un code par e-mail et un facteur plus ancien.
+recovery-address-reserved = Cette adresse e-mail est réservée.
+    .text = Elle appartenait à un compte doté d’un second facteur. Demandez à l’administrateur de ce portail de la libérer ou utilisez une autre adresse.
+recovery-address-not-reserved = Ce n’est pas une ancienne adresse réservée de votre compte.
+    .text = Vérifiez l’adresse et réessayez.
+recovery-address-released = L’adresse a été libérée.
+    .text = Elle peut désormais servir à créer un compte.
+recovery-release-former = Libérer une ancienne adresse e-mail
+recovery-former-address = Ancienne adresse e-mail
+recovery-release = Libérer l’adresse
+recovery-release-own = Autoriser un nouveau compte avec cette adresse
+recovery-release-text = Les adresses d’un compte doté d’un second facteur restent réservées. Si vous en libérez une, quiconque a accès à cette messagerie pourra s’en servir pour créer un compte.
+recovery-restore-title = Rétablir votre adresse e-mail
+recovery-restore = Rétablir l’adresse
+recovery-restore-text = Votre compte n’utilise plus l’adresse qui a reçu ce lien. La rétablir ferme toutes les sessions et suspend les facteurs ajoutés depuis le changement.
+recovery-restore-needs-factor = Il vous faudra un second facteur que vous aviez avant le changement.
+recovery-restore-needs-operator = Votre compte n’utilise plus l’adresse qui a reçu ce lien, et aucun facteur antérieur au changement ne permet de la rétablir. Demandez à l’administrateur de ce portail de le faire.
+recovery-address-restored = Votre adresse e-mail a été rétablie.
+    .text = Connectez-vous et ajoutez un second facteur.
+recovery-link-needed = Il vous faut un lien de récupération
+recovery-ask-for-link = Votre compte n’a aucun second facteur utilisable, et un code par e-mail ne suffit pas pour vous connecter. Contactez { $contact } pour obtenir un lien de récupération.
+recovery-title = Récupérer votre compte
+recovery-intro = Nous enverrons un code à { $address }. Après l’avoir saisi, vous pourrez ajouter de nouveaux facteurs.
+recovery-have-factor-ready = Préparez votre clé de sécurité ou votre application d’authentification. Vous aurez 10 minutes pour l’ajouter.
+recovery-ends-sessions = Toutes les autres sessions seront fermées. Les mots de passe d’application et les facteurs suspendus seront supprimés.
+recovery-single-use = Ce lien ne sert qu’une fois.
+recovery-link-invalid = Il a été utilisé, a été remplacé ou a expiré. Demandez-en un nouveau à l’administrateur de ce portail.
+recovery-enrol-intro = Ajoutez un second facteur dans les 10 minutes pour terminer la récupération de votre compte.
+
+## Account
+
+account-title = Compte
+account-heading = Votre compte
+account-contents = Sur cette page
+account-address = Adresse e-mail
+account-level = Cette session
+account-level-1 = Quiconque a accès à votre messagerie peut se connecter ainsi.
+account-level-2 = L’accès à votre messagerie ne suffit pas pour se connecter ainsi.
+account-level-3 = Votre clé ne fonctionne que sur ce site et résiste donc à l’hameçonnage.
+account-created = Création du compte
+account-factors = Facteurs
+account-factors-text = Pour vous connecter, il vous faut un code par e-mail et l’un de ces facteurs.
+account-no-factors = Vous n’avez pas ajouté de second facteur. Quiconque a accès à votre messagerie peut se connecter.
+account-add = Ajouter un autre facteur
+account-add-first = Ajouter un facteur
+account-added = ajout : { $time }
+account-used = dernière utilisation : { $time }
+account-not-used = aucune utilisation
+account-change = Renommer ou supprimer
+account-new-name = Nouveau nom
+account-save-name = Enregistrer le nom
+account-save-name-label = Enregistrer le nom de { $name }
+account-remove = Supprimer le facteur
+account-remove-label = Supprimer le facteur : { $name }
+account-codes = Codes de récupération
+account-codes-text = Un code de récupération vous permet de vous connecter si vous perdez vos autres facteurs. Chaque code ne sert qu’une fois.
+account-no-codes = Vous n’avez pas de codes de récupération.
+account-codes-later = Vous les recevrez en ajoutant un second facteur.
+account-get-codes = Générer des codes de récupération
+account-renew = Générer de nouveaux codes
+account-renew-text = Vous recevrez 10 nouveaux codes. Les anciens restent valables jusqu’à ce que vous confirmiez avoir enregistré les nouveaux.
+account-renew-now = Afficher 10 nouveaux codes
+account-codes-created = Créés le { $time }.
+account-codes-left =
+    { $count ->
+        [0] Il ne vous reste aucun code.
+       *[other] Codes restants : { $count } sur { $total }.
+    }
+account-few-codes = Générez de nouveaux codes avant d’en manquer.
+account-sessions = Sessions
+account-sessions-text = Vos connexions en cours. Une session prend fin après une heure d’inactivité, et au plus tard après 12 heures.
+account-this-session = cette session
+account-started = ouverture : { $time }
+account-last-active = dernière activité : { $time }
+account-end = Fermer la session
+account-end-label = Fermer la session : { $browser }, { $network }
+account-end-others = Fermer toutes les autres sessions
+account-from = origine : { $network }
+account-trusted = Navigateurs de confiance
+account-trusted-text = Un code par e-mail suffit pour vous y connecter, tant que vous ne modifiez ni vos facteurs ni votre adresse.
+account-trusted-until = confiance accordée jusqu’au { $time }
+account-revoke-trust = Révoquer
+account-revoke-trust-label = Révoquer { $browser }
+account-revoke-trust-all = Tout révoquer
+account-activity = Activité
+account-activity-text = Du plus récent au plus ancien. Si vous ne reconnaissez pas une action, fermez vos autres sessions et vérifiez vos facteurs.
+account-older = { $count } de plus
+account-data = Vos données
+account-data-text = Téléchargez au format JSON toutes les données que nous détenons sur vous, à l’exception des secrets.
+account-export = Exporter les données
+account-change-address = Modifier l’adresse e-mail
+account-delete = Supprimer le compte
+account-offer-factor = Ajoutez un second facteur
+    .text = Quiconque a accès à votre messagerie peut se connecter à votre compte. Un second facteur l’en empêche et se configure en deux minutes environ.
+account-offer-codes = Générez vos codes de récupération
+    .text = Si vous perdez votre second facteur, vous ne pourrez pas vous connecter sans code de récupération.
+account-required-heading = Ajoutez un second facteur pour continuer
+account-required-intro = Ce portail exige un second facteur. Choisissez-en un ; vous pourrez en ajouter d’autres plus tard.
+account-fixed-name = Vous ne pouvez pas renommer ce facteur.
+    .text = Un facteur e-mail porte le nom de son adresse. Modifiez plutôt l’adresse e-mail de votre compte.
+account-second-factor-needed = Cette action nécessite un second facteur.
+    .text = Ajoutez d’abord un facteur à votre compte, puis réessayez.
+account-factor-gone = Ce facteur n’existe plus.
+    .text = Il a été supprimé ou sa configuration a expiré. Vérifiez les facteurs de votre compte.
+account-codes-not-replaced = Vos nouveaux codes de récupération n’ont pas été activés.
+    .text = Vous en avez demandé d’autres entre-temps, ou plus d’une heure s’est écoulée. Vos codes précédents restent valables.
+account-already-signed-in = Vous avez déjà ouvert une session avec ce compte.
+    .text = Pour utiliser une autre adresse e-mail, déconnectez-vous d’abord.
+account-recovery-used = Vous avez utilisé un code de récupération pour vous connecter.
+    .text =
+        { $count ->
+            [0] C’était votre dernier code. Générez-en de nouveaux dès maintenant.
+            [one] Il vous reste { $count } code. Rayez celui que vous avez utilisé.
+           *[other] Il vous reste { $count } codes. Rayez celui que vous avez utilisé.
+        }
+account-too-many-renewals = Vous avez demandé de nouveaux codes de récupération trop souvent.
+    .text = Vos codes actuels restent valables. Réessayez dans { $duration }.
+account-account-created = Votre compte a été créé.
+    .text = Connectez-vous désormais avec cette adresse e-mail.
+account-renamed = Le nouveau nom a été enregistré.
+    .text = Il s’affichera ici et lors de la connexion.
+account-codes-renewed = Vos nouveaux codes de récupération sont actifs.
+    .text = Les anciens ne sont plus valables : vous pouvez les jeter.
+account-session-ended = La session a été fermée.
+    .text = Il faudra se reconnecter dans ce navigateur.
+account-trust-ended = Confiance révoquée.
+    .text = Votre second facteur y sera à nouveau demandé à la prochaine connexion.
+account-others-ended = Toutes les autres sessions ont été fermées.
+    .text = Seule cette session est ouverte.
+account-factor-added = Le facteur « { $name } » a été ajouté.
+    .text = Il vous sera demandé à la prochaine connexion. Nous vous avons aussi signalé ce changement par e-mail.
+account-factor-removed = Le facteur « { $name } » a été supprimé.
+    .text = Il ne permet plus de vous connecter. Les autres sessions ouvertes avec ce facteur ont été fermées.
+account-address-changed = Votre adresse e-mail est maintenant { $address }.
+    .text = Utilisez-la désormais pour vous connecter. L’ancienne adresse ne fonctionne plus.
+
+## Activity
+
+activity-account-created = Création du compte
+activity-signed-in-email-only = Connexion par e-mail uniquement
+activity-signed-in = Connexion : { $name }
+activity-signed-out = Déconnexion
+activity-confirmed = Identité confirmée : { $name }
+activity-factor-added = Ajout : { $name }
+activity-factor-renamed = Changement de nom : { $name }
+activity-factor-removed = Suppression : { $name }
+activity-key-cloned = { $name } : refus, il en existe peut-être une copie
+activity-key-synced = Désormais synchronisable avec d’autres appareils : { $name }
+activity-key-counter-unchanged = { $name } : réponse acceptée, mais le compteur de signatures n’a pas augmenté
+activity-codes-created = Nouveaux codes de récupération générés
+activity-address-changed = Adresse e-mail modifiée
+activity-sessions-ended = Autres sessions fermées
+activity-exported = Données exportées
+activity-reported = « Ce n’était pas moi » : sessions fermées, facteurs récents suspendus
+activity-factors-reset = Tous les seconds facteurs supprimés par un administrateur
+activity-unlocked = Compte débloqué par un administrateur
+activity-deleted = Compte supprimé
+activity-address-restored = Adresse e-mail rétablie
+activity-key-approved = Clé de sécurité approuvée
+activity-recovery-link-issued = Lien de récupération créé par un administrateur
+activity-recovery-link-redeemed = Connexion avec un lien de récupération
+activity-address-released = Ancienne adresse e-mail libérée
+activity-failed-attempts = Cinq échecs consécutifs : { $name }
+activity-factor-locked = Blocage après trop d’échecs : { $name }
+activity-app-password-created = Mot de passe d’application créé
+activity-app-password-removed = Mot de passe d’application supprimé
+
+## App password
+
+app-password-section = Mots de passe d’application
+app-password-section-text = Pour les programmes qui ne peuvent pas se connecter par un navigateur, comme les agendas ou Git.
+app-password-none = Vous n’avez aucun mot de passe d’application.
+app-password-created = créé le { $time }
+app-password-valid-until = valable jusqu’au { $time }
+app-password-expired = expiré le { $time }
+app-password-create = Créer un mot de passe d’application
+app-password-remove = Supprimer
+app-password-remove-label = Supprimer le mot de passe d’application : { $name }
+app-password-heading = Créer un mot de passe d’application
+app-password-intro = Utilisez-en un par programme. Vous pourrez ainsi le supprimer sans toucher aux autres.
+app-password-name = Nom
+app-password-name-hint = Par exemple, le programme et l’appareil.
+app-password-applications = Applications que le programme peut ouvrir
+app-password-protected = Ouvrir aussi les zones protégées
+app-password-protected-hint = Certaines parties de ces applications exigent un second facteur ou une clé de sécurité. Ne cochez cette case que si le programme en a besoin.
+app-password-duration = Durée de validité
+app-password-duration-30-days = 30 jours
+app-password-duration-90-days = 90 jours
+app-password-duration-1-year = 1 an
+app-password-duration-unlimited = Illimitée
+app-password-back = Annuler
+app-password-no-application = Vous ne pouvez ouvrir aucune application avec un mot de passe d’application.
+    .text = Certaines applications exigent une clé de sécurité ou un facteur confirmé récemment.
+app-password-created-heading = Mot de passe d’application pour { $name }
+app-password-created-intro = Saisissez-le lorsque le programme demande un mot de passe.
+app-password-shown-once = Ce mot de passe d’application ne s’affiche qu’une fois.
+    .text = Copiez-le maintenant. Si vous le perdez, supprimez-le de votre compte et créez-en un autre.
+app-password-password = Mot de passe d’application
+app-password-copy = Copier le mot de passe
+app-password-copied = Copié.
+app-password-not-copied = Votre navigateur n’a pas autorisé la copie. Sélectionnez le texte et copiez-le vous-même.
+app-password-user = Nom d’utilisateur
+app-password-any-user = Au choix, par exemple votre adresse e-mail
+app-password-opens = Donne accès à
+app-password-saved = Je l’ai enregistré
+app-password-choose-applications = Choisissez les applications.
+    .text = Sélectionnez 1 à 10 applications que le programme pourra ouvrir.
+app-password-choose-duration = Choisissez la durée de validité.
+    .text = Sélectionnez l’une des quatre durées.
+app-password-too-many = Vous ne pouvez pas créer d’autre mot de passe d’application.
+    .text = Vous en avez déjà 20. Supprimez-en un que vous n’utilisez plus.
+app-password-removed = Le mot de passe d’application a été supprimé.
+    .text = Il en faudra un nouveau aux programmes qui l’utilisaient.
+
+## Change address
+
+change-address-title = Modifier l’adresse e-mail
+change-address-heading = Modifier votre adresse e-mail
+change-address-intro = Vous vous connectez avec { $current }. Rien ne change tant que vous n’avez pas confirmé la nouvelle adresse.
+change-address-address = Nouvelle adresse e-mail
+change-address-hint = Nous enverrons un code à la nouvelle adresse et signalerons le changement à l’ancienne.
+change-address-sent-heading = Saisissez le code reçu à la nouvelle adresse
+change-address-back = Annuler et garder votre adresse
+change-address-address-taken = Un autre compte utilise cette adresse e-mail.
+    .text = Utilisez une autre adresse, ou connectez-vous d’abord à ce compte pour le supprimer.
+change-address-same-address = C’est votre adresse e-mail actuelle.
+    .text = Saisissez celle que vous souhaitez utiliser à la place.
+change-address-not-accepted = Ce portail n’accepte pas cette adresse e-mail.
+    .text = Utilisez une adresse de votre organisation ou contactez l’administrateur de ce portail.
+
+## Delete account
+
+delete-account-title = Supprimer le compte
+delete-account-heading = Supprimer votre compte ?
+delete-account-intro = Cette action est irréversible. Même l’administrateur de ce portail ne pourra pas restaurer le compte.
+delete-account-deleted-data-title = Ce qui sera supprimé
+delete-account-deletes-factors = Tous vos facteurs et codes de récupération.
+delete-account-deletes-sessions = Toutes vos sessions, y compris celle-ci.
+delete-account-deletes-activity = Votre activité et toutes les autres données que nous détenons sur vous.
+delete-account-deletes-address = Votre adresse e-mail. Si elle reste réservée, nous n’en gardons qu’une empreinte.
+delete-account-export-first = Exporter d’abord les données
+delete-account-type-address = Saisissez { $address } pour confirmer
+delete-account-delete = Supprimer le compte
+delete-account-back = Garder votre compte
+delete-account-missing = Il manque l’adresse e-mail.
+    .text = Saisissez l’adresse e-mail de ce compte pour confirmer sa suppression.
+delete-account-other-address = Ce n’est pas l’adresse e-mail de ce compte.
+    .text = Saisissez l’adresse exactement comme elle apparaît au-dessus du champ.
+
+## End sessions
+
+end-sessions-title = Fermer toutes les autres sessions
+end-sessions-heading = Fermer toutes les autres sessions ?
+end-sessions-intro =
+    { $count ->
+        [0] Seule cette session est ouverte.
+        [one] Vous avez une session dans un autre navigateur. La session actuelle restera ouverte.
+       *[other] Vous avez des sessions dans { $count } autres navigateurs. La session actuelle restera ouverte.
+    }
+end-sessions-consequence = Il faudra se reconnecter dans ces navigateurs. Nous vous signalerons ce changement par e-mail.
+end-sessions-end = Fermer les autres sessions
+end-sessions-back = Annuler
+end-sessions-back-to-account = Revenir à votre compte
+
+## Remove factor
+
+remove-factor-title = Supprimer un facteur
+remove-factor-heading = Supprimer « { $name } » ?
+remove-factor-back = Annuler
+remove-factor-remove = Supprimer le facteur
+remove-factor-consequence = Ce facteur ne permettra plus de vous connecter. Les autres sessions qu’il a ouvertes seront fermées.
+remove-factor-is-last = C’est votre dernier second facteur.
+    .text = Sans lui, quiconque a accès à votre messagerie peut se connecter à votre compte.
+remove-factor-opened-this = Vous avez ouvert cette session avec ce facteur. Vous devrez donc vous reconnecter.
+remove-factor-email-follows = Nous vous signalerons ce changement par e-mail.
+
+## “This wasn’t me” reports
+
+report-unnamed-factor = un facteur
+report-title = Était-ce bien vous ?
+report-heading = Était-ce bien vous ?
+report-intro = Voici ce qui s’est passé sur votre compte. Si c’était vous, fermez cette page : rien ne changera.
+report-what = Événement
+report-at = Date
+report-from = Origine
+report-consequence = Si ce n’était pas vous, utilisez le bouton ci-dessous. Il ne sert qu’une fois :
+report-removes-app-passwords = Tous les mots de passe d’application seront supprimés. Il en faudra de nouveaux aux programmes qui les utilisent.
+report-not-me = Ce n’était pas moi
+report-done-heading = Toutes les sessions ont été fermées
+report-done-intro = Nous vous avons aussi envoyé un e-mail à ce sujet.
+report-done-title = Ce que nous avons fait
+report-sessions-ended =
+    { $count ->
+        [0] Aucune session n’était ouverte. Toutes les connexions en cours ont été interrompues.
+        [one] Une session et toutes les connexions en cours ont été interrompues.
+       *[other] { $count } sessions et toutes les connexions en cours ont été interrompues.
+    }
+report-app-passwords-removed =
+    { $count ->
+        [one] Votre mot de passe d’application a été supprimé.
+       *[other] Vos { $count } mots de passe d’application ont été supprimés.
+    }
+report-next-title = Ce qu’il vous reste à faire
+report-secure-mailbox = Sécurisez d’abord votre messagerie en changeant son mot de passe. Quiconque y a accès peut utiliser vos codes.
+report-ask-support = Si un second facteur qui n’est pas le vôtre vous est demandé à la connexion, ou si quelque chose vous semble anormal, contactez { $contact }.
+report-sign-in = Se connecter
+report-used = Ce lien a déjà été utilisé
+    .text = Un signalement « Ce n’était pas moi » a été fait pour ce compte après l’envoi de cet e-mail. Chaque lien ne sert qu’une fois.
+    .next = Pour signaler une autre action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
+report-expired = Ce lien ne fonctionne plus
+    .text = Il a expiré ou il est incomplet.
+    .next = Pour signaler une action, utilisez le lien du dernier e-mail qui la mentionne, ou connectez-vous et fermez vos autres sessions.
+report-ends-sessions = Toutes les sessions et connexions en cours seront interrompues, y compris dans ce navigateur. Tous les navigateurs de confiance seront révoqués.
+report-will-suspend = Le facteur « { $name } » sera suspendu jusqu’à ce que vous l’examiniez.
+report-will-need-recovery = Vous n’aurez plus de second facteur utilisable. Pour vous reconnecter, vous devrez demander un lien de récupération à l’administrateur de ce portail.
+report-factor-suspended = Le facteur « { $name } » a été suspendu.
+report-check-account = Connectez-vous, puis vérifiez vos facteurs et votre activité récente.
+
+## Gate
+
+gate-opening = Connexion réussie
+gate-opens = { $host } va s’ouvrir automatiquement. Sinon, utilisez le lien.
+gate-open = Ouvrir { $host }
+gate-try-again = Réessayer
+gate-account = Accéder à votre compte
+gate-add-key = Ajouter une clé de sécurité
+gate-home = Aller à l’accueil
+gate-expired = Rouvrez l’application
+gate-expired-text = Ce lien est trop ancien ou incomplet. Ouvrez l’application à sa propre adresse. Vous reviendrez ici si vous devez vous connecter.
+gate-not-allowed = Vous n’avez pas accès à { $host }
+gate-ask-for-access = Votre compte n’est pas autorisé à utiliser { $host }. Pour y accéder, contactez { $contact }.
+gate-needs-factor = { $host } exige un second facteur
+gate-add-factor = Ajoutez une application d’authentification, un jeton à compteur ou une clé de sécurité à votre compte, puis rouvrez { $host }.
+gate-needs-key = { $host } exige une clé de sécurité
+gate-add-key-first = Ajoutez une clé de sécurité ou une clé d’accès à votre compte, puis rouvrez { $host }.
+gate-no-rule = Cette page n’est pas disponible
+gate-no-rule-text = Aucune règle n’autorise cette requête vers { $host }. Si vous avez besoin de cette page, contactez { $contact }.
+    .no-contact = Aucune règle n’autorise cette requête vers { $host }. Si vous avez besoin de cette page, contactez l’administrateur de { $host }.
+gate-ambiguous-path = L’adresse contient des caractères dont l’interprétation varie selon les programmes. Vérifiez qu’elle est correcte.
+gate-cookie-missing = { $host } ne vous reconnaît pas
+gate-without-https = Votre session est active, mais { $host } a été ouvert sans https. Or, les navigateurs n’envoient le cookie de connexion qu’en https. Ouvrez l’adresse en https. Si c’était déjà le cas, son proxy inverse indique le mauvais protocole.
+gate-other-cookie = Votre session est active, mais une autre application a déposé un cookie du même nom. Supprimez les cookies de ce domaine dans votre navigateur et réessayez.
+gate-cookie-refused = Votre session est active, mais votre navigateur n’a pas conservé le cookie de connexion. Autorisez les cookies et réessayez. S’ils le sont déjà, c’est que les navigateurs les refusent pour le domaine configuré par l’administrateur (gate.cookie_domains).
+gate-cookie-not-verified-on = Votre session est active et votre navigateur a bien le cookie de connexion, mais celui-ci ne nous parvient pas. Le proxy inverse de { $host } doit transmettre l’en-tête Cookie lorsqu’il interroge ce portail.
+
+## API clients
+
+clients-title = Clés d’API
+clients-verify-first = Une clé d’API permet à votre service de faire vérifier les seconds facteurs de ses utilisateurs par ce portail. Les clés étant envoyées par e-mail, confirmez d’abord votre adresse.
+clients-address-hint = Nous envoyons vos clés à cette adresse et l’enregistrons avec chaque clé que vous activez.
+clients-has-account-heading = Connectez-vous pour gérer ces clés
+clients-has-account = Un compte existe pour { $address }. Connectez-vous : vous reviendrez ensuite sur cette page.
+clients-sign-in = Se connecter
+clients-another = Utiliser une autre adresse
+clients-intro = Une clé d’API permet à votre service de faire vérifier les seconds facteurs de ses utilisateurs par ce portail. Ces clés appartiennent à { $address }.
+clients-keys = Vos clés
+clients-no-keys = Vous n’avez aucune clé active.
+clients-show-key = Afficher la clé complète
+clients-show-key-and-disable = Afficher la clé complète ou la désactiver
+clients-key = Clé d’API
+clients-requested = demande : { $time }
+clients-activated = activation : { $time }
+clients-last-used = dernière utilisation : { $time }
+clients-disabled-at = désactivation : { $time }
+clients-not-used = jamais utilisée
+clients-user-counts =
+    { $apps ->
+        [one] { $apps } utilisateur avec une application d’authentification, { $keys } avec une clé de sécurité
+       *[other] { $apps } utilisateurs avec une application d’authentification, { $keys } avec une clé de sécurité
+    }
+clients-failure-count =
+    { $count ->
+        [0] aucun échec
+        [one] { $count } échec
+       *[other] { $count } échecs
+    }
+clients-waiting =
+    { $count ->
+        [one] { $count } utilisateur doit patienter après au moins 50 codes incorrects. Le service peut l’identifier et lever ce délai.
+       *[other] { $count } utilisateurs doivent patienter après au moins 50 codes incorrects. Le service peut les identifier et lever ce délai.
+    }
+clients-status-of-refusals =
+    { $status ->
+        [401] Si un utilisateur doit patienter après des codes incorrects, les requêtes reçoivent le statut 401.
+       *[other] Si un utilisateur doit patienter après des codes incorrects, les requêtes reçoivent le statut { $status }. Certains services ne gèrent que le 401.
+    }
+clients-use-status = Utiliser le statut { $status }
+clients-disable = Désactiver la clé
+clients-disable-label = Désactiver la clé { $key }
+clients-active = active
+clients-unsaved = secret non enregistré
+clients-unsaved-text = Vous n’avez pas confirmé avoir enregistré le secret de cette clé, et il n’a jamais servi. Si vous ne l’avez pas, créez-en un nouveau.
+clients-new-secret = Créer un nouveau secret
+clients-rotating = en cours de remplacement
+clients-rotated = remplacée
+clients-disabled = désactivée
+clients-ask = Demander une clé
+clients-ask-text = Nous vous enverrons une clé par e-mail. Activez-la dans les 24 heures.
+clients-ask-elsewhere = Vous ne pouvez pas demander de clé sur cette page. Adressez-vous à l’administrateur de ce portail. La clé vous sera envoyée par e-mail.
+clients-ask-now = Recevoir une clé par e-mail
+clients-activate = Activer une clé
+clients-activate-text = Le secret de la clé s’affichera ensuite, une seule fois. Préparez-vous à l’enregistrer.
+clients-key-from-email = Clé reçue par e-mail
+clients-key-hint = 40 caractères : des chiffres et les lettres de a à f.
+clients-activate-now = Activer et afficher le secret
+clients-by-secret = Si vous avez une clé et son secret
+clients-by-secret-text = Vous n’avez pas besoin d’accéder à vos e-mails.
+clients-rotate = Remplacer une clé
+clients-disable-by-secret = Désactiver une clé
+clients-secret-title = Secret d’API
+clients-secret-heading = Enregistrez votre secret d’API
+clients-secret-intro = Votre service a besoin de la clé et du secret. Enregistrez le secret maintenant, là où votre service conserve ses mots de passe.
+clients-secret-warning = Ce secret ne s’affiche qu’une fois.
+    .text = Il chiffre les données de vos utilisateurs. Si vous le perdez, personne ne pourra les récupérer, pas même l’administrateur de ce portail.
+clients-secret = Secret d’API
+clients-copy-secret = Copier le secret
+clients-copy-key = Copier la clé
+clients-copied = Copié.
+clients-not-copied = Votre navigateur n’a pas autorisé la copie. Sélectionnez le texte et copiez-le vous-même.
+clients-example = Tester votre clé
+clients-example-text = Envoyez la clé et le secret dans les en-têtes de chaque requête. Dans cet exemple, le secret est placé dans une variable pour ne pas figurer dans l’historique du shell :
+clients-saved = Je l’ai enregistré
+clients-saved-hint = Tant que vous n’avez ni confirmé ni utilisé le secret, vous pouvez en créer un nouveau.
+clients-disable-title = Désactiver une clé d’API
+clients-disable-heading = Désactiver la clé { $key }
+clients-disable-what = Votre service ne pourra plus vérifier les seconds facteurs de ses utilisateurs avec cette clé. Cette action est irréversible.
+clients-disable-instead = Pour obtenir un nouveau secret sans perdre vos utilisateurs, { $link }.
+    .link = remplacez la clé
+clients-disable-now = Désactiver définitivement la clé
+clients-back = Annuler
+clients-again-heading = Reconfirmer votre adresse e-mail
+clients-again-intro = Vous avez confirmé { $address } il y a plus de 10 minutes. Confirmez à nouveau cette adresse pour pouvoir désactiver une clé.
+clients-send = Envoyer le code
+clients-by-secret-title = Désactiver une clé d’API
+clients-by-secret-heading = Désactiver une clé avec son secret
+clients-by-secret-intro = Saisissez la clé et son secret. Vous n’avez pas besoin d’accéder à vos e-mails.
+clients-secret-hint = 44 caractères, y compris le signe = final.
+clients-rotate-title = Remplacer une clé d’API
+clients-rotate-intro = Faites-le si le secret a pu être divulgué ou si vous renouvelez régulièrement vos secrets. Vos utilisateurs garderont leurs seconds facteurs et ne remarqueront rien.
+clients-rotate-first = Activez d’abord une nouvelle clé. Dès le début du remplacement, votre service devra utiliser la nouvelle clé et son secret : les anciens ne fonctionneront plus.
+clients-rotate-old = Ancienne clé
+clients-rotate-new = Nouvelle clé
+clients-old-key = Ancienne clé d’API
+clients-old-secret = Ancien secret d’API
+clients-new-key = Nouvelle clé d’API
+clients-new-secret-field = Nouveau secret d’API
+clients-rotate-now = Remplacer la clé
+clients-rotated-title = Clé d’API remplacée
+clients-rotated-heading = Votre clé a été remplacée
+clients-rotated-note = Seuls la nouvelle clé et son secret fonctionnent désormais.
+    .text = L’ancienne clé restera 30 jours dans votre liste, puis sera supprimée.
+clients-partly-heading = Il reste des utilisateurs à transférer
+clients-partly-note = La nouvelle clé et son secret fonctionnent déjà pour tous vos utilisateurs.
+    .text = Pour terminer, saisissez à nouveau les mêmes clés et secrets.
+clients-moved-apps = Avec une application d’authentification
+clients-moved-keys = Avec une clé de sécurité
+clients-moved =
+    { $count ->
+        [one] { $count } utilisateur transféré
+       *[other] { $count } utilisateurs transférés
+    }
+clients-remaining =
+    { $count ->
+        [0] il n’en reste aucun
+       *[other] il en reste { $count }
+    }
+clients-rotate-again = Continuer
+clients-to-keys = Accéder à vos clés
+clients-address-verified = Adresse e-mail confirmée.
+    .text = Vous pouvez maintenant demander une clé ou gérer les vôtres.
+clients-key-sent = Nous vous avons envoyé une clé.
+    .text = Consultez la messagerie { $address } et saisissez la clé ci-dessous dans les 24 heures.
+clients-secret-saved = Votre clé d’API est prête.
+    .text = Votre service peut l’utiliser avec son secret.
+clients-key-disabled = La clé a été désactivée.
+    .text = Les requêtes qui l’utilisent sont désormais refusées.
+clients-confirmed = Identité confirmée.
+    .text = Vous pouvez maintenant désactiver la clé.
+clients-sent-too-soon-title = Nous venons de vous envoyer une clé.
+clients-sent-too-soon = Vous pourrez en demander une autre dans { $time }.
+    .elapsed = Vous pouvez maintenant en demander une autre.
+clients-too-many-refusals-title = Trop de tentatives infructueuses depuis votre réseau.
+clients-too-many-refusals = Réessayez dans { $time }.
+    .elapsed = Vous pouvez maintenant réessayer.
+clients-no-key-typed = Saisissez une clé.
+    .text = Copiez les 40 caractères figurant dans l’e-mail.
+clients-no-such-key = Cette clé n’est pas valable pour votre adresse e-mail.
+    .text = Comparez-la à celle du dernier e-mail. Une clé non activée expire après 24 heures. Vous pouvez alors en demander une nouvelle.
+clients-already-activated = Cette clé est déjà active.
+    .text = Son secret ne peut plus être affiché. Si vous l’avez perdu, demandez une nouvelle clé.
+clients-secret-replaced = Ce secret ne fonctionne pas.
+    .text = Un autre secret de cette clé a déjà été enregistré ou utilisé. Servez-vous de celui-là ou demandez une nouvelle clé.
+clients-not-issued-here = Vous ne pouvez pas demander de clé sur cette page.
+    .text = Demandez une clé à l’administrateur de ce portail.
+clients-owned-by-account = Un compte existe pour votre adresse e-mail.
+    .text = Connectez-vous pour gérer ces clés.
+clients-too-many-keys = Vous avez atteint la limite de 50 clés.
+    .text = Pour en obtenir davantage, utilisez une autre adresse e-mail.
+clients-key-gone = Cette clé n’existe plus.
+    .text = Rien n’a été modifié.
+clients-not-verified = Confirmez d’abord votre adresse e-mail.
+    .text = Demandez un code et saisissez-le. Vous pourrez ensuite désactiver la clé.
+clients-fields-missing = Remplissez tous les champs.
+    .text = Par sécurité, les secrets doivent être ressaisis à chaque fois.
+clients-wrong-pair = La clé ou le secret est incorrect.
+    .text = Copiez-les à nouveau. La clé doit être active, donc ni désactivée ni remplacée. Rien n’a été modifié.
+clients-wrong-pairs = L’une des clés ou l’un des secrets est incorrect.
+    .text = Copiez-les tous à nouveau. Les deux clés doivent être actives. Rien n’a été modifié.
+clients-rotated-elsewhere = Vous ne pouvez pas remplacer cette clé par l’autre.
+    .text = Soit elles sont identiques, soit l’une d’elles est déjà en cours de remplacement par une troisième. Rien n’a été modifié.
+clients-rotation-unfinished = L’une de ces clés est encore en train d’en remplacer une troisième.
+    .text = Terminez d’abord ce remplacement : ressaisissez la troisième clé comme ancienne clé. Rien n’a été modifié.
+
+## API reference
+
+api-reference-title = Référence de l’API
+api-reference-intro = Utilisez ce portail depuis vos propres programmes. Les descriptions sont en anglais. Vous pouvez aussi charger le document OpenAPI dans vos outils.
+api-reference-document = Document OpenAPI
+
+## Vault
+
+vault-title = Coffre
+vault-heading = Votre coffre
+vault-intro = Conservez ici les clés de vos codes d’authentification. Elles sont chiffrées dans ce navigateur : le serveur ne peut pas les lire. L’identifiant de votre coffre permet de l’ouvrir dans n’importe quel navigateur.
+vault-unused = Ce portail supprime tout coffre qui n’a pas été ouvert depuis { $days } jours. Chaque ouverture relance ce délai.
+vault-no-scripts = Le coffre nécessite JavaScript
+    .text = Seul votre navigateur peut déchiffrer votre coffre, et il a besoin de JavaScript pour cela. Activez JavaScript pour ce site ou utilisez le programme open2fa, qui accède au même coffre.
+vault-id = Identifiant du coffre
+vault-id-hint = 32 lettres et chiffres, avec ou sans tirets. Il ne quitte pas cet onglet.
+vault-open = Ouvrir le coffre
+vault-scan = Scanner un code QR
+vault-with-key = Ouvrir avec une clé de sécurité
+vault-with-key-text = Après connexion, une clé de sécurité ou une clé d’accès peut ouvrir votre coffre sur tous vos appareils. Activez cette option dans le menu du coffre ouvert.
+vault-use-key = Utiliser la clé de sécurité
+vault-none-yet = Pas encore de coffre ?
+vault-none-yet-text = Créez-en un dans ce navigateur. Aucun compte n’est nécessaire.
+vault-create = Créer un coffre
+vault-created-heading = Conservez l’identifiant de votre coffre
+vault-created-text = Cet identifiant ne s’affiche qu’une fois. Quiconque le possède peut lire votre coffre. Sans lui, personne ne peut l’ouvrir, pas même vous.
+vault-id-qr = Code QR de l’identifiant du coffre
+vault-copy = Copier
+vault-copied = Copié.
+vault-not-copied = Votre navigateur n’a pas autorisé la copie. Sélectionnez le texte et copiez-le vous-même.
+vault-download = Télécharger
+vault-id-file = identifiant-coffre.txt
+vault-print = Imprimer
+vault-saved = Je l’ai enregistré
+vault-sheet-title = Coffre sur { $portal }
+vault-sheet-for = Saisissez cet identifiant sur la page du coffre ou dans le programme open2fa.
+vault-search = Rechercher
+vault-add = Ajouter une entrée
+vault-new-entry = Ajouter une entrée
+vault-more = Plus
+vault-order = Trier
+vault-by-issuer = Par service
+vault-by-account = Par compte
+vault-newest-first = Plus récentes d’abord
+vault-reload = Actualiser
+vault-add-key = Ouvrir avec une clé de sécurité
+vault-offline = Utiliser hors ligne sur cet appareil
+vault-close = Fermer le coffre
+vault-list = Entrées
+vault-empty = Votre coffre est vide. Sélectionnez « Ajouter une entrée » pour y placer votre première clé.
+vault-none-found = Aucune entrée trouvée
+vault-one-entry = 1 entrée
+vault-all-entries = { $count } entrées
+vault-some-entries = Entrées : { $count } sur { $all }
+vault-copy-code = Copier le code { $code } pour { $name }
+vault-next = suivant : { $code }
+vault-press = Code suivant
+vault-press-label = Code suivant pour { $name }
+vault-edit = Modifier
+vault-edit-label = Modifier { $name }
+vault-no-name = Sans nom
+vault-broken = Cette entrée est illisible
+vault-entry-error-changed = Elle a été altérée après son enregistrement ou appartient à un autre coffre. Ne vous y fiez pas.
+vault-entry-error-shape = Son format est inconnu ou elle est incomplète.
+vault-entry-error-content = Elle ne contient pas de clé pour générer des codes. Elle provient peut-être d’une version plus récente.
+vault-entry-error-superseded = C’est une ancienne version d’une autre entrée.
+vault-key = Clé de configuration
+vault-key-hint = Le service l’affiche à côté de son code QR. Les espaces sont acceptés. Vous pouvez aussi coller un lien otpauth.
+vault-picture = Lire un code QR dans une image
+vault-picture-hint = Vous pouvez aussi coller une capture d’écran n’importe où sur cette page. L’image reste dans ce navigateur.
+vault-issuer = Service
+vault-account = Compte
+vault-settings = Paramètres avancés
+vault-settings-hint = Ne les modifiez que si le service vous le demande.
+vault-kind = Type de code
+vault-type-totp = Change avec le temps (TOTP)
+vault-type-hotp = Change à chaque pression (HOTP)
+vault-steam = Code Steam
+vault-algorithm = Algorithme
+vault-digits = Chiffres
+vault-period = Secondes par code
+vault-counter = Compteur
+vault-open2fa-format = Enregistrer pour le programme open2fa
+vault-open2fa-format-hint = Le format de ce programme est moins sûr : le serveur peut lire le nom de l’entrée et vous ne pouvez pas savoir si la clé a été altérée.
+vault-save-new = Ajouter
+vault-save = Enregistrer
+vault-cancel = Annuler
+vault-delete = Supprimer
+vault-undo = Annuler
+vault-show-qr = Afficher le code QR
+vault-show-qr-text = Scannez ce code avec une application d’authentification pour y utiliser aussi cette entrée. Quiconque le scanne peut générer vos codes.
+vault-entry-qr = Code QR de cette entrée
+vault-convert = Convertir
+vault-convert-text = Cette entrée est enregistrée pour le programme open2fa. Une fois convertie, elle sera mieux protégée, mais ce programme ne la verra plus.
+vault-convert-all = Tout convertir
+vault-convert-all-text = Certaines entrées sont enregistrées pour le programme open2fa. Le serveur peut lire leurs noms et vous ne pouvez pas savoir si leurs clés ont été altérées. Une fois converties, elles seront mieux protégées, mais ce programme ne les verra plus.
+vault-transfer = Importer et exporter
+vault-import = Importer
+vault-file = Export d’une autre application ou images de codes QR
+vault-file-hint = Compatible avec 2FAS, 2FAuth, Aegis, andOTP, Bitwarden, Ente Auth, FreeOTP+, Google Authenticator, KeePassXC, Proton Authenticator et Stratum, ainsi qu’avec les fichiers chiffrés créés ici. Les fichiers restent dans ce navigateur.
+vault-file-password = Mot de passe du fichier
+vault-lines = Liens otpauth
+vault-lines-hint = Vous pouvez aussi coller des liens ici, un par ligne.
+vault-found = Entrées à importer : { $count }
+vault-refused = Entrées impossibles à importer : { $count }
+vault-position = Numéro { $count }
+vault-export = Exporter
+vault-export-text = Affiche chaque entrée sous forme de lien otpauth ou de code QR, pour une autre application ou pour l’impression. Quiconque les lit peut générer vos codes.
+vault-show-all = Afficher toutes les clés
+vault-exported = Toutes les entrées
+vault-copy-all = Tout copier
+vault-export-file = coffre.txt
+vault-encrypted-text = Pour faire une sauvegarde, téléchargez toutes les entrées dans un fichier chiffré. Vous pourrez le réimporter ici ou l’ouvrir avec le programme age.
+vault-new-password = Nouveau mot de passe du fichier
+vault-new-password-hint = Au moins 15 caractères, par exemple quatre mots pris au hasard. Sans lui, personne ne peut ouvrir le fichier.
+vault-save-encrypted = Télécharger le fichier chiffré
+vault-encrypted-file = coffre.txt.age
+vault-show-codes = Afficher les codes QR
+vault-codes-heading = Codes QR de toutes les entrées
+vault-codes-text = Scannez-les avec une autre application d’authentification ou imprimez-les. Quiconque les scanne peut générer vos codes.
+vault-back = Revenir au coffre
+vault-done = Fermer
+vault-note-unsupported = Ce navigateur ne peut pas ouvrir de coffre.
+    .text = Il est trop ancien, ou l’adresse de cette page ne commence pas par https. Utilisez un navigateur récent et une adresse sécurisée.
+vault-note-opening = Ouverture de votre coffre.
+    .text = Votre navigateur déchiffre les entrées.
+vault-note-no-id = Ce n’est pas un identifiant de coffre.
+    .text = Un identifiant comporte 32 caractères : les chiffres de 0 à 9 et les lettres de a à f. Vérifiez-le et réessayez.
+vault-note-mistyped = Cet identifiant contient une faute de frappe.
+    .text = Comparez-le à celui que vous avez conservé et corrigez-le.
+vault-note-nothing-stored = Rien n’est enregistré sous cet identifiant.
+    .text = Vérifiez votre saisie. Si elle est correcte, vous pouvez créer un coffre avec cet identifiant.
+vault-note-copied = Copié.
+    .text = Vous pouvez maintenant coller le code pour { $name }.
+vault-note-not-copied = Le code n’a pas été copié.
+    .text = Votre navigateur n’a pas autorisé la copie. Saisissez le code vous-même.
+vault-note-added = Ajout effectué.
+    .text = Nouvelles entrées : { $count }.
+vault-note-added-some = Ajout effectué.
+    .text = Nouvelles entrées : { $count }. Déjà dans votre coffre : { $doubles }.
+vault-note-nothing-new = Rien n’a été ajouté.
+    .text = Toutes ces entrées sont déjà dans votre coffre.
+vault-note-changed = Modification enregistrée.
+    .text = L’entrée { $name } a été modifiée.
+vault-note-deleted = Suppression effectuée.
+    .text = L’entrée { $name } a été supprimée.
+vault-note-restored = Entrée restaurée.
+    .text = { $name } est de nouveau dans votre coffre.
+vault-note-converted = Conversion effectuée.
+    .text = Entrées converties : { $count }.
+vault-note-reloaded = Coffre à jour.
+    .text = Les entrées actuelles de votre coffre sont affichées.
+vault-note-conflict = Cette entrée a été modifiée sur un autre appareil.
+    .text = La version actuelle est maintenant affichée. Refaites votre modification si nécessaire.
+vault-note-clock-ahead = L’horloge de cet appareil avance de { $span }.
+    .text = Vos codes sont corrects, car ils utilisent l’horloge du serveur.
+vault-note-clock-behind = L’horloge de cet appareil retarde de { $span }.
+    .text = Vos codes sont corrects, car ils utilisent l’horloge du serveur.
+vault-note-no-key = Cette clé de configuration n’est pas valide.
+    .text = Une clé de configuration ne contient que les lettres de A à Z et les chiffres de 2 à 7. Copiez-la à nouveau.
+vault-note-missing = Saisissez une clé de configuration.
+    .text = Le service l’affiche à côté de son code QR.
+vault-note-setting = Un paramètre n’est pas valide.
+    .text = Les codes peuvent comporter 6 à 8 chiffres, changer toutes les 15 à 60 secondes et utiliser SHA1, SHA256 ou SHA512. Un compteur vaut au moins 0.
+vault-note-kind = Ce type de code n’est pas pris en charge.
+    .text = Un coffre accepte les codes TOTP, HOTP et Steam.
+vault-note-scheme = Ce lien otpauth n’est pas valide.
+    .text = Il doit commencer par otpauth://totp/ ou otpauth://hotp/. Copiez-le à nouveau.
+vault-note-too-long = Le nom est trop long.
+    .text = Utilisez au plus 200 caractères pour le service et pour le compte.
+vault-note-migration = Ce lien est illisible.
+    .text = L’export de Google Authenticator est incomplet. Exportez à nouveau les entrées.
+vault-note-not-for-open2fa = Le programme open2fa ne peut pas utiliser cette entrée.
+    .text = Il n’accepte que les codes à 6 chiffres, de 30 secondes et en SHA1. Décochez la case pour enregistrer l’entrée sans ce programme.
+vault-note-no-lines = Il n’y a rien à importer.
+    .text = Choisissez un fichier contenant des clés de configuration ou collez des liens otpauth.
+vault-note-read = Lecture réussie.
+    .text = Vérifiez le résultat, puis ajoutez-le.
+vault-note-no-code = Aucun code QR n’a été trouvé.
+    .text = Utilisez une image où le code apparaît en entier, avec une marge blanche.
+vault-note-other-code = Ce code QR n’est pas destiné à une application d’authentification.
+    .text = Utilisez celui que le service affiche lorsque vous activez l’authentification à deux facteurs.
+vault-note-no-camera = Impossible d’utiliser la caméra.
+    .text = Autorisez ce site à y accéder dans les paramètres de votre navigateur, puis réessayez.
+vault-note-heic = Ce navigateur ne lit pas les images HEIC.
+    .text = Faites une capture d’écran de l’image, ou enregistrez-la en JPEG ou PNG.
+vault-note-pdf = Ce fichier est un PDF.
+    .text = Faites une capture d’écran du code QR qu’il contient et sélectionnez-la.
+vault-note-too-large = Le fichier est trop volumineux.
+    .text = La taille maximale est de 16 Mo.
+vault-note-several-files = Choisissez un seul fichier à la fois.
+    .text = Seules les images peuvent être lues ensemble.
+vault-note-unknown-file = Ce contenu n’est pas reconnu.
+    .text = Choisissez un export de l’une des applications ci-dessous ou collez des liens otpauth.
+vault-note-damaged = Ce fichier est endommagé.
+    .text = Exportez-le à nouveau depuis l’application.
+vault-note-too-many = Ce fichier contient trop d’entrées.
+    .text = Un coffre peut contenir jusqu’à 1 000 entrées. Exportez-en moins à la fois.
+vault-note-locked = Cet export { $app } est chiffré.
+    .text = Saisissez son mot de passe, puis sélectionnez « Importer ».
+vault-note-decrypting = Déchiffrement du fichier.
+    .text = Selon l’application, cela peut prendre une minute.
+vault-note-wrong-password = Le mot de passe est incorrect.
+    .text = Saisissez celui que vous avez choisi en exportant le fichier.
+vault-note-too-costly = Ce navigateur ne peut pas traiter le fichier chiffré.
+    .text = Cela demanderait trop de mémoire ou de temps. Exportez un fichier sans mot de passe et supprimez-le après l’importation.
+vault-note-account-bound = Seul votre compte Bitwarden peut ouvrir ce fichier.
+    .text = Exportez à nouveau votre coffre en choisissant le type « Protégé par mot de passe ».
+vault-note-parts = Parties lues : { $read } sur { $all }.
+    .text = Choisissez ou collez aussi les images des autres codes QR, puis importez le tout.
+vault-note-some-refused = Rien n’a été importé.
+    .text = Certaines entrées ne peuvent pas être importées. Sélectionnez à nouveau « Importer » pour importer les autres.
+vault-note-all-refused = Rien n’a été importé.
+    .text = Aucune entrée ne peut être importée. Les raisons figurent ci-dessous.
+vault-note-short-password = Le mot de passe est trop court.
+    .text = Quiconque possède le fichier peut essayer des mots de passe sans limite. Utilisez au moins 15 caractères.
+vault-note-encrypting = Chiffrement du fichier.
+    .text = Cela peut prendre quelques secondes.
+vault-note-encrypted = Le fichier chiffré a été téléchargé.
+    .text = Conservez son mot de passe. Sans lui, personne ne peut ouvrir le fichier.
+vault-note-no-keys = Il vous faut un compte doté d’une clé de sécurité.
+    .text = Connectez-vous, ajoutez une clé de sécurité ou une clé d’accès à votre compte, puis réessayez.
+vault-note-no-vault-key = Aucune de vos clés de sécurité n’ouvre de coffre.
+    .text = Connectez-vous, ouvrez votre coffre avec son identifiant, puis sélectionnez « Ouvrir avec une clé de sécurité » dans son menu.
+vault-note-key-waiting = Utilisez votre clé de sécurité.
+    .text = Suivez les instructions de votre navigateur.
+vault-note-key-cancelled = Aucune clé de sécurité n’a été utilisée.
+    .text = Vous avez annulé, le délai a expiré ou la clé n’a pas de code PIN. Réessayez.
+vault-note-key-unsuitable = Cette clé de sécurité ne peut pas ouvrir de coffre.
+    .text = Certaines clés doivent d’abord être supprimées de votre compte, puis ajoutées à nouveau. Vous pouvez aussi en utiliser une autre.
+vault-note-key-added = Cette clé de sécurité ouvre désormais votre coffre.
+    .text = Sur vos autres appareils, connectez-vous d’abord. Conservez aussi l’identifiant du coffre, au cas où vous perdriez la clé.
+vault-note-copy = Le serveur est injoignable.
+    .text = Vous voyez la dernière copie enregistrée sur cet appareil. Vous ne pouvez pas la modifier pour le moment.
+vault-note-offline-on = Vous pouvez désormais ouvrir ce coffre hors ligne.
+    .text = Cet appareil en garde une copie chiffrée jusqu’à ce que vous décochiez la case ou vous déconnectiez. L’identifiant du coffre ou une clé de sécurité reste nécessaire pour l’ouvrir.
+vault-note-offline-off = La copie sur cet appareil a été supprimée.
+    .text = Vous pouvez toujours ouvrir votre coffre en ligne.
+vault-note-no-offline = Ce navigateur ne peut pas stocker le coffre.
+    .text = Vérifiez votre connexion Internet. Cette fonction n’est disponible ni en navigation privée ni dans les anciens navigateurs.
+vault-note-offline = Le serveur est injoignable.
+    .text = Rien n’a été modifié. Vérifiez votre connexion Internet et réessayez.
+vault-note-unconfirmed = Nous ignorons si votre modification a été enregistrée.
+    .text = Le serveur ne l’a pas confirmée. Sélectionnez « Actualiser » dans le menu et vérifiez vos entrées avant de réessayer.
+vault-note-busy = Trop de requêtes depuis votre réseau.
+    .text = Rien n’a été modifié. Réessayez dans { $span }.
+vault-note-full = L’espace de stockage est insuffisant.
+    .text = Rien n’a été modifié. Un coffre peut contenir jusqu’à 1 000 entrées. Si le vôtre en a moins, contactez l’administrateur de ce portail.
+vault-note-unavailable = Le service est momentanément indisponible.
+    .text = Rien n’a été modifié. Réessayez dans une minute.
+vault-note-failed = Une erreur s’est produite.
+    .text = Rechargez la page et réessayez.
+vault-start = Créer un coffre avec cet identifiant
+
+## Quorum
+
+quorum-deal-title = Quorum
+quorum-deal-heading = Partager une clé entre plusieurs personnes
+quorum-deal-intro = Pour un compte que personne ne doit pouvoir utiliser seul. Divisez sa clé de configuration en parts, une par personne. Il faudra en réunir plusieurs pour générer des codes de connexion.
+quorum-ask-instead = Vous avez une part et il vous faut un code ?
+quorum-ask-link = Demander un code
+quorum-key = Clé de configuration
+quorum-key-hint = Saisissez les lettres et chiffres de la clé de configuration, ou le lien otpauth:// de son code QR. La clé n’est pas conservée.
+quorum-check = Vérifier la clé
+quorum-size = Dépositaires
+quorum-size-hint = De 2 à { $max } personnes
+quorum-threshold = Seuil pour un code
+quorum-threshold-hint = Au moins 2 d’entre elles
+quorum-names = Noms des dépositaires (facultatif)
+quorum-names-hint = Un nom par ligne. Les noms ne figurent que sur les parts.
+quorum-unnamed = Dépositaire { $index }
+quorum-age = Chiffrer chaque part pour son dépositaire
+quorum-age-keys = Clés publiques
+quorum-age-hint = Une clé age ou SSH par ligne (age1…, ssh-ed25519 … ou ssh-rsa …), dans l’ordre des noms. Chaque dépositaire aura besoin du programme age pour déchiffrer sa part.
+quorum-by-portal = Le portail crée les parts. Il voit la clé pendant l’opération, mais ne la conserve pas.
+quorum-by-browser = Votre navigateur crée les parts. Le portail ne voit pas la clé.
+quorum-deal = Créer les parts
+quorum-checked = Code actuel de cette clé
+quorum-checked-text = Comparez-le à celui de votre application d’authentification. Ne créez les parts que s’ils sont identiques.
+quorum-checked-left = Valable encore { $time }.
+    .elapsed = Ce code a expiré. Vérifiez à nouveau la clé pour voir le suivant.
+quorum-picture = Lire depuis une image
+quorum-no-picture = Aucun code QR trouvé dans cette image. Essayez avec une image plus nette.
+quorum-shares-title = Parts
+quorum-shares-heading = Distribuez ces parts maintenant
+quorum-not-stored = Ces parts ne s’affichent qu’une fois et ne sont pas conservées.
+    .text = Remettez chacune des { $size } parts à son dépositaire. Il suffit d’en réunir { $threshold } pour générer des codes. Supprimez ensuite la clé d’origine de votre application d’authentification, ainsi que toutes ses copies.
+quorum-created-by-browser = Votre navigateur a créé ces parts. Le portail n’a vu ni les parts ni la clé.
+quorum-print = Imprimer une part par page
+quorum-share = Part
+quorum-share-of = Part { $index } sur { $size } du groupe { $prefix }
+quorum-copy = Copier la part
+quorum-copied = Copié.
+quorum-not-copied = Votre navigateur n’a pas autorisé la copie. Sélectionnez le texte et copiez-le vous-même.
+quorum-download = Télécharger le fichier
+quorum-qr-label = Code QR de cette part
+quorum-group = Groupe
+quorum-needed = Seuil pour un code
+quorum-needed-of = { $threshold } parts parmi { $size }
+quorum-portal = Portail
+quorum-dealt = Création
+quorum-how-to = Gardez cette part là où personne d’autre n’y a accès. Si quelqu’un demande un code, ouvrez le lien qu’il vous envoie et saisissez la part. Pour demander vous-même un code, allez sur { $origin }/quorum/ask.
+quorum-how-to-decrypt = Cette part est chiffrée avec votre clé publique. Pour l’utiliser, exécutez { $command } et saisissez la ligne obtenue.
+quorum-deal-another = Partager une autre clé
+quorum-drills-offer = Vérifier de temps en temps que personne n’a perdu sa part
+quorum-drills-offer-text = Lors d’un exercice, chaque dépositaire prouve qu’il détient toujours sa part, sans la transmettre. Aucun code n’est généré. Pour cela, le portail conserve les noms et une clé publique par part.
+quorum-create-drill = Mettre en place des exercices
+quorum-drill-title = Exercice
+quorum-drill-heading = Avez-vous toujours votre part ?
+quorum-drill-intro = Chaque dépositaire répond avec sa propre part. Elle ne quitte pas cet appareil et aucun code n’est généré.
+quorum-drill-began = Début
+quorum-drill-answered = Réponses reçues
+quorum-drill-count = { $answered } sur { $size }
+quorum-answer-drill = Répondre avec cette part
+quorum-drill-command = Répondre en ligne de commande
+quorum-drill-command-text = Sans JavaScript, exécutez cette commande là où se trouve votre part. Elle envoie une signature, mais pas la part :
+quorum-answers = Réponses
+quorum-waits-for-answer = Pas encore
+quorum-last-answer = Pas encore. Dernière réponse : { $day }
+quorum-restart-drill = Lancer un nouvel exercice
+quorum-restart-drill-text = Tous les dépositaires devront alors répondre à nouveau.
+quorum-drill-done = Votre réponse a été enregistrée.
+    .text = Vous pouvez fermer cette page. Remettez votre part en lieu sûr.
+quorum-wrong-signature = Votre réponse n’a pas été acceptée.
+    .text = Un nouvel exercice a peut-être commencé entre-temps. Répondez à nouveau.
+quorum-no-drill = Exercice introuvable
+    .text = Le lien est peut-être incomplet ou n’a pas servi depuis 400 jours. Contactez la personne qui vous l’a envoyé.
+quorum-redeal-instead = Un dépositaire est parti ou a perdu sa part ?
+quorum-redeal-title = Nouveaux dépositaires
+quorum-redeal-heading = Remplacer les dépositaires
+quorum-redeal-intro = Créez de nouvelles parts de la même clé, pour d’autres personnes ou pour les mêmes. Lorsque suffisamment de dépositaires actuels auront donné leur accord, les anciennes parts cesseront de fonctionner. Le compte et ses codes ne changent pas.
+quorum-new-names = Noms des nouveaux dépositaires
+quorum-new-keys = Clés publiques des nouveaux dépositaires
+quorum-new-keys-hint = Une clé age ou SSH par ligne, dans l’ordre des noms. Chaque nouvelle part est chiffrée pour que seul son dépositaire puisse la lire.
+quorum-redeal-ask = Solliciter les dépositaires actuels
+quorum-redeal-custodian-heading = Quelqu’un souhaite remplacer les dépositaires
+quorum-redeal-custodian-intro = Si vous acceptez, les personnes ci-dessous recevront de nouvelles parts et la vôtre ne fonctionnera plus. Avant d’accepter, appelez chacune d’elles et comparez l’empreinte de sa clé.
+quorum-redeal-requester-heading = Votre demande de nouveaux dépositaires
+quorum-redeal-requester-intro = Envoyez le lien aux dépositaires actuels. Une fois le seuil atteint, vous pourrez créer les nouvelles parts sur cette page.
+quorum-fingerprint-hint = Les nouveaux dépositaires obtiennent leur empreinte avec l’une de ces commandes, selon qu’ils ont une clé age ou SSH :
+quorum-redeal = Remplacer les parts
+quorum-redeal-text = Suffisamment de dépositaires ont donné leur accord. Les anciennes parts cesseront aussitôt de fonctionner.
+quorum-redeal-complete = Suffisamment de dépositaires ont donné leur accord. L’auteur de la demande peut maintenant remplacer les parts.
+quorum-new-shares-heading = Les parts ont été remplacées
+quorum-new-shares-kept = Les anciennes parts ne fonctionnent plus.
+    .text = Envoyez ce lien aux nouveaux dépositaires. Chacun peut y copier ou télécharger sa part jusqu’au { $day }. Personne d’autre ne peut la lire.
+quorum-retired = Cette part a été remplacée.
+    .text = Les dépositaires de son groupe ont approuvé de nouvelles parts. Utilisez la nouvelle.
+quorum-replaces-shares = Cette demande ne génère pas de code.
+    .text = Elle remplace les dépositaires du groupe.
+quorum-ask-title = Demander un code
+quorum-ask-heading = Demander un code
+quorum-ask-intro = Saisissez votre part pour obtenir un lien destiné aux autres dépositaires. Une fois le seuil atteint, le code s’affichera dans ce navigateur.
+quorum-your-share = Votre part
+quorum-your-share-hint = Saisissez toute la ligne figurant sur votre fiche.
+quorum-reason-field = Motif
+quorum-reason-field-hint = Les autres dépositaires le verront avant de donner leur accord. 200 caractères au maximum.
+quorum-duration = La demande expire après
+quorum-duration-10-minutes = 10 minutes
+quorum-duration-1-hour = 1 heure
+quorum-duration-4-hours = 4 heures
+quorum-duration-24-hours = 24 heures
+quorum-ask = Demander le code
+quorum-session-title = Demande de code
+quorum-custodian-heading = Quelqu’un demande un code
+quorum-custodian-intro = Nous ne pouvons pas vérifier qui fait la demande. Avant de donner votre accord, appelez la personne qui vous a envoyé ce lien.
+quorum-who = Demandé par
+quorum-who-text = la personne qui vous a envoyé ce lien
+quorum-unverified = Non vérifié
+quorum-reason = Motif indiqué
+quorum-no-reason = Aucun
+quorum-agreed = Accords
+quorum-agreed-count =
+    { $waiting ->
+        [0] { $provided } sur { $threshold }
+        [one] { $provided } sur { $threshold }, et { $waiting } part chiffrée en attente
+       *[other] { $provided } sur { $threshold }, et { $waiting } parts chiffrées en attente
+    }
+quorum-until = Expiration
+quorum-expires-in = (dans { $duration })
+quorum-share-to-give = Votre part pour ce groupe
+quorum-share-to-give-hint = Saisissez toute la ligne figurant sur votre fiche, ou le texte chiffré décrit ci-dessous.
+quorum-agree = Approuver avec cette part
+quorum-encrypt = Envoyer votre part chiffrée
+quorum-encrypt-text = Le portail ne pourra alors lire votre part que lorsque l’auteur de la demande reviendra sur cette page. Exécutez cette commande là où se trouve votre part et collez le résultat dans le champ ci-dessus :
+quorum-public-key = Clé publique de cette demande
+quorum-copy-public-key = Copier la clé
+quorum-complete = Suffisamment de dépositaires ont donné leur accord. Seul l’auteur de la demande peut voir le code.
+quorum-joined = Votre part a été acceptée.
+    .text = Vous pouvez fermer cette page.
+quorum-waits = Votre part chiffrée a bien été reçue.
+    .text = Elle sera vérifiée lorsque l’auteur de la demande reviendra sur cette page.
+quorum-requester-heading = Votre demande de code
+quorum-requester-intro = Envoyez le lien aux autres dépositaires. Une fois le seuil atteint, le code s’affichera sur cette page.
+quorum-reason-of-yours = Motif
+quorum-link = Lien pour les autres dépositaires
+quorum-link-qr-label = Code QR du lien
+quorum-copy-link = Copier le lien
+quorum-code-heading = Votre demande a été approuvée
+quorum-code-intro = Seul ce navigateur affiche le code. Vous pouvez en obtenir de nouveaux jusqu’à l’expiration de la demande.
+quorum-code = Code
+quorum-code-left = Valable encore { $time }. Le suivant s’affichera ensuite.
+    .elapsed = Ce code a expiré.
+quorum-new-code = Afficher le code suivant
+quorum-live = Cette page s’actualise automatiquement si JavaScript est activé.
+quorum-refresh = Actualiser
+quorum-dropped = Parts refusées
+quorum-end = Clore la demande
+quorum-end-text = Toutes les parts saisies seront supprimées. Pour une nouvelle demande, les dépositaires devront redonner leur accord.
+quorum-ended-title = Demande close
+quorum-expired = Cette demande est close
+    .text = Elle a expiré ou son auteur y a mis fin. Toutes les parts saisies ont été supprimées.
+quorum-ended = Vous avez clos cette demande
+    .text = Toutes les parts saisies ont été supprimées. S’il vous faut un autre code, faites une nouvelle demande.
+quorum-unknown = Demande introuvable
+    .text = Le lien est peut-être incomplet, ou la demande est close depuis plus d’un jour. Contactez la personne qui vous l’a envoyé.
+quorum-to-quorum = Aller à la page Quorum
+quorum-too-many-title = Trop de requêtes depuis votre réseau.
+quorum-too-many = Réessayez dans { $time }.
+    .elapsed = Vous pouvez maintenant réessayer.
+quorum-too-many-names = Vérifiez les noms.
+    .text = Saisissez un nom par ligne, de 60 caractères au plus, sans dépasser le nombre de dépositaires.
+quorum-invalid-numbers = Vérifiez les nombres.
+    .text = Il faut au moins 2 dépositaires et un seuil d’au moins 2.
+quorum-too-many-shares = Ce portail autorise jusqu’à { $max } dépositaires.
+    .text = Saisissez un nombre plus petit ou demandez à l’administrateur de ce portail de relever la limite.
+quorum-recipient-count = Le nombre de clés publiques ne correspond pas au nombre de dépositaires.
+    .text = Saisissez une clé par dépositaire ou laissez le champ vide.
+quorum-invalid-recipient = La clé de la ligne { $line } n’est pas valide.
+    .text = Saisissez une clé publique par ligne. Elle commence par age1, ssh-ed25519 ou ssh-rsa.
+quorum-unsupported-age-key = La clé age de la ligne { $line } n’est pas prise en charge.
+    .text = Demandez à son dépositaire une clé SSH, ou une clé age créée avec age-keygen sans option.
+quorum-duplicate-recipient = La clé de la ligne { $line } figure déjà dans la liste.
+    .text = Saisissez une clé publique différente pour chaque nouveau dépositaire.
+quorum-pgp-key = Les clés PGP ne sont pas prises en charge.
+    .text = Demandez au dépositaire une clé SSH ou une clé age. La commande age-keygen permet d’en créer une.
+quorum-invalid-duration = Vérifiez la durée.
+    .text = Choisissez une durée comprise entre 10 minutes et 24 heures.
+quorum-invalid-reason = Le motif est trop long.
+    .text = Limitez-vous à une ligne de 200 caractères.
+quorum-other-group = Cette part appartient à un autre groupe.
+    .text = Utilisez la part qui commence par le nom de groupe affiché sur cette page.
+quorum-duplicate-share = La part { $index } a déjà été utilisée pour cette demande.
+    .text = Un autre dépositaire doit donner son accord.
+quorum-forged-share = La part { $index } n’est pas authentique.
+    .text = Elle diffère de celle qui a été créée. Demandez l’originale à son dépositaire.
+quorum-forged = Aucun code n’a pu être généré.
+    .text = Au moins une des parts n’est pas authentique. Demandez l’accord d’un autre dépositaire.
+quorum-not-encrypted = Cette part chiffrée est illisible.
+    .text = Chiffrez votre part avec la clé publique de cette demande, puis collez tout le résultat, première et dernière lignes comprises.
+quorum-too-many-waiting = Trop de parts chiffrées sont en attente.
+    .text = Réessayez lorsque l’auteur de la demande sera revenu sur cette page, ou saisissez votre part sans la chiffrer.
+quorum-not-possible = Cette action est impossible pour le moment.
+    .text = Rouvrez le lien.
+quorum-script-failed = Votre navigateur n’a pas pu terminer l’opération.
+    .text = Rien n’a été envoyé. Vérifiez votre connexion et réessayez.
+quorum-secret-refused = Cette clé ne peut pas être partagée.
+quorum-secret-form = Saisissez une clé de configuration ou un lien otpauth://. Une clé ne contient que les lettres de A à Z et les chiffres de 2 à 7.
+quorum-secret-length = Une clé de configuration comporte 16 à 205 caractères. Vérifiez que vous l’avez copiée en entier.
+quorum-secret-counter = Elle génère des codes basés sur un compteur (HOTP). Utilisez une clé pour des codes basés sur le temps.
+quorum-secret-type = Elle génère un type de code particulier, comme ceux de Steam Guard. Utilisez une clé pour des codes standard basés sur le temps.
+quorum-secret-export = Ce lien contient plusieurs clés. Saisissez une seule clé de configuration ou son lien.
+quorum-secret-name = Le nom de l’émetteur ou du compte dans son lien dépasse 200 caractères.
+quorum-secret-algorithm = Son lien utilise un algorithme autre que SHA1, SHA256 ou SHA512.
+quorum-secret-digits = Ses codes doivent comporter 6, 7 ou 8 chiffres.
+quorum-secret-period = Ses codes doivent être valables de 15 à 255 secondes.
+quorum-share-form = Ce n’est pas une part.
+    .text = Une part tient sur une ligne : 8 lettres ou chiffres, un $, un numéro, un autre $, puis un long texte.
+quorum-share-index = Le numéro de cette part n’est pas valide.
+    .text = Recopiez toute la ligne de la fiche.
+quorum-share-cut = Cette part semble incomplète.
+    .text = Copiez toute la ligne, du premier au dernier caractère.
+quorum-share-damaged = Cette part contient une erreur.
+    .text = Un caractère est incorrect ou manquant. Recopiez toute la ligne de la fiche.
+quorum-share-version = Cette part a été créée par une version plus récente du portail.
+    .text = Demandez à l’administrateur de ce portail de le mettre à jour.
+
+## Emails
+
+mail-sender = Ceci est un e-mail automatique de { $portal } ({ $origin }).
+mail-code-confirm-address = Confirmer votre adresse e-mail
+    .text = Saisissez ce code pour confirmer votre adresse e-mail.
+mail-code-sign-in = Se connecter
+    .text = Saisissez ce code pour vous connecter.
+mail-code-step-up = Confirmer une modification de votre compte
+    .text = Saisissez ce code pour confirmer que c’est bien vous qui modifiez votre compte.
+mail-code-change-address = Modifier votre adresse e-mail
+    .text = Saisissez ce code pour associer cette adresse e-mail à votre compte.
+mail-code-api-keys = Gérer vos clés d’API
+    .text = Saisissez ce code sur la page des clés d’API pour demander et gérer les clés de cette adresse e-mail.
+mail-code-disable-api-key = Désactiver une clé d’API
+    .text = Saisissez ce code pour confirmer la désactivation d’une clé d’API.
+mail-code-subject = { $code } est votre code
+mail-code-button = Saisir le code
+mail-code-validity =
+    { $count ->
+        [one] Ce code à usage unique est valable { $count } minute, uniquement dans le navigateur où vous l’avez demandé.
+       *[other] Ce code à usage unique est valable { $count } minutes, uniquement dans le navigateur où vous l’avez demandé.
+    }
+mail-code-unexpected = Si vous ne l’avez pas demandé, quelqu’un a peut-être saisi votre adresse e-mail par erreur. Aucun accès n’est possible sans ce code. Ne le communiquez à personne.
+mail-api-key = Votre clé d’API
+    .subject = Votre clé d’API
+    .text = Cette clé d’API a été demandée pour votre adresse e-mail. Elle est inutilisable tant que vous ne l’avez pas activée.
+    .button = Activer la clé
+    .note = Vous avez { $hours } heures pour l’activer. Son secret d’API s’affichera alors, une seule fois.
+    .unexpected = Si votre équipe ne l’a pas demandée, ignorez cet e-mail. La clé sera supprimée.
+mail-invitation = Invitation à rejoindre { $portal }
+    .subject = Invitation à créer un compte
+    .text = Vous avez { $days } jours pour créer un compte avec cette adresse e-mail.
+    .button = Créer un compte
+    .note = Saisissez cette adresse e-mail sur la page. Nous vous enverrons alors un code.
+    .unexpected = Si vous n’attendiez pas cette invitation, ignorez-la. Aucun compte ne sera créé sans votre intervention.
+mail-restored = Vérifiez votre compte
+    .subject = Vérifiez votre compte après une restauration
+    .text = Un administrateur a restauré ce portail à partir d’une sauvegarde. Vos modifications postérieures au { $as_of } ont peut-être été annulées.
+    .question = Connectez-vous et vérifiez vos facteurs. Supprimez ceux que vous n’utilisez plus et ajoutez ceux qui manquent.
+    .button = Se connecter
+    .note = Si vos codes de récupération ou vos mots de passe d’application ne figurent plus dans votre compte, créez-en de nouveaux.
+mail-test = E-mail de test
+    .subject = E-mail de test
+    .text = Les e-mails de ce portail sont bien distribués. Vous n’avez rien à faire.
+    .button = Accéder au portail
+
+## Notification emails
+
+notification-enrolled = Un facteur a été ajouté à votre compte
+    .text = Vous pouvez désormais utiliser « { $name } » pour vous connecter.
+notification-renamed = Un facteur de votre compte a été renommé
+    .text = Il s’appelle désormais « { $name } ».
+notification-removed = Un facteur a été supprimé de votre compte
+    .text = « { $name } » ne permet plus de se connecter. Les sessions ouvertes avec ce facteur dans d’autres navigateurs ont été fermées.
+notification-cloned = Une clé de sécurité de votre compte a peut-être été copiée
+    .text = Nous avons refusé « { $name } », car son compteur de signatures n’a pas augmenté. Cela peut indiquer qu’il existe une copie de la clé. Si vous en ignorez la raison, supprimez cette clé de votre compte.
+notification-became-synced = Une clé de sécurité de votre compte est désormais synchronisable
+    .text = La clé « { $name } » était liée à un seul appareil. Votre gestionnaire de mots de passe peut désormais la copier sur vos autres appareils.
+notification-account-created = Votre compte a été créé
+    .text = Vous vous connectez avec cette adresse e-mail. Ajoutez un second facteur pour que l’accès à votre messagerie ne suffise pas à se connecter.
+notification-signed-in = Connexion depuis un nouveau navigateur
+    .text = Ce navigateur n’avait encore jamais été utilisé avec votre compte.
+notification-codes-renewed = Vous avez de nouveaux codes de récupération
+    .text = Les anciens codes ne sont plus valables.
+notification-recovery-used = Un code de récupération a été utilisé
+    .text =
+        { $count ->
+            [0] C’était le dernier. Générez de nouveaux codes sur la page de votre compte.
+            [one] Il vous reste { $count } code. Générez-en de nouveaux sur la page de votre compte.
+           *[other] Il vous reste { $count } codes.
+        }
+notification-address-changed = L’adresse e-mail de votre compte a été modifiée
+    .text = La nouvelle adresse est { $address }. Toutes les autres sessions ont été fermées.
+notification-address-replaced = L’adresse e-mail de votre compte a été modifiée
+    .text = La nouvelle adresse est { $address }. Celle qui reçoit cet e-mail ne permet plus de vous connecter.
+notification-address-restored = L’ancienne adresse e-mail de votre compte a été rétablie
+    .text = Il s’agit à nouveau de { $address }, car quelqu’un a utilisé le lien « Ce n’était pas moi » d’un e-mail envoyé à cette adresse. Celle qui reçoit le présent e-mail ne permet plus de vous connecter, et toutes les sessions ont été fermées.
+notification-wrong-answers = Cinq échecs de connexion à votre compte
+    .text = Quelqu’un a saisi un code correct reçu dans votre messagerie, puis a échoué cinq fois de suite avec « { $name } ». Si ce n’était pas vous, une autre personne peut lire vos e-mails : changez le mot de passe de votre messagerie.
+notification-factor-locked = Un second facteur de votre compte est bloqué
+    .text = Il y a eu trop d’échecs consécutifs avec « { $name } », chaque fois après un code correct reçu dans votre messagerie. Pour débloquer ce facteur, connectez-vous avec un autre ou avec un code de récupération. Si ce n’était pas vous, une autre personne peut lire vos e-mails : changez le mot de passe de votre messagerie.
+notification-sessions-ended = Des sessions de votre compte ont été fermées
+    .text = Il faudra se reconnecter dans les navigateurs concernés.
+notification-exported = Les données de votre compte ont été exportées
+    .text = Le fichier contient les noms de vos facteurs et votre activité, mais aucun secret.
+notification-deleted = Votre compte a été supprimé
+    .text = Toutes ses données ont également été supprimées.
+notification-reported = Toutes les sessions de votre compte ont été fermées
+    .text = Quelqu’un a utilisé le lien « Ce n’était pas moi » de l’un de nos e-mails.
+notification-key-approved = Une clé de sécurité de votre compte a été approuvée
+    .text = « { $name } » donne désormais le niveau 3.
+notification-recovery-link-issued = Un administrateur a créé un lien de récupération pour votre compte
+    .text = L’administrateur vous le remettra. Nous ne l’envoyons jamais par e-mail. Il ne sert qu’une fois et reste valable 24 heures.
+notification-recovery-link-redeemed = Quelqu’un s’est connecté avec un lien de récupération
+    .text = Toutes les autres sessions ont été fermées. Les mots de passe d’application et les facteurs suspendus ont été supprimés.
+notification-address-released = Une ancienne adresse e-mail de votre compte a été libérée
+    .text = { $name } peut désormais servir à créer un compte.
+notification-reset = Un administrateur a supprimé les seconds facteurs de votre compte
+    .text = Toutes les sessions ont été fermées. Si vous aviez un second facteur, demandez un lien de récupération à l’administrateur. Ouvrez-le, saisissez le code reçu par e-mail, puis ajoutez un nouveau facteur.
+notification-unblocked = Un administrateur a débloqué votre compte
+    .text = Les échecs précédents ne comptent plus.
+notification-app-password-created = Un mot de passe d’application a été créé pour votre compte
+    .text = Des programmes peuvent désormais ouvrir des applications en votre nom avec « { $name } ».
+notification-app-password-removed = Un mot de passe d’application de votre compte a été supprimé
+    .text = Il en faudra un nouveau aux programmes qui utilisaient « { $name } ».
+notification-used = Votre compte a été utilisé
+notification-digest = Autres modifications de votre compte
+    .text = Voici ce qui s’est également passé depuis nos derniers e-mails concernant votre compte :
+notification-occurrences =
+    { $count ->
+        [one] { $title } : une fois
+       *[other] { $title } : { $count } fois
+    }
+notification-when = Date
+notification-period = du { $since } au { $until }
+notification-from = Origine
+notification-operator = un administrateur du portail
+notification-and-others = { $networks }, entre autres
+notification-was-it-you = Si c’était vous, vous n’avez rien à faire. Sinon, sécurisez votre compte :
+notification-not-me = Ce n’était pas moi
+notification-sign-in = Se connecter
+notification-not-me-effect = Le bouton de la page suivante ferme toutes les sessions et suspend les facteurs et codes de récupération ajoutés lors de cette modification ou depuis. Le lien ne sert qu’une fois et reste valable { $days } jours.
+notification-can-restore = Vous pourrez aussi y rétablir cette adresse e-mail.
+notification-contact-support = Si cela vous surprend ou si vous avez besoin d’aide, contactez { $contact }.
