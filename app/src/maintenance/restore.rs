@@ -483,7 +483,7 @@ fn record_kind(key: &Key) -> &str {
 }
 
 fn is_vault_data(key: &Key) -> bool {
-    key.slot() == SHARED_VAULT_SLOT || matches!(record_kind(key), VAULT | "vault-opened")
+    key.slot() == SHARED_VAULT_SLOT || record_kind(key) == VAULT
 }
 
 /// Returns whether the newer store's value replaces the backup's. New kinds of record are carried over by default.
