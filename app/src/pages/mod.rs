@@ -15,5 +15,5 @@ use crate::web::form::FormRoute;
 /// Returns all forms that need a session, except those of the kinds of second factor. `demo` adds the forms of the
 /// demo's pages.
 pub fn forms(_: &FactorCatalog, _: bool) -> Vec<FormRoute> {
-    of_pages.into_iter().flatten().collect()
+    Vec::new()
 }
