@@ -12,11 +12,11 @@ use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use postern_app::Services;
 use postern_app::admin::api::{AdminState, Operators, Process, StoreStatus};
-use postern_app::admin::{AdminService, Admission};
+use postern_app::admin::{AdminAuthenticator, AdminService};
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::{FactorModule, FactorModules};
 use postern_app::gate::Gate;
-use postern_app::maintenance::{self, Checked, OpenError};
+use postern_app::maintenance::{self, OpenError, StoreState};
 use postern_app::quorum::{Quorum, Streams};
 use postern_app::session::Sessions;
 use postern_app::vault::{Vaults, sweep_vaults};
@@ -142,7 +142,7 @@ impl App {
         let services = open_services(config, &store, &platform, &keys, Arc::clone(&email_queued)).await?;
         // Only the server writes the marker, because a command may run as another user or in another directory.
         if store::read_marker(&config.data_dir)?.is_none() {
-            store::keep_marker(&config.data_dir, services.maintenance.store_identity());
+            store::write_marker(&config.data_dir, services.maintenance.store_identity());
         }
 
         let mail = Arc::new(ReloadableTransport::new(match &config.mail {
@@ -227,9 +227,9 @@ impl App {
         }
         let logger = platform.logger.clone().unwrap_or_else(|| Logger::detached(&config.log));
         Some(Operators(Arc::new(AdminState {
-            admission: Admission::new(self.services.backend.clone(), admin),
+            authenticator: AdminAuthenticator::new(self.services.backend.clone(), admin),
             process: Box::new(RunningProcess { store: self.store.clone(), logger }),
-            portal: Arc::clone(&self.services),
+            service: self.services.admin.clone(),
             clock: Arc::clone(&platform.clock),
             started: platform.clock.now(),
         })))
@@ -242,8 +242,8 @@ impl App {
         if let last_commit @ Some(_) = store.last_commit() {
             services.maintenance.add_checkpoint(last_commit).await;
         }
-        tasks.add_graceful(|shutdown| backups.run(shutdown));
-        tasks.add_graceful(|shutdown| store.clone().run_garbage_collector(Arc::clone(&platform.clock), shutdown));
+        tasks.add(backups.run());
+        tasks.add(store.clone().run_garbage_collector(Arc::clone(&platform.clock)));
         Ok(())
     }
 
@@ -365,7 +365,7 @@ async fn open_services(
 pub async fn portal(config: &Config) -> Result<Arc<Services>> {
     let keys = config.known_master_keys()?.ok_or_else(|| config.no_master_keys())?;
     let store = store::open(config).await?;
-    if let Checked::Empty = maintenance::check(&*store.store(), &keys, None, SystemClock.now()).await? {
+    if let StoreState::Empty = maintenance::check(&*store.store(), &keys, None, SystemClock.now()).await? {
         bail!("the store is empty: start the portal first");
     }
     portal_on(config, &store, &keys).await
@@ -405,8 +405,7 @@ struct RunningProcess {
 #[async_trait::async_trait]
 impl Process for RunningProcess {
     async fn store_status(&self) -> StoreStatus {
-        let store::About { is_shared, version, is_up } = self.store.about().await;
-        StoreStatus { is_shared, version, is_up }
+        self.store.status().await
     }
 
     fn log_filter(&self) -> String {

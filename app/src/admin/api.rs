@@ -4,19 +4,16 @@
 use std::sync::Arc;
 
 use axum::extract::Request;
-use axum::middleware::Next;
-use axum::middleware::from_fn_with_state;
+use axum::middleware::{Next, from_fn_with_state};
 use http::{HeaderValue, header};
-use postern_core::model::Network;
-use postern_core::model::Timestamp;
+use postern_core::model::{Network, Timestamp};
 use postern_core::port::Clock;
 use utoipa::openapi::security::{HttpAuthScheme, HttpBuilder, SecurityScheme};
 use utoipa::openapi::tag::TagBuilder;
 use utoipa::openapi::{ComponentsBuilder, OpenApi, OpenApiBuilder};
 
-use crate::Services;
-use crate::admin::Admission;
-use crate::admin::Login;
+use super::auth::{AdminAuthenticator, Login};
+use super::service::AdminService;
 use crate::api::header::basic_credentials;
 use crate::api::prelude::*;
 use crate::api::schemas::ServiceStatus;
@@ -29,9 +26,9 @@ const MAX_FILTER_BYTES: usize = 1_000;
 pub struct Operators(pub Arc<AdminState>);
 
 pub struct AdminState {
-    pub admission: Admission,
+    pub authenticator: AdminAuthenticator,
     pub process: Box<dyn Process>,
-    pub portal: Arc<Services>,
+    pub service: AdminService,
     pub clock: Arc<dyn Clock>,
     pub started: Timestamp,
 }
@@ -191,7 +188,7 @@ async fn set_log_filter(
     }
     let level = state.process.set_log_filter(&level).map_err(|hint| invalid(&hint))?;
     tracing::warn!(filter = level, "an operator changed the log filter");
-    if let Err(error) = state.portal.admin.save_log_filter(&level).await {
+    if let Err(error) = state.service.save_log_filter(&level).await {
         tracing::error!(?error, "other instances do not get the log filter");
     }
     Ok(Json(Logging { level }))
@@ -205,15 +202,14 @@ const ABOUT: &str = "The operators' name and password, as configured. After five
 const CHALLENGE: &str = "Basic realm=\"Postern operators\", charset=\"UTF-8\"";
 
 async fn authenticate(
-    State(operators): State<Operators>,
+    State(Operators(state)): State<Operators>,
     Extension(network): Extension<Network>,
     request: Request,
     next: Next,
 ) -> Response {
     // A request without credentials is not an attempt and is not counted.
     let Some((user, password)) = basic_credentials(request.headers()) else { return unauthorized() };
-    let Operators(state) = &operators;
-    match state.admission.admits(network, Login { user, password }).await {
+    match state.authenticator.authenticate(network, Login { user, password }).await {
         Ok(true) => next.run(request).await,
         Ok(false) => unauthorized(),
         Err(error) => error.to_problem().into_response(),

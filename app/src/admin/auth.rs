@@ -40,7 +40,7 @@ pub struct Login {
 }
 
 /// Authenticates operators.
-pub struct Admission {
+pub struct AdminAuthenticator {
     backend: Arc<Backend>,
     admin: Admin,
     /// A random key of this process. Names and passwords are compared by their hashes under this key, so that the
@@ -52,7 +52,7 @@ pub struct Admission {
     local_attempts: Mutex<ThrottleState>,
 }
 
-impl Admission {
+impl AdminAuthenticator {
     pub fn new(backend: Arc<Backend>, admin: Admin) -> Self {
         let mut key = [0; 32];
         backend.entropy.fill(&mut key);
@@ -68,7 +68,7 @@ impl Admission {
     /// # Errors
     ///
     /// Refuses if the network has sent too many wrong passwords, or the work queue is full.
-    pub async fn admits(&self, network: Network, login: Login) -> Answer<bool> {
+    pub async fn authenticate(&self, network: Network, login: Login) -> Answer<bool> {
         let (backend, now) = (&self.backend, self.backend.now());
         let refuse = |refusal: Refusal| {
             log(network, figures::of_refusal(&refusal));

@@ -5,7 +5,7 @@ use std::net::IpAddr;
 use futures::stream::{self, Stream};
 
 use super::service::AdminService;
-use super::views::{AccountLine, AccountView, EventView, FactorView, Reason, SessionView, Why};
+use super::views::{AccountSummary, AccountView, Diagnosis, EventView, FactorView, Reason, SessionView};
 use crate::holders::keys::HOLDER;
 use crate::holders::{address_of, is_live};
 use postern_core::assurance;
@@ -31,7 +31,7 @@ impl AdminService {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn list_accounts(&self) -> Answer<impl Stream<Item = Answer<Vec<AccountLine>>>> {
+    pub async fn list_accounts(&self) -> Answer<impl Stream<Item = Answer<Vec<AccountSummary>>>> {
         let now = self.backend.now();
         let scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
         Ok(stream::try_unfold(scan, move |mut scan| async move {
@@ -41,7 +41,7 @@ impl AdminService {
         }))
     }
 
-    fn summarize_value(&self, value: &StoredValue, now: Timestamp) -> Result<Option<AccountLine>, InternalError> {
+    fn summarize_value(&self, value: &StoredValue, now: Timestamp) -> Result<Option<AccountSummary>, InternalError> {
         let holder: Option<Holder> = self.backend.records.open_scanned(value)?;
         holder.map_or(Ok(None), |holder| InternalError::skip_unreadable(summarize_account(&holder, now)))
     }
@@ -54,7 +54,7 @@ impl AdminService {
     pub async fn account(&self, address: &MailAddress) -> Answer<AccountView> {
         let now = self.backend.now();
         let found = self.find_account(address).await?;
-        let AccountLine { address, created_at, last_used_at, app_passwords, .. } =
+        let AccountSummary { address, created_at, last_used_at, app_passwords, .. } =
             summarize_account(&found.holder, now)?.ok_or(Refusal::NotEnrolled)?;
         let usable = second_factors(&found.holder).map(|record| factor(record, false));
         let suspended = found.holder.suspended().map(|record| factor(record, true));
@@ -71,14 +71,14 @@ impl AdminService {
     /// # Errors
     ///
     /// Fails if the store is unavailable or the account is unreadable.
-    pub async fn diagnose(&self, address: &MailAddress, from: Option<IpAddr>) -> Answer<Why> {
+    pub async fn diagnose(&self, address: &MailAddress, from: Option<IpAddr>) -> Answer<Diagnosis> {
         let now = self.backend.now();
         let mut reasons = match self.holders.index.find_by_address(address, now).await? {
             Some(found) => self.reasons_with_account(found.id, &found.holder, now).await?,
             None => vec![self.reason_without_account(address, now).await?],
         };
         reasons.extend(self.reasons_for_missing_code(address, from.map(Network::from), now).await?);
-        Ok(Why { address: address.into(), reasons })
+        Ok(Diagnosis { address: address.into(), reasons })
     }
 
     async fn reason_without_account(&self, address: &MailAddress, now: Timestamp) -> Result<Reason, InternalError> {
@@ -145,11 +145,11 @@ impl AdminService {
 }
 
 /// Returns the summary of an account; `None` for a visitor.
-fn summarize_account(holder: &Holder, now: Timestamp) -> Result<Option<AccountLine>, InternalError> {
+fn summarize_account(holder: &Holder, now: Timestamp) -> Result<Option<AccountSummary>, InternalError> {
     let (Some(account), Some(address)) = (&holder.account, address_of(holder)?) else { return Ok(None) };
     let sessions = sessions(holder, now);
     let seen = sessions.iter().map(|opened| opened.seen_at).max();
-    Ok(Some(AccountLine {
+    Ok(Some(AccountSummary {
         address: (&address).into(),
         created_at: account.created_at.rfc3339(),
         last_used_at: seen.unwrap_or(account.last_sign_in).max(account.last_sign_in).rfc3339(),

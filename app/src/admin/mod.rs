@@ -8,10 +8,10 @@ mod log_filter;
 mod service;
 mod views;
 
-pub use auth::{Admin, Admission, Login};
+pub use auth::{Admin, AdminAuthenticator, Login};
 pub use log_filter::LogFilter;
 pub use service::AdminService;
 pub use views::{
-    AccountLine, AccountView, EventView, FactorView, Invited, IssuedRecoveryLink, Reason, SessionView, ShownAddress,
-    Why,
+    AccountSummary, AccountView, Diagnosis, EventView, FactorView, Invitation, IssuedRecoveryLink, Reason, SessionView,
+    ShownAddress,
 };

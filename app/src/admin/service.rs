@@ -4,7 +4,7 @@
 
 use std::sync::Arc;
 
-use super::views::{Invited, IssuedRecoveryLink};
+use super::views::{Invitation, IssuedRecoveryLink};
 use crate::backend::Backend;
 use crate::email::{AccountChange, EmailQueue};
 use crate::factors::email::EmailCodes;
@@ -228,7 +228,7 @@ impl AdminService {
     /// # Errors
     ///
     /// Refuses an address that has an account or is reserved.
-    pub async fn invite(&self, address: &MailAddress, language: Language) -> Answer<Invited> {
+    pub async fn invite(&self, address: &MailAddress, language: Language) -> Answer<Invitation> {
         let now = self.backend.now();
         if self.holders.index.find_by_address(address, now).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
@@ -243,7 +243,7 @@ impl AdminService {
         let email = i18n::write_in(language, || email::invitation(self.emails.sender(), address.clone(), now));
         self.emails.enqueue(Lane::Bulk, &email).await?;
         tracing::info!(target: "postern::auth", result = "invited", at = %now, network = %EventSource::Operator);
-        Ok(Invited { address: address.into(), until: until.rfc3339() })
+        Ok(Invitation { address: address.into(), until: until.rfc3339() })
     }
 
     pub(super) async fn find_account(&self, address: &MailAddress) -> Answer<FoundAccount> {

@@ -22,7 +22,7 @@ impl From<&MailAddress> for ShownAddress {
 
 /// The summary of an account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct AccountLine {
+pub struct AccountSummary {
     #[serde(flatten)]
     pub address: ShownAddress,
     pub created_at: String,
@@ -117,7 +117,7 @@ pub enum Reason {
 
 /// The answer to the question "Why can this person not sign in?"
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Why {
+pub struct Diagnosis {
     #[serde(flatten)]
     pub address: ShownAddress,
     /// Empty if nothing prevents signing in.
@@ -126,7 +126,7 @@ pub struct Why {
 
 /// An invitation that was sent.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Invited {
+pub struct Invitation {
     #[serde(flatten)]
     pub address: ShownAddress,
     pub until: String,

@@ -13,9 +13,9 @@ use postern_core::seal::Sealer;
 
 /// The usual grace period of older keys, for sessions, emails and their links, which are not sealed again. It is
 /// a day longer than the link that restores a replaced address.
-pub const OLDER_KEYS_LAST: Duration = Duration::from_hours(8 * 24);
+pub const OLD_KEY_GRACE_PERIOD: Duration = Duration::from_hours(8 * 24);
 
-const _: () = assert!(OLDER_KEYS_LAST.as_secs() > ADDRESS_RESTORE_PERIOD.as_secs());
+const _: () = assert!(OLD_KEY_GRACE_PERIOD.as_secs() > ADDRESS_RESTORE_PERIOD.as_secs());
 
 /// The kinds of records that are sealed with the API secret of a client, by the first part of their names.
 const CLIENT_RECORD_KINDS: [&str; 4] = ["totp", "keys", "credential", "rotation"];

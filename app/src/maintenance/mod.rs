@@ -11,10 +11,10 @@ mod version;
 
 pub use backup::{BackupSealer, is_account_key, undo_move};
 pub use certificates::{AuthorityAccount, Certificates, OrderedCertificate};
-pub use master_keys::OLDER_KEYS_LAST;
+pub use master_keys::OLD_KEY_GRACE_PERIOD;
 pub(crate) use open::open_store;
-pub use open::{Checked, check, seal_canary};
-pub use restore::{RestorePlan, RestoreReport, Restorer, SAME_STORE, Snapshot};
-pub use rotation::Resealed;
+pub use open::{StoreState, check, seal_canary};
+pub use restore::{MAX_COMMIT_DISTANCE, RestorePlan, RestoreReport, Restorer, Snapshot};
+pub use rotation::RotationCounts;
 pub use service::{Maintenance, NotReady};
 pub use version::OpenError;

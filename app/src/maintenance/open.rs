@@ -90,11 +90,11 @@ async fn load_or_create(
 
 /// The state of a store that can be opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Checked {
+pub enum StoreState {
     /// No portal has used it yet, or the first start was interrupted.
     Empty,
     /// The master keys open it.
-    Opens { identity: String },
+    Initialized { identity: String },
 }
 
 /// Checks a store before it is opened. `expected` is the identity of the store that was in use before, if that is known.
@@ -108,7 +108,7 @@ pub async fn check(
     masters: &[MasterBytes],
     expected: Option<&str>,
     now: Timestamp,
-) -> Result<Checked, OpenError> {
+) -> Result<StoreState, OpenError> {
     if let Some(stamp) = store.load(&identity_key("version"), now).await? {
         check_version(&stamp.value)?;
     }
@@ -119,7 +119,7 @@ pub async fn check(
         }
         let initial_keys = IDENTITY.into_iter().map(identity_key).chain([master_keys::list_key()]);
         if store.is_vacant(&initial_keys.collect::<Vec<_>>(), now).await? {
-            return Ok(Checked::Empty);
+            return Ok(StoreState::Empty);
         }
         // Another instance may have created them in the meantime. Creating them anew beside other data would give every
         // address a second account.
@@ -135,7 +135,7 @@ pub async fn check(
         Some(expected) if expected != identity => {
             Err(OpenError::OtherStore { expected: expected.to_owned(), found: identity })
         }
-        _ => Ok(Checked::Opens { identity }),
+        _ => Ok(StoreState::Initialized { identity }),
     }
 }
 

@@ -28,7 +28,7 @@ use postern_core::port::{
 use postern_core::seal::{MasterBytes, Sealer};
 
 /// The commit numbers of two different stores are further apart than this, because each starts at a random number.
-pub const SAME_STORE: u64 = 1 << 40;
+pub const MAX_COMMIT_DISTANCE: u64 = 1 << 40;
 
 /// After this time the file of a move counts as an ordinary backup, because it has probably been restored before.
 const MOVE_PERIOD: Duration = Duration::from_hours(24);
@@ -121,7 +121,8 @@ impl Merge {
         };
         // The journal extends a snapshot beyond its checkpoint, and the store may have branched off in between.
         let reached = history[..index].last().map_or(last_commit, |next| position_before(next));
-        self.position.is_none_or(|position| reached.is_some_and(|reached| reached.wrapping_sub(position) < SAME_STORE))
+        self.position
+            .is_none_or(|position| reached.is_some_and(|reached| reached.wrapping_sub(position) < MAX_COMMIT_DISTANCE))
     }
 
     fn drop_deleted_accounts(&mut self) {

@@ -5,7 +5,7 @@ use std::time::Duration;
 use futures::stream::{self, Stream, StreamExt as _, TryStreamExt as _};
 use serde::{Deserialize, Serialize};
 
-use super::master_keys::{KeyInUse, OLDER_KEYS_LAST, is_sealed_by_client, is_sealed_by_portal, update};
+use super::master_keys::{KeyInUse, OLD_KEY_GRACE_PERIOD, is_sealed_by_client, is_sealed_by_portal, update};
 use super::service::Maintenance;
 use crate::backend::WRITES_AT_ONCE;
 use postern_core::engine::{Answer, InternalError};
@@ -15,7 +15,7 @@ use postern_core::seal::KeyAge;
 
 /// What a part of a rotation did.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Resealed {
+pub struct RotationCounts {
     /// Records and logs that were sealed again.
     pub changed: u64,
     /// Those that the newest key had sealed already.
@@ -28,7 +28,7 @@ pub struct Resealed {
     pub unreadable: u64,
 }
 
-impl std::ops::AddAssign for Resealed {
+impl std::ops::AddAssign for RotationCounts {
     fn add_assign(&mut self, more: Self) {
         self.changed += more.changed;
         self.newest += more.newest;
@@ -43,16 +43,16 @@ const MAX_PASSES: usize = 5;
 
 impl Maintenance {
     /// Re-encrypts all records until a pass finds nothing to change, and then retires the older keys: at once if
-    /// `drop_old`, else after [`OLDER_KEYS_LAST`]. Returns `None` if records changed during every pass.
+    /// `drop_old`, else after [`OLD_KEY_GRACE_PERIOD`]. Returns `None` if records changed during every pass.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn rotate_keys(&self, drop_old: bool, on_page: impl Fn()) -> Answer<Option<Resealed>> {
-        let grace = if drop_old { Duration::ZERO } else { OLDER_KEYS_LAST };
+    pub async fn rotate_keys(&self, drop_old: bool, on_page: impl Fn()) -> Answer<Option<RotationCounts>> {
+        let grace = if drop_old { Duration::ZERO } else { OLD_KEY_GRACE_PERIOD };
         let mut changed = 0;
         for _ in 0..MAX_PASSES {
-            let (mut pass, mut pages) = (Resealed::default(), std::pin::pin!(self.reseal(grace).await?));
+            let (mut pass, mut pages) = (RotationCounts::default(), std::pin::pin!(self.reseal(grace).await?));
             while let Some(page) = pages.try_next().await? {
                 pass += page;
                 on_page();
@@ -63,7 +63,7 @@ impl Maintenance {
                 if drop_old || pass.unreadable == 0 {
                     self.retire_older_keys(grace).await?;
                 }
-                return Ok(Some(Resealed { changed, newest: pass.newest.saturating_sub(changed), ..pass }));
+                return Ok(Some(RotationCounts { changed, newest: pass.newest.saturating_sub(changed), ..pass }));
             }
         }
         Ok(None)
@@ -77,13 +77,13 @@ impl Maintenance {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn reseal(&self, grace: Duration) -> Answer<impl Stream<Item = Answer<Resealed>>> {
+    pub async fn reseal(&self, grace: Duration) -> Answer<impl Stream<Item = Answer<RotationCounts>>> {
         let scan = self.backend.store.scan(Scope::Everything, self.backend.now()).await?;
         Ok(stream::try_unfold(scan, move |mut scan| async move {
             let Some(values) = scan.next().await? else { return Ok(None) };
             let mut resealed =
                 stream::iter(values).map(|value| self.reseal_one(value, grace)).buffer_unordered(WRITES_AT_ONCE);
-            let mut counts = Resealed::default();
+            let mut counts = RotationCounts::default();
             while let Some(one) = resealed.try_next().await? {
                 counts += one;
             }
@@ -108,8 +108,8 @@ impl Maintenance {
         Ok(update(store, now, retire).await?)
     }
 
-    async fn reseal_one(&self, value: StoredValue, grace: Duration) -> Result<Resealed, InternalError> {
-        let mut counts = Resealed::default();
+    async fn reseal_one(&self, value: StoredValue, grace: Duration) -> Result<RotationCounts, InternalError> {
+        let mut counts = RotationCounts::default();
         let StoredValue { key, content } = value;
         let (sealed, ends) = match &content {
             Content::Record(record, ends) => (&record.value, *ends),

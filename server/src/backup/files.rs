@@ -92,7 +92,7 @@ fn prefix_at(now: Timestamp) -> String {
 }
 
 /// Creates the folder, accessible to its owner only.
-pub(super) fn make_folder(folder: &Path) -> io::Result<()> {
+pub(super) fn create_folder(folder: &Path) -> io::Result<()> {
     DirBuilder::new().recursive(true).mode(0o700).create(folder)
 }
 
@@ -115,7 +115,7 @@ fn age(path: &Path) -> Option<Duration> {
 
 /// Applies the retention policy, always keeping the backup just `created`. Backups dated in the future count as the
 /// oldest. Also removes abandoned partial files, and journal files that the newest backups do not need.
-pub fn clean_up(folder: &Path, keep: Retention, created: &Path) -> io::Result<()> {
+pub fn prune(folder: &Path, keep: Retention, created: &Path) -> io::Result<()> {
     let mut newest_first = vec![created.to_owned()];
     let (mut others, ahead): (Vec<_>, Vec<_>) = backups_in(folder)?.into_iter().partition(|path| age(path).is_some());
     others.retain(|path| path != created);
@@ -242,7 +242,7 @@ mod tests {
             .expect("a file")
             .set_modified(now - PARTIAL_FILE_TTL * 2)
             .expect("a time");
-        clean_up(folder.path(), Retention { newest: 2, weeks: 0, months: 0 }, &created).expect("a folder");
+        prune(folder.path(), Retention { newest: 2, weeks: 0, months: 0 }, &created).expect("a folder");
         let left = std::fs::read_dir(folder.path()).expect("a folder").map(|it| it.expect("a file").file_name());
         let mut left: Vec<_> = left.collect();
         left.sort();

@@ -16,7 +16,7 @@ use std::sync::mpsc::{Receiver, SyncSender, sync_channel};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use postern_app::maintenance::{BackupSealer, SAME_STORE};
+use postern_app::maintenance::{BackupSealer, MAX_COMMIT_DISTANCE};
 use postern_core::model::Timestamp;
 use postern_core::port::Clock as _;
 use serde::{Deserialize, Serialize};
@@ -55,16 +55,16 @@ pub struct Journal {
 
 impl Journal {
     /// Continues the journal in a folder, which may not exist yet. `last` is the number of the store's last commit.
-    pub fn start(folder: &Path, sealer: BackupSealer, last: u64) -> io::Result<(Self, Recorded)> {
+    pub fn start(folder: &Path, sealer: BackupSealer, last: u64) -> io::Result<(Self, JournalCoverage)> {
         let since = continued_since(folder, last).unwrap_or_else(|error| {
             tracing::warn!(%error, "the journal cannot be read; it restarts with the next backup");
             None
         });
-        let recorded = Recorded(Arc::new(Mutex::new(Commits { since: since.unwrap_or(last), last })));
+        let coverage = JournalCoverage(Arc::new(Mutex::new(Commits { since: since.unwrap_or(last), last })));
         let (sender, entries) = sync_channel(QUEUE_CAPACITY);
-        let writer = JournalWriter { folder: folder.to_owned(), sealer, file: None, recorded: recorded.clone() };
+        let writer = JournalWriter { folder: folder.to_owned(), sealer, file: None, coverage: coverage.clone() };
         let thread = JoinOnDrop::spawn("journal", move || writer.run(&entries))?;
-        Ok((Self { entries: sender, _thread: thread }, recorded))
+        Ok((Self { entries: sender, _thread: thread }, coverage))
     }
 }
 
@@ -77,7 +77,7 @@ impl ChangeLog for Journal {
 
 /// Which changes are in the journal. Shared with the schedule of backups.
 #[derive(Clone)]
-pub struct Recorded(Arc<Mutex<Commits>>);
+pub struct JournalCoverage(Arc<Mutex<Commits>>);
 
 /// The commits that are in the journal without a gap.
 struct Commits {
@@ -86,12 +86,12 @@ struct Commits {
     last: u64,
 }
 
-impl Recorded {
+impl JournalCoverage {
     /// Returns whether the journal has all changes since a backup.
     pub fn continues(&self, backup: &Header) -> bool {
         let since = self.0.lock().unwrap_or_else(PoisonError::into_inner).since;
         // The last commit of the backup may not be in the journal yet.
-        backup.position.is_some_and(|position| (since..since + SAME_STORE).contains(&position))
+        backup.position.is_some_and(|position| (since..since + MAX_COMMIT_DISTANCE).contains(&position))
     }
 
     /// Returns the commit since which the journal has no gap, given that `number` comes next.
@@ -110,7 +110,7 @@ struct JournalWriter {
     folder: PathBuf,
     sealer: BackupSealer,
     file: Option<JournalFile>,
-    recorded: Recorded,
+    coverage: JournalCoverage,
 }
 
 struct JournalFile {
@@ -141,9 +141,9 @@ impl JournalWriter {
 
     fn append(&mut self, entry: &Entry) -> io::Result<()> {
         if self.file.as_ref().is_none_or(|file| file.created_at.until(entry.at) >= ROTATION_INTERVAL) {
-            files::make_folder(&self.folder)?;
+            files::create_folder(&self.folder)?;
             let (path, file) = files::new_journal(&self.folder, entry.at, entry.number)?;
-            let header = [MAGIC, &self.recorded.since(entry.number).to_be_bytes()].concat();
+            let header = [MAGIC, &self.coverage.since(entry.number).to_be_bytes()].concat();
             let hash = Sha256::new_with_prefix(&header);
             self.file = Some(JournalFile { file, path, created_at: entry.at, hash, header });
         }
@@ -154,7 +154,7 @@ impl JournalWriter {
         hash.update(&sealed);
         file.write_all(&[&header[..], &bytes, &sealed].concat())?;
         header.clear();
-        self.recorded.add(entry.number);
+        self.coverage.add(entry.number);
         Ok(())
     }
 

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::path::Path;
 
-use postern_app::maintenance::{SAME_STORE, is_account_key};
+use postern_app::maintenance::{MAX_COMMIT_DISTANCE, is_account_key};
 use postern_core::model::Timestamp;
 use postern_core::port::{Content, Key, LoadedRecord, LogEntry, Revision, StoredValue};
 
@@ -66,7 +66,7 @@ impl Replay {
         };
         let mut journals = files::journals_in(folder).map_err(|error| named(folder)(error.into()))?;
         // Earlier files, and those of other stores, may be sealed with a master key that is not needed any more.
-        journals.retain(|(first, _)| first.abs_diff(next) < SAME_STORE);
+        journals.retain(|(first, _)| first.abs_diff(next) < MAX_COMMIT_DISTANCE);
         let first = journals.iter().rposition(|(first, _)| *first <= next).unwrap_or(0);
         for (_, path) in &journals[first..] {
             let reader = JournalReader::open(path).map_err(named(path))?;

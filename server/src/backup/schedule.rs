@@ -10,66 +10,60 @@ use postern_core::port::Clock as _;
 use url::Url;
 
 use super::bucket::Bucket;
-use super::files::{BackupFile, clean_up, make_folder, newest_in};
+use super::files::{BackupFile, create_folder, newest_in, prune};
 use super::format::read_header;
-use super::journal::{Journal, Recorded};
+use super::journal::{Journal, JournalCoverage};
 use crate::config::BackupSettings;
 use crate::platform::SystemClock;
 use crate::store::OpenStore;
 use crate::telemetry::{metrics, with_causes};
 
-/// How often it is checked whether a backup is due, and the pause after one that failed.
-const CHECK: Duration = Duration::from_mins(10);
+/// How often to check whether a backup is due, and to retry a failed one.
+const POLL_INTERVAL: Duration = Duration::from_mins(10);
 
 /// Makes backups of a portal, if that is configured.
 pub struct BackupSchedule {
     settings: Option<BackupSettings>,
-    portal: Arc<Services>,
+    services: Arc<Services>,
     /// What the journal contains. Only the embedded store has one.
-    recorded: Option<Recorded>,
+    coverage: Option<JournalCoverage>,
 }
 
 impl BackupSchedule {
     /// Begins to record the changes of the store, if backups are configured.
-    pub fn new(settings: Option<BackupSettings>, opened: &OpenStore, portal: Arc<Services>) -> io::Result<Self> {
-        let recorded = settings.as_ref().zip(opened.last_commit()).map(|(settings, last)| {
-            let (journal, recorded) = Journal::start(&settings.folder, portal.maintenance.backup_sealer(), last)?;
-            opened.record_changes(Box::new(journal));
-            Ok::<_, io::Error>(recorded)
+    pub fn new(settings: Option<BackupSettings>, store: &OpenStore, services: Arc<Services>) -> io::Result<Self> {
+        let coverage = settings.as_ref().zip(store.last_commit()).map(|(settings, last)| {
+            let (journal, coverage) = Journal::start(&settings.folder, services.maintenance.backup_sealer(), last)?;
+            store.record_changes(Box::new(journal));
+            Ok::<_, io::Error>(coverage)
         });
-        let recorded = recorded.transpose()?;
-        Ok(Self { settings, portal, recorded })
+        let coverage = coverage.transpose()?;
+        Ok(Self { settings, services, coverage })
     }
 
-    /// Makes backups until `stop`.
-    pub async fn run(self, stop: impl Future<Output = ()>) {
+    /// Makes backups whenever one is due.
+    pub async fn run(self) {
         let Some(settings) = &self.settings else { return };
-        let scheduled = async {
-            loop {
-                let outcome = match self.next_in(settings) {
-                    Ok(Duration::ZERO) => self.back_up(settings).await.map(|path| {
-                        tracing::info!(path = %path.display(), "backup made");
-                        CHECK
-                    }),
-                    next => next,
-                };
-                let wait = outcome.unwrap_or_else(|error| {
-                    tracing::error!(%error, retry_minutes = CHECK.as_secs() / 60, "backup failed (backup.dir)");
-                    CHECK
-                });
-                if let Some(bucket) = &settings.bucket {
-                    self.copy_to(bucket, &settings.folder).await;
-                }
-                tokio::time::sleep(wait.min(CHECK)).await;
+        loop {
+            let outcome = match self.time_until_due(settings) {
+                Ok(Duration::ZERO) => self.back_up(settings).await.map(|path| {
+                    tracing::info!(path = %path.display(), "backup made");
+                    POLL_INTERVAL
+                }),
+                next => next,
+            };
+            let wait = outcome.unwrap_or_else(|error| {
+                tracing::error!(%error, retry_minutes = POLL_INTERVAL.as_secs() / 60, "backup failed (backup.dir)");
+                POLL_INTERVAL
+            });
+            if let Some(bucket) = &settings.bucket {
+                Self::upload(bucket, &settings.folder).await;
             }
-        };
-        tokio::select! {
-            () = scheduled => {}
-            () = stop => {}
+            tokio::time::sleep(wait.min(POLL_INTERVAL)).await;
         }
     }
 
-    async fn copy_to(&self, bucket: &Url, folder: &Path) {
+    async fn upload(bucket: &Url, folder: &Path) {
         let copied = async { Bucket::open(bucket)?.copy(folder).await };
         match copied.await {
             Ok(files) => {
@@ -86,30 +80,31 @@ impl BackupSchedule {
     }
 
     /// Returns the time until the next backup is due, and records when the last one was made.
-    fn next_in(&self, settings: &BackupSettings) -> io::Result<Duration> {
-        make_folder(&settings.folder)?;
+    fn time_until_due(&self, settings: &BackupSettings) -> io::Result<Duration> {
+        create_folder(&settings.folder)?;
         let Some((newest, age)) = newest_in(&settings.folder) else { return Ok(Duration::ZERO) };
         metrics::set(metrics::LAST_BACKUP, (SystemClock.now() - age).unix_secs());
         let header = read_header(&newest).ok();
-        if header.as_ref().is_some_and(|header| header.identity != self.portal.maintenance.store_identity()) {
-            let why = "has backups of another portal; give each portal a folder of its own, or move them away";
-            return Err(io::Error::other(format!("{} {why}", settings.folder.display())));
+        if header.as_ref().is_some_and(|header| header.identity != self.services.maintenance.store_identity()) {
+            let message = "has backups of another portal; give each portal a folder of its own, or move them away";
+            return Err(io::Error::other(format!("{} {message}", settings.folder.display())));
         }
-        let is_continued = |recorded: &Recorded| header.as_ref().is_some_and(|header| recorded.continues(header));
+        let is_continued =
+            |coverage: &JournalCoverage| header.as_ref().is_some_and(|header| coverage.continues(header));
         // After a gap in the journal, only a new backup makes later moments restorable.
-        let is_due = !self.recorded.as_ref().is_none_or(is_continued);
+        let is_due = !self.coverage.as_ref().is_none_or(is_continued);
         Ok(if is_due { Duration::ZERO } else { settings.every.saturating_sub(age) })
     }
 
     async fn back_up(&self, settings: &BackupSettings) -> io::Result<PathBuf> {
         let mut file = BackupFile::create(&settings.folder, SystemClock.now())?;
-        let contents = super::export::write_file(&self.portal, &mut file, false).await?;
+        let contents = super::export::write_file(&self.services, &mut file, false).await?;
         let path = file.finish()?;
         metrics::set(metrics::LAST_BACKUP, SystemClock.now().unix_secs());
         for (id, count) in contents.by_master_key {
             ::metrics::gauge!(metrics::SEALED_RECORDS, "master_key" => id).set(metrics::to_f64(count));
         }
-        clean_up(&settings.folder, settings.keep, &path)?;
+        prune(&settings.folder, settings.keep, &path)?;
         Ok(path)
     }
 }

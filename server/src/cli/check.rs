@@ -5,7 +5,7 @@ use std::io;
 use std::path::Path;
 
 use anyhow::{Context as _, Result, ensure};
-use postern_app::maintenance::{self, Checked};
+use postern_app::maintenance::{self, StoreState};
 use postern_core::port::Clock as _;
 
 use super::operator::{Connection, Request};
@@ -39,7 +39,7 @@ pub async fn store(config: &Config) -> Result<String> {
         if let Some(found) = check_running_portal(config).await? {
             return Ok(found);
         }
-        if !store::is_there(config) {
+        if !store::exists(config) {
             check_writable(folder).with_context(|| format!("cannot create data_dir {}", folder.display()))?;
             return Ok(format!("not created yet; the first start creates it in {} (data_dir)", folder.display()));
         }
@@ -50,15 +50,15 @@ pub async fn store(config: &Config) -> Result<String> {
     let now = SystemClock.now();
     let expected = store::read_marker(&config.data_dir)?;
     let checked = maintenance::check(&*opened.store(), &masters, expected.as_deref(), now).await?;
-    let about = opened.about().await;
+    let about = opened.status().await;
     let kind = if about.is_shared { "Redis" } else { "the embedded store" };
     let version = about.version.map(|version| format!(" {version}")).unwrap_or_default();
     Ok(match checked {
-        Checked::Opens { identity, .. } if expected.is_some() => {
+        StoreState::Initialized { identity, .. } if expected.is_some() => {
             format!("{kind}{version} responds, the master key opens it, and it is the one in use before ({identity})")
         }
-        Checked::Opens { .. } => format!("{kind}{version} responds, and the master key opens it"),
-        Checked::Empty => format!("{kind}{version} responds; it is empty, so any master key will do"),
+        StoreState::Initialized { .. } => format!("{kind}{version} responds, and the master key opens it"),
+        StoreState::Empty => format!("{kind}{version} responds; it is empty, so any master key will do"),
     })
 }
 

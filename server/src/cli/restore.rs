@@ -84,8 +84,8 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
     } else {
         command.restore_embedded(snapshot).await?
     };
-    store::keep_marker(&config.data_dir, &identity);
-    store::hand_over(config)?;
+    store::write_marker(&config.data_dir, &identity);
+    store::chown_files(config)?;
     print_report(&report, as_of, vaults_as_of);
     if args.at.is_some() && !args.discard_newer {
         println!("--at applied to vaults only. To roll back accounts and API keys too, add --discard-newer.");
@@ -199,7 +199,7 @@ impl Restore<'_> {
     async fn restore_embedded(&self, mut snapshot: Snapshot) -> Result<(RestoreReport, String)> {
         let (folder, as_of) = (&self.config.data_dir, snapshot.as_of);
         let mut existing = None;
-        if store::is_there(self.config) {
+        if store::exists(self.config) {
             ensure!(self.args.replace, "there is a store in {} (data_dir): use --replace", folder.display());
             // A store that is in use or belongs to another user must not be mistaken for a damaged one.
             drop(EmbeddedStore::lock(folder)?);
@@ -208,7 +208,7 @@ impl Restore<'_> {
         }
         let plan = self.plan(snapshot, existing.as_ref().map(|store| store as &dyn Store)).await?;
         drop(existing);
-        let lock = (self.args.replace && store::is_there(self.config)).then(|| EmbeddedStore::lock(folder));
+        let lock = (self.args.replace && store::exists(self.config)).then(|| EmbeddedStore::lock(folder));
         let lock = lock.transpose()?;
 
         let staging = self.staging_config();
@@ -220,7 +220,7 @@ impl Restore<'_> {
             let written = self.write(plan, &store::open(&staging).await?, as_of).await?;
             if lock.is_some() {
                 println!("the previous store is kept as {}", EmbeddedStore::preserve(folder, self.now)?.display());
-            } else if store::is_there(self.config) {
+            } else if store::exists(self.config) {
                 bail!("a portal was started during the restore: stop it, and use --replace");
             }
             std::fs::rename(EmbeddedStore::path_in(&staging.data_dir), EmbeddedStore::path_in(folder))?;

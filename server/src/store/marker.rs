@@ -26,7 +26,7 @@ pub fn read_marker(folder: &Path) -> Result<Option<String>, OpenError> {
 
 /// Writes the identity of the store. If the folder cannot be written, logs a warning, and the process continues to
 /// start.
-pub fn keep_marker(folder: &Path, identity: &str) {
+pub fn write_marker(folder: &Path, identity: &str) {
     let path = marker_path(folder);
     if let Err(error) = write_atomically(folder, &path, identity) {
         tracing::warn!(
@@ -64,7 +64,7 @@ mod tests {
         let other = folder.path().join("other");
         std::fs::write(&other, "precious").expect("a file");
         symlink(&other, marker_path(folder.path()).with_extension("new")).expect("a link");
-        keep_marker(folder.path(), "1");
+        write_marker(folder.path(), "1");
         assert_eq!(std::fs::read_to_string(&other).expect("a file"), "precious");
         assert_eq!(read_marker(folder.path()).expect("a file").as_deref(), Some("1"));
     }

@@ -1,4 +1,4 @@
-//! The stores: the embedded one in a file, or Redis. The configuration chooses one at start.
+//! The stores: the embedded one in a file, or Redis. `open_store` chooses one at startup and adds the decorators.
 
 mod embedded;
 mod error;
@@ -14,8 +14,7 @@ pub(crate) use self::embedded::JoinOnDrop;
 pub use self::embedded::{Change, ChangeLog, EmbeddedStore};
 pub use self::error::OpenError;
 pub use self::fail_over::FailOverStore;
-pub use self::instances::{InstanceLease, check_no_instances};
-pub use self::marker::{keep_marker, marker_path, read_marker};
-pub use self::open_store::{About, OpenStore, await_open, hand_over, is_shared, is_there, open};
+pub(crate) use self::instances::{InstanceLease, check_no_instances};
+pub(crate) use self::marker::{marker_path, read_marker, write_marker};
+pub(crate) use self::open_store::{OpenStore, await_open, chown_files, exists, is_shared, open};
 pub use self::redis::RedisStore;
-pub use self::timed::TimedStore;

@@ -5,28 +5,32 @@ use std::os::unix::fs::{MetadataExt as _, lchown};
 use std::sync::Arc;
 use std::time::Duration;
 
+use postern_app::admin::api::StoreStatus;
 use postern_app::backend::Backend;
 use postern_app::session::EncryptedSessionStore;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock, Store, StoreFault};
 
+use super::embedded::{ChangeLog, EmbeddedStore};
+use super::error::OpenError;
+use super::fail_over::FailOverStore;
 use super::marker::marker_path;
+use super::redis::RedisStore;
 use super::sessions::RedisSessions;
-use super::timed::TimedSessions;
-use super::{ChangeLog, EmbeddedStore, FailOverStore, OpenError, RedisStore, TimedStore};
+use super::timed::{TimedSessions, TimedStore};
 use crate::config::{Config, RedisSettings};
 
 /// How often the embedded store removes expired rows.
-const SWEEP: Duration = Duration::from_mins(1);
+const SWEEP_INTERVAL: Duration = Duration::from_mins(1);
 
 /// The number of consecutive sweeps without a write after which the store counts as idle.
-const IDLE: u32 = 5;
+const IDLE_SWEEPS: u32 = 5;
 
 /// The minimum number of sweeps between two compactions.
-const REST: u32 = 6 * 60;
+const COOLDOWN_SWEEPS: u32 = 6 * 60;
 
 /// How often the embedded store is checked for a lost file.
-const LOOK: Duration = Duration::from_secs(1);
+const FILE_CHECK_INTERVAL: Duration = Duration::from_secs(1);
 
 /// An open store of either kind.
 #[derive(Clone)]
@@ -42,32 +46,23 @@ enum Adapter {
     Redis(Arc<RedisStore>),
 }
 
-/// Information about the store for operators.
-#[derive(Clone, Debug)]
-pub struct About {
-    /// Whether several processes can use the store at the same time, as with Redis.
-    pub is_shared: bool,
-    /// The version of redb or Redis, if it answers.
-    pub version: Option<String>,
-    pub is_up: bool,
-}
-
 /// Opens the configured store for a command. Fails at once if the store is unavailable.
 pub async fn open(config: &Config) -> Result<OpenStore, OpenError> {
-    open_by(config, RedisSettings { start_wait: Duration::ZERO, ..config.redis.clone() }).await
+    open_with(config, RedisSettings { start_wait: Duration::ZERO, ..config.redis.clone() }).await
 }
 
 /// Opens the configured store for the serving process. Waits for a Redis that is still starting.
 pub async fn await_open(config: &Config) -> Result<OpenStore, OpenError> {
-    open_by(config, config.redis.clone()).await
+    open_with(config, config.redis.clone()).await
 }
 
-async fn open_by(config: &Config, redis: RedisSettings) -> Result<OpenStore, OpenError> {
-    let adapter = match &config.redis_url {
-        Some(url) => Adapter::Redis(Arc::new(RedisStore::open(url.expose(), redis).await?)),
-        None => Adapter::Embedded(Arc::new(EmbeddedStore::open(&config.data_dir)?)),
+async fn open_with(config: &Config, redis: RedisSettings) -> Result<OpenStore, OpenError> {
+    let Some(url) = &config.redis_url else {
+        let store = Arc::new(EmbeddedStore::open(&config.data_dir)?);
+        return Ok(OpenStore { store: store.clone(), adapter: Adapter::Embedded(store) });
     };
-    Ok(OpenStore { store: adapter.store(), adapter })
+    let redis = Arc::new(RedisStore::open(url.expose(), redis).await?);
+    Ok(OpenStore { store: Arc::new(FailOverStore::new(redis.clone())), adapter: Adapter::Redis(redis) })
 }
 
 /// Whether several processes can use the store at the same time.
@@ -76,13 +71,13 @@ pub fn is_shared(config: &Config) -> bool {
 }
 
 /// Whether the store exists, so that opening it does not create it.
-pub fn is_there(config: &Config) -> bool {
+pub fn exists(config: &Config) -> bool {
     is_shared(config) || EmbeddedStore::is_in(&config.data_dir)
 }
 
 /// Gives the files of the store to the owner of the data folder, for a command that root has run. Follows no links: the
 /// owner could put one to any other file there.
-pub fn hand_over(config: &Config) -> std::io::Result<()> {
+pub fn chown_files(config: &Config) -> std::io::Result<()> {
     let owner = std::fs::metadata(&config.data_dir)?;
     for path in [EmbeddedStore::path_in(&config.data_dir), marker_path(&config.data_dir)] {
         match std::fs::symlink_metadata(&path) {
@@ -95,35 +90,25 @@ pub fn hand_over(config: &Config) -> std::io::Result<()> {
     Ok(())
 }
 
-impl Adapter {
-    fn store(&self) -> Arc<dyn Store> {
-        match self {
-            Self::Embedded(store) => Arc::clone(store) as Arc<dyn Store>,
-            Self::Redis(store) => Arc::new(FailOverStore::new(Arc::clone(store) as Arc<dyn Store>)),
-        }
-    }
-}
-
 impl OpenStore {
     /// Returns the same store, which measures the duration of every operation.
     #[must_use]
     pub fn measured(self) -> Self {
-        let store = Arc::new(TimedStore::new(self.store));
-        Self { adapter: self.adapter, store }
+        Self { store: Arc::new(TimedStore::new(self.store)), ..self }
     }
 
     pub fn store(&self) -> Arc<dyn Store> {
         Arc::clone(&self.store)
     }
 
-    pub async fn about(&self) -> About {
+    pub async fn status(&self) -> StoreStatus {
         let is_up = self.store.ping().await.is_ok();
         let (is_shared, version) = match &self.adapter {
             Adapter::Embedded(_) => (false, Some(EmbeddedStore::VERSION.to_owned())),
             Adapter::Redis(redis) if is_up => (true, redis.version().await.ok()),
             Adapter::Redis(_) => (true, None),
         };
-        About { is_shared, version, is_up }
+        StoreStatus { is_shared, version, is_up }
     }
 
     /// Returns what an operator should change about a store that works. The embedded store needs nothing.
@@ -134,7 +119,7 @@ impl OpenStore {
         }
     }
 
-    /// Returns the number of the last commit with lasting changes. `None` for Redis, which has changes that this process
+    /// Returns the number of the last commit with journaled changes. `None` for Redis, which has changes that this process
     /// does not make.
     pub fn last_commit(&self) -> Option<u64> {
         match &self.adapter {
@@ -143,7 +128,7 @@ impl OpenStore {
         }
     }
 
-    /// Passes all lasting changes of the embedded store from now on to a change log.
+    /// Passes all journaled changes of the embedded store from now on to a change log.
     pub fn record_changes(&self, log: Box<dyn ChangeLog>) {
         if let Adapter::Embedded(store) = &self.adapter {
             store.record_changes(log);
@@ -161,59 +146,53 @@ impl OpenStore {
     /// reconnects.
     pub async fn lost(self) -> String {
         let Adapter::Embedded(store) = self.adapter else { return std::future::pending().await };
-        let mut ticks = tokio::time::interval(LOOK);
+        let mut ticks = tokio::time::interval(FILE_CHECK_INTERVAL);
         loop {
             ticks.tick().await;
-            if let Some(why) = store.loss() {
-                return why;
+            if let Some(reason) = store.loss() {
+                return reason;
             }
         }
     }
 
-    /// Removes expired rows until `stop`. Returns at once for Redis, which removes them itself.
-    pub async fn run_garbage_collector(self, clock: Arc<dyn Clock>, stop: impl Future<Output = ()> + Send) {
+    /// Removes expired rows periodically. Returns at once for Redis, which removes them itself.
+    pub async fn run_garbage_collector(self, clock: Arc<dyn Clock>) {
         let Adapter::Embedded(store) = self.adapter else { return };
-        let sweeping = async {
-            let mut ticks = tokio::time::interval(SWEEP);
-            let mut schedule = CompactionSchedule::default();
-            loop {
-                ticks.tick().await;
-                if schedule.is_due(store.was_idle()) {
-                    match store.compact().await {
-                        Ok(0) => {}
-                        Ok(bytes) => tracing::info!(bytes, "the file of the embedded store was compacted"),
-                        Err(fault) => tracing::warn!(%fault, "the embedded store could not be compacted"),
-                    }
-                }
-                match store.sweep(clock.now()).await {
+        let mut ticks = tokio::time::interval(SWEEP_INTERVAL);
+        let mut schedule = CompactionSchedule::default();
+        loop {
+            ticks.tick().await;
+            if schedule.is_due(store.was_idle()) {
+                match store.compact().await {
                     Ok(0) => {}
-                    Ok(swept) => tracing::debug!(swept, "expired rows were removed"),
-                    Err(fault) => tracing::warn!(%fault, "expired rows could not be removed"),
+                    Ok(bytes) => tracing::info!(bytes, "the file of the embedded store was compacted"),
+                    Err(error) => tracing::warn!(%error, "the embedded store could not be compacted"),
                 }
             }
-        };
-        tokio::select! {
-            () = sweeping => {}
-            () = stop => {}
+            match store.sweep(clock.now()).await {
+                Ok(0) => {}
+                Ok(swept) => tracing::debug!(swept, "expired rows were removed"),
+                Err(error) => tracing::warn!(%error, "expired rows could not be removed"),
+            }
         }
     }
 }
 
-/// Decides when to compact the file: after [`IDLE`] consecutive sweeps without a write, but not within [`REST`] sweeps
+/// Decides when to compact the file: after [`IDLE_SWEEPS`] consecutive sweeps without a write, but not within [`COOLDOWN_SWEEPS`] sweeps
 /// of the last compaction.
 #[derive(Debug, Default)]
 struct CompactionSchedule {
     idle: u32,
-    rest: u32,
+    cooldown: u32,
 }
 
 impl CompactionSchedule {
     fn is_due(&mut self, was_idle: bool) -> bool {
         self.idle = if was_idle { self.idle + 1 } else { 0 };
-        self.rest = self.rest.saturating_sub(1);
-        let is_due = self.idle >= IDLE && self.rest == 0;
+        self.cooldown = self.cooldown.saturating_sub(1);
+        let is_due = self.idle >= IDLE_SWEEPS && self.cooldown == 0;
         if is_due {
-            *self = Self { idle: 0, rest: REST };
+            *self = Self { idle: 0, cooldown: COOLDOWN_SWEEPS };
         }
         is_due
     }
@@ -226,11 +205,11 @@ mod tests {
     #[test]
     fn compaction_waits_for_a_quiet_time_and_rests_after_it() {
         let mut schedule = CompactionSchedule::default();
-        assert!((1..IDLE).all(|_| !schedule.is_due(true)));
+        assert!((1..IDLE_SWEEPS).all(|_| !schedule.is_due(true)));
         assert!(!schedule.is_due(false), "somebody wrote");
-        assert!((1..IDLE).all(|_| !schedule.is_due(true)));
+        assert!((1..IDLE_SWEEPS).all(|_| !schedule.is_due(true)));
         assert!(schedule.is_due(true));
-        assert!((1..REST).all(|_| !schedule.is_due(true)));
+        assert!((1..COOLDOWN_SWEEPS).all(|_| !schedule.is_due(true)));
         assert!(schedule.is_due(true));
     }
 }

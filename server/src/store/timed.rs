@@ -6,13 +6,12 @@ use std::sync::Arc;
 use async_trait::async_trait;
 use postern_app::session::SessionRecords;
 use postern_core::model::Timestamp;
-use postern_core::port::{STORE_OPERATIONS, Store, StoreDecorator, StoreFault};
+use postern_core::port::{STORE_OPERATIONS, Store, StoreDecorator};
 use tower_sessions::session::{Id, Record};
 use tower_sessions::session_store;
 
+use super::error::Result;
 use crate::telemetry::metrics::Operation;
-
-type Result<T> = std::result::Result<T, StoreFault>;
 
 /// Measures each operation of a store.
 pub struct TimedStore {

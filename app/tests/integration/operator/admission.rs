@@ -7,7 +7,7 @@ use std::time::Duration;
 
 use async_trait::async_trait;
 use postern_app::Services;
-use postern_app::admin::{Admin, Admission, Login};
+use postern_app::admin::{Admin, AdminAuthenticator, Login};
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
 use postern_core::model::{Network, Refusal, Secret};
@@ -40,7 +40,7 @@ impl WorkSlot for Counting {
 }
 
 struct Gate {
-    admission: Admission,
+    authenticator: AdminAuthenticator,
     store: Arc<MemoryStore>,
     clock: Arc<StoppedClock>,
     heavy: Arc<Counting>,
@@ -62,13 +62,13 @@ impl Gate {
                 .expect("it opens");
         let hash = PasswordHash::make(PASSWORD.as_bytes(), [7; 16]).expect("a hash");
         let admin = Admin { user: "root".to_owned(), password: PasswordHash::parse(&hash).expect("a hash") };
-        Self { admission: Admission::new(portal.backend.clone(), admin), store, clock, heavy }
+        Self { authenticator: AdminAuthenticator::new(portal.backend.clone(), admin), store, clock, heavy }
     }
 
     async fn tries(&self, from: &str, user: &str, password: &str) -> Result<bool, Refusal> {
         let network = Network::from(from.parse::<IpAddr>().expect("an address"));
         let login = Login { user: user.to_owned().into(), password: password.to_owned().into() };
-        match self.admission.admits(network, login).await {
+        match self.authenticator.authenticate(network, login).await {
             Ok(admitted) => Ok(admitted),
             no => Err(refusal(no)),
         }

@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use futures::TryStreamExt as _;
-use postern_app::maintenance::{OLDER_KEYS_LAST, OpenError, Resealed};
+use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, OpenError, RotationCounts};
 use postern_core::model::Language;
 
 use crate::operator::app::{ADA, TestApp, address};
 
-async fn reseal(app: &TestApp, grace: Duration) -> Resealed {
-    let sum = |mut sum: Resealed, page| async move {
+async fn reseal(app: &TestApp, grace: Duration) -> RotationCounts {
+    let sum = |mut sum: RotationCounts, page| async move {
         sum += page;
         Ok(sum)
     };
@@ -18,7 +18,7 @@ async fn reseal(app: &TestApp, grace: Duration) -> Resealed {
         .reseal(grace)
         .await
         .expect("a store")
-        .try_fold(Resealed::default(), sum)
+        .try_fold(RotationCounts::default(), sum)
         .await
         .expect("a rotation")
 }
@@ -31,16 +31,16 @@ async fn after_a_rotation_the_new_key_alone_opens_everything() {
     let missing = app.again(&[2]).await.err();
     assert!(matches!(missing, Some(OpenError::MasterKeyMissing(_))), "{missing:?}");
 
-    let done = reseal(&both, OLDER_KEYS_LAST).await;
+    let done = reseal(&both, OLD_KEY_GRACE_PERIOD).await;
     assert!(done.changed >= 3, "an account, its address and its activity: {done:?}");
     assert_eq!((done.contended, done.unreadable, done.of_clients), (0, 0, 0));
     assert_eq!(
-        reseal(&both, OLDER_KEYS_LAST).await,
-        Resealed { newest: done.changed + done.newest, ..Resealed::default() }
+        reseal(&both, OLD_KEY_GRACE_PERIOD).await,
+        RotationCounts { newest: done.changed + done.newest, ..RotationCounts::default() }
     );
-    both.portal.maintenance.retire_older_keys(OLDER_KEYS_LAST).await.expect("a store");
+    both.portal.maintenance.retire_older_keys(OLD_KEY_GRACE_PERIOD).await.expect("a store");
 
-    app.advance(OLDER_KEYS_LAST.saturating_sub(Duration::from_secs(1)));
+    app.advance(OLD_KEY_GRACE_PERIOD.saturating_sub(Duration::from_secs(1)));
     assert!(app.again(&[2]).await.is_err(), "sessions and emails are still sealed with the old key");
     app.advance(Duration::from_secs(1));
     let new = app.again(&[2]).await.expect("nothing needs the old key");
@@ -54,9 +54,9 @@ async fn key_that_another_instance_still_uses_is_not_retired() {
     // First every instance accepts the new key, and then they seal with it, one after the other.
     let old = app.again(&[1, 2]).await.expect("it opens");
     let new = app.again(&[2, 1]).await.expect("it opens");
-    new.portal.maintenance.retire_older_keys(OLDER_KEYS_LAST).await.expect("a store");
+    new.portal.maintenance.retire_older_keys(OLD_KEY_GRACE_PERIOD).await.expect("a store");
     old.portal.maintenance.check_store().await.expect("the instance that seals with the old key is well");
-    app.advance(OLDER_KEYS_LAST);
+    app.advance(OLD_KEY_GRACE_PERIOD);
     assert!(matches!(app.again(&[2]).await.err(), Some(OpenError::MasterKeyMissing(_))));
 }
 
@@ -67,7 +67,7 @@ async fn key_retired_without_grace_can_be_removed_at_once_and_short_lived_record
     app.portal.admin.invite(&address("bob@example.org"), Language::English).await.expect("an invitation");
     let invited = app.why("bob@example.org").await;
     let both = app.again(&[2, 1]).await.expect("it opens");
-    for grace in [OLDER_KEYS_LAST, Duration::ZERO] {
+    for grace in [OLD_KEY_GRACE_PERIOD, Duration::ZERO] {
         assert_eq!(reseal(&both, grace).await.unreadable, 0);
         both.portal.maintenance.retire_older_keys(grace).await.expect("a store");
     }

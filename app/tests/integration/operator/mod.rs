@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use app::{ADA, HOME, TestApp, address, refusal};
 use futures::TryStreamExt as _;
-use postern_app::admin::{AccountLine, Reason};
+use postern_app::admin::{AccountSummary, Reason};
 use postern_app::backend::Settings;
 use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::totp::Setting;
@@ -18,7 +18,7 @@ use postern_core::rules::sign_up::SignUp;
 
 const EVE: &str = "eve@example.net";
 
-async fn accounts(app: &TestApp) -> Vec<AccountLine> {
+async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
     app.portal.admin.list_accounts().await.expect("a list").try_concat().await.expect("a list")
 }
 

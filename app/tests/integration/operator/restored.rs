@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::TryStreamExt as _;
-use postern_app::admin::AccountLine;
+use postern_app::admin::AccountSummary;
 use postern_app::backend::Settings;
 use postern_app::gate::{Gate, GateSettings, ProgramAccess};
 use postern_app::maintenance::{RestoreReport, Snapshot};
@@ -38,10 +38,10 @@ async fn backup(app: &TestApp) -> Snapshot {
 }
 
 /// Returns all accounts, without their sessions.
-async fn accounts(app: &TestApp) -> Vec<AccountLine> {
+async fn accounts(app: &TestApp) -> Vec<AccountSummary> {
     let mut lines = app.portal.admin.list_accounts().await.expect("a store").try_concat().await.expect("a list");
     lines.sort_by_key(|line| line.address.address.clone());
-    lines.into_iter().map(|line| AccountLine { sessions: 0, ..line }).collect()
+    lines.into_iter().map(|line| AccountSummary { sessions: 0, ..line }).collect()
 }
 
 fn holder_key(person: &Person<'_>) -> Key {

@@ -46,7 +46,7 @@ pub(super) async fn send(
 
 /// Opening a missing store would create an empty one.
 pub(super) fn check_store_exists(config: &Config) -> Result<()> {
-    ensure!(store::is_there(config), "there is no store in {}; is data_dir right?", config.data_dir.display());
+    ensure!(store::exists(config), "there is no store in {}; is data_dir right?", config.data_dir.display());
     Ok(())
 }
 

@@ -16,7 +16,7 @@ use std::io::{self, BufRead, IsTerminal as _};
 
 use anyhow::{Result, bail, ensure};
 use clap::{Args, Subcommand};
-use postern_app::admin::AccountLine;
+use postern_app::admin::AccountSummary;
 use postern_core::model::{ApiKey, MailAddress};
 use serde_json::json;
 
@@ -89,7 +89,7 @@ pub async fn run(config: &Config, request: Request, as_json: bool) -> Result<()>
     Ok(())
 }
 
-fn account_list(mut accounts: Vec<AccountLine>) -> Output {
+fn account_list(mut accounts: Vec<AccountSummary>) -> Output {
     accounts.sort_by(|a, b| a.address.address.cmp(&b.address.address));
     // A scan may return an account twice.
     accounts.dedup();
@@ -214,7 +214,7 @@ mod tests {
 
     #[test]
     fn account_list_is_sorted_and_deduplicated_and_has_ascii_addresses() {
-        let line = |address: &str| AccountLine {
+        let line = |address: &str| AccountSummary {
             address: (&address.parse::<MailAddress>().expect("an address")).into(),
             created_at: String::new(),
             last_used_at: String::new(),

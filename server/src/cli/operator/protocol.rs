@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 
 use clap::{Args, Subcommand};
-use postern_app::admin::AccountLine;
+use postern_app::admin::AccountSummary;
 use postern_app::clients::{PortableClient, PortableUser};
 use postern_core::model::{ApiKey, FactorId, GroupName, Language, MailAddress, Secret};
 use serde::{Deserialize, Serialize};
@@ -186,7 +186,7 @@ impl Request {
 #[serde(rename_all = "kebab-case")]
 pub enum Reply {
     /// A page of the account list. The command sorts and formats it, so that the portal needs little memory.
-    Accounts(Vec<AccountLine>),
+    Accounts(Vec<AccountSummary>),
     Chunk(String),
     /// Keeps a long command from timing out.
     Progress,

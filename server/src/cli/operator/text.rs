@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use postern_app::admin::{
-    AccountLine, AccountView, FactorView, Invited, IssuedRecoveryLink, Reason, ShownAddress, Why,
+    AccountSummary, AccountView, Diagnosis, FactorView, Invitation, IssuedRecoveryLink, Reason, ShownAddress,
 };
 use postern_app::clients::ClientLine;
-use postern_app::maintenance::{OLDER_KEYS_LAST, Resealed};
+use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_core::model::typed_text::is_invisible;
 use postern_core::model::{GroupName, SendLimit};
 use serde::Serialize;
@@ -16,7 +16,7 @@ pub fn json_line(value: &impl Serialize) -> String {
     serde_json::to_string(value).unwrap_or_default() + "\n"
 }
 
-pub fn invitation(invited: &Invited) -> String {
+pub fn invitation(invited: &Invitation) -> String {
     format!("{} is invited until {}.\n", address(&invited.address), invited.until)
 }
 
@@ -25,9 +25,9 @@ pub fn recovery_link(link: &IssuedRecoveryLink) -> String {
     format!("{}\nThis link works once, until {}. {warning}\n", link.url.expose(), link.expires_at)
 }
 
-pub fn rotation(done: &Resealed, are_dropped: bool) -> String {
-    let Resealed { changed, newest, of_clients, contended: _, unreadable } = done;
-    let days = OLDER_KEYS_LAST.as_secs() / 86_400;
+pub fn rotation(done: &RotationCounts, are_dropped: bool) -> String {
+    let RotationCounts { changed, newest, of_clients, contended: _, unreadable } = done;
+    let days = OLD_KEY_GRACE_PERIOD.as_secs() / 86_400;
     let lines = [
         (true, format!("{changed} records were sealed with the newest master key, {newest} had been already.")),
         (*of_clients > 0, format!("{of_clients} belong to users of clients, and are sealed with API secrets.")),
@@ -60,8 +60,8 @@ fn address(ShownAddress { address, ascii_address }: &ShownAddress) -> String {
     }
 }
 
-pub fn accounts(accounts: &[AccountLine]) -> String {
-    let row = |account: &AccountLine| {
+pub fn accounts(accounts: &[AccountSummary]) -> String {
+    let row = |account: &AccountSummary| {
         [
             address(&account.address),
             account.created_at.clone(),
@@ -166,7 +166,7 @@ fn split_camel_case(what: &str) -> String {
     words
 }
 
-pub fn diagnosis(why: &Why) -> String {
+pub fn diagnosis(why: &Diagnosis) -> String {
     let address = address(&why.address);
     if why.reasons.is_empty() {
         return format!(
@@ -238,8 +238,8 @@ mod tests {
         (&address.parse::<MailAddress>().expect("an address")).into()
     }
 
-    fn line(address: &str, factors: &[&str]) -> AccountLine {
-        AccountLine {
+    fn line(address: &str, factors: &[&str]) -> AccountSummary {
+        AccountSummary {
             address: shown(address),
             created_at: "2027-01-15T08:00:00Z".to_owned(),
             last_used_at: "2027-01-16T08:00:00Z".to_owned(),
@@ -330,11 +330,11 @@ mod tests {
             (Reason::SecondFactorNeeded, "add one"),
             (Reason::NoRecoveryCodeLeft, "all its recovery codes"),
         ] {
-            let why = Why { address: shown("ada@example.org"), reasons: vec![reason] };
+            let why = Diagnosis { address: shown("ada@example.org"), reasons: vec![reason] };
             let shown = diagnosis(&why);
             assert!(shown.starts_with("ada@example.org: ") && shown.contains(part), "{shown}");
         }
-        let nothing = Why { address: shown("ada@example.org"), reasons: Vec::new() };
+        let nothing = Diagnosis { address: shown("ada@example.org"), reasons: Vec::new() };
         assert!(diagnosis(&nothing).contains("nothing prevents sign-in"));
     }
 
