@@ -176,7 +176,7 @@ impl Accounts {
     pub async fn set_language(&self, visit: &Visit, language: Language) -> Answer<()> {
         self.holders
             .update(visit, |holder, _| {
-                holder.account.as_mut().ok_or(Refusal::NoSession)?.language = Some(language);
+                holder.account.as_mut().ok_or(Refusal::NoSession)?.language = language;
                 Ok(((), SideEffects::default()))
             })
             .await

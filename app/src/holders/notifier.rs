@@ -112,7 +112,7 @@ impl Notifier {
 
 /// Returns the language of emails to an account: its own, else that of the request.
 pub fn language_of(holder: &Holder) -> Language {
-    holder.account.as_ref().and_then(|account| account.language).unwrap_or_else(i18n::current)
+    holder.account.as_ref().map_or_else(i18n::current, |account| account.language)
 }
 
 /// Returns the notifications of a deletion: for the account's address, and for replaced addresses that could still be

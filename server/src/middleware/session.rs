@@ -78,7 +78,7 @@ pub async fn require(
         Err(error) => return error_response(audience, &error, &app, path),
     };
     request.extensions_mut().insert(visit);
-    let language = state.as_ref().and_then(|state| state.account()?.language);
+    let language = state.as_ref().and_then(|state| state.account()).map(|account| account.language);
     if let Some(state) = state {
         request.extensions_mut().insert(LoadedState(state));
     }

@@ -26,41 +26,29 @@ pub struct Account {
     pub created_at: Timestamp,
     /// When the last sign-in took place; initially the time of creation.
     pub last_sign_in: Timestamp,
-    /// The language of the account's pages and emails. `None` if an earlier version created the account and no language
-    /// has been chosen since.
-    #[serde(default)]
-    pub language: Option<Language>,
+    /// The language of the account's pages and emails.
+    pub language: Language,
     /// The highest grade of factor that the account has had, unless its owner gave it up.
-    #[serde(default)]
     pub(crate) required_grade: Grade,
     /// Whether the account has ever had a second factor.
-    #[serde(default)]
     pub has_had_second_factor: bool,
     /// The factors that a report suspended. They are kept apart, so that no verification finds them.
-    #[serde(default)]
     pub suspended: Vec<FactorRecord>,
     /// The recovery link that an operator issued last, until it is redeemed.
-    #[serde(default)]
     pub recovery_link: Option<RecoveryLink>,
     /// Incremented to end every pending sign-in: each is valid only in the epoch in which it began.
-    #[serde(default)]
     pub sign_in_epoch: u64,
     /// Orders changes and reports.
-    #[serde(default)]
     pub changes: ChangeHistory,
     /// The groups that an operator put the account in, sorted. The gate tells them to applications.
-    #[serde(default)]
     pub groups: Vec<GroupName>,
     /// Replaced addresses, oldest first.
-    #[serde(default)]
     former_addresses: Vec<FormerAddress>,
     /// Browsers that signed in before, the one unseen for longest first.
     devices: Vec<DeviceId>,
     /// Browsers in which an email code is enough to sign in.
-    #[serde(default)]
     pub trusted_browsers: TrustedBrowsers,
     /// With these, programs open applications behind the gate; oldest first.
-    #[serde(default)]
     pub app_passwords: Vec<AppPassword>,
 }
 
@@ -72,10 +60,8 @@ pub struct FormerAddress {
     /// When another address took its place.
     pub replaced_at: Timestamp,
     /// The change that replaced it.
-    #[serde(default)]
     pub replaced_by: ChangeNumber,
     /// The grade of the proof that authorised the change.
-    #[serde(default)]
     pub authorized_by: Grade,
 }
 
@@ -101,7 +87,7 @@ impl Account {
         Self {
             created_at: now,
             last_sign_in: now,
-            language: Some(language),
+            language,
             required_grade: Grade::Mail,
             has_had_second_factor: false,
             suspended: Vec::new(),

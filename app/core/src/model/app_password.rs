@@ -22,7 +22,6 @@ pub struct AppPassword {
     /// The name that its owner chose.
     pub name: String,
     /// The level, 1 to 3, for each host that it opens: `wiki.example.org`, or `*.example.org` for all below a domain.
-    #[serde(default)]
     pub levels: BTreeMap<String, u8>,
     /// When it was created.
     pub created_at: Timestamp,

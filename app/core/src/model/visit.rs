@@ -19,7 +19,6 @@ pub struct Session {
     /// The visitor or the account.
     pub holder: HolderId,
     /// Whether the holder is a visitor or an account.
-    #[serde(default)]
     pub kind: SessionKind,
     /// When the session began.
     pub begun_at: Timestamp,
@@ -44,7 +43,6 @@ pub struct PendingSignIn {
     /// When the sign-in ends.
     pub ends_at: Timestamp,
     /// Set if `address` is a former address, proved by a report link, which the sign-in restores: its email factor.
-    #[serde(default)]
     pub restores: Option<FactorId>,
 }
 

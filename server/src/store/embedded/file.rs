@@ -25,12 +25,14 @@ const MIN_RECLAIMABLE_BYTES: u64 = 16 << 20;
 
 pub(super) const IN_USE: &str = "another process has it open. Stop that one first";
 
+type OpenDatabase = dyn Fn(&Path) -> Result<Database> + Send + Sync;
+
 /// An open database. Reads and writes share it; reopening and compaction need it exclusively.
 pub(super) struct DataFile {
     pub path: PathBuf,
     /// Device and inode of the file that was opened first.
     file_id: (u64, u64),
-    open_database: Box<dyn Fn(&Path) -> Result<Database> + Send + Sync>,
+    open_database: Box<OpenDatabase>,
     /// `None` if reopening has failed.
     database: RwLock<Option<Database>>,
     last_write_failed: AtomicBool,
