@@ -2,22 +2,33 @@
 //! in this crate opens a socket or a file, or reads a clock; it reaches the outside through the traits in
 //! [`postern_core::port`].
 //!
-//! A module imports only modules that stand above it in this list:
+//! A module imports only modules above it in these tables. [`Services`] constructs the services for the server.
 //!
-//! | module | contents |
+//! | shared module | contents |
 //! |---|---|
 //! | [`i18n`] | the current language, and the texts in `app/i18n` |
-//! | [`email`] | emails, as plain text and as HTML |
-//! | [`backend`] | what all use cases share: store, clock, randomness, limits by network |
-//! | [`holders`] | loading, updating and verifying visitors and accounts |
-//! | [`gate`] | use cases of the gate, which decides for other applications |
-//! | [`clients`] | use cases of clients: services that verify second factors of their own users |
-//! | [`quorum`] | use cases of quorums: several custodians who share one TOTP secret |
-//! | [`vault`] | use cases of vaults: entries that people encrypt in their browser |
-//! | [`web`] | between requests and use cases: request context, sessions, forms, flash messages, paths |
-//! | [`pages`] | pages, their components and their forms |
-//! | [`factors`] | the kinds of second factor, one folder each |
-//! | `samples` | sample data to render every page in every state, for tests |
+//! | [`backend`] | store, clock, randomness, settings, rate limits per network |
+//! | [`email`] | rendering and queueing emails |
+//! | [`holders`] | loading, updating, verifying and notifying visitors and accounts |
+//! | [`session`] | browser sessions, id rotation, cookies, submission tokens |
+//! | [`api`] | problem documents, extractors, the OpenAPI document |
+//! | [`ui`] | routes of pages and forms, flash messages, components |
+//!
+//! A feature is one folder with its service, pages and API. Its `routes` function is one line in the server's router.
+//!
+//! | feature | contents |
+//! |---|---|
+//! | [`factors`] | email codes, TOTP, HOTP, WebAuthn and recovery codes, one folder each |
+//! | [`sign_in`] | signing in and out, step-up, recovery links |
+//! | [`account`] | account self-service |
+//! | [`gate`] | forward auth for other applications, app passwords |
+//! | [`clients`] | the MFA API for services that verify their own users |
+//! | [`vault`] | authenticator entries that people encrypt in their browser |
+//! | [`quorum`] | a TOTP secret that is shared among custodians |
+//! | [`walkthrough`] | the front page, the walkthrough and the demo |
+//! | [`admin`] | operator use cases and the admin API |
+//! | [`maintenance`] | opening and checking the store, backup, restore, key rotation |
+//! | [`mod@reference`] | the API reference page |
 
 // The type of a page contains the types of all its parts, in some pages nested deeper than the default limit.
 #![recursion_limit = "256"]
@@ -37,17 +48,15 @@ pub mod factors;
 pub mod gate;
 pub mod holders;
 pub mod maintenance;
-pub mod pages;
+#[cfg(test)]
+mod page_tests;
 pub mod quorum;
 pub mod reference;
-#[cfg(test)]
-mod samples;
 mod services;
 pub mod session;
 pub mod sign_in;
 pub mod ui;
 pub mod vault;
 pub mod walkthrough;
-pub mod web;
 
 pub use services::Services;

@@ -17,10 +17,9 @@ use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::{FactorModule, FactorModules};
 use postern_app::gate::Gate;
 use postern_app::maintenance::{self, OpenError, StoreState};
-use postern_app::quorum::{Quorum, Streams};
+use postern_app::quorum::Streams;
 use postern_app::session::Sessions;
 use postern_app::vault::{Vaults, sweep_vaults};
-use postern_app::web::context::AppServices;
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock, Entropy};
 use postern_core::seal::MasterBytes;
@@ -30,14 +29,12 @@ use tokio::task::JoinSet;
 use tokio::time::sleep;
 use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
 
-use crate::assets;
 use crate::backup::BackupSchedule;
-use crate::config::{CertificateSource, Config, FrontPage, Mail};
+use crate::config::{CertificateSource, Config, Mail};
 use crate::health::{Health, StoreHealth};
 use crate::listener::acme::{self, AcmeClient};
 use crate::listener::{Bounds, CertificateResolver, Listener, TlsAcceptor, TrustedProxies, bind};
 use crate::mail::{Outbox, Queue, QueueOptions, ReloadableTransport, Smtp};
-use crate::middleware::network::Proxies;
 use crate::middleware::shared::shared;
 use crate::middleware::{self, headers};
 use crate::platform::{SystemClock, SystemEntropy};
@@ -186,38 +183,19 @@ impl App {
         let streams = Streams::new(self.listener.bounds.per_network);
         let closing = streams.clone();
         self.tasks.add_graceful(|shutdown| shutdown.map(move |()| closing.close()));
-        let factors = factor_modules(config, platform);
-        let (files, assets) = assets::routes();
-        let app = AppServices {
-            portal: Arc::clone(services),
-            clients: services.clients.clone().behind(config.gateway_key.clone()),
-            vaults,
-            quorum: Quorum::new(services.backend.clone()).with_max_shares(config.quorum_max_shares),
+        let session_store = self.store.sessions(services.backend.clone(), &platform.clock);
+        self.router = router::router(RouterConfig {
+            config,
+            services,
+            factors: factor_modules(config, platform),
+            sessions: Arc::new(Sessions::new(session_store, services.holders.clone(), config.public_origin.is_https())),
             gate: self.gate.clone(),
-            factors: factors.catalog(),
-            assets,
-            origin: config.public_origin.as_str().to_owned(),
-            support: config.support_contact.clone(),
-            demo: config.is_demo(),
-            begins_with_walkthrough: config.is_demo() || config.front == FrontPage::Walkthrough,
-        };
-        let wiring = RouterConfig {
-            app: app.into(),
-            assets: files,
-            origin: Arc::new(config.public_origin.clone()),
-            client_hosts: config.client_hosts.clone().into(),
-            sessions: Arc::new(Sessions::new(
-                self.store.sessions(services.backend.clone(), &platform.clock),
-                services.holders.clone(),
-                config.public_origin.is_https(),
-            )),
-            proxies: Proxies::new(&config.trusted_proxies),
-            health: self.health.clone(),
+            vaults,
             streams,
+            health: self.health.clone(),
             operators,
-            factors,
-        };
-        self.router = router::router(wiring);
+            is_demo: config.is_demo(),
+        });
     }
 
     fn set_up_admin_api(&mut self, config: &Config, platform: &Platform) -> Option<Operators> {

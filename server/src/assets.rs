@@ -8,7 +8,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::get;
 use data_encoding::HEXLOWER;
 use http::{HeaderMap, HeaderValue, header};
-use postern_app::web::context::{Assets, Script};
+use postern_app::ui::{Assets, Script};
 use sha2::{Digest, Sha256};
 use url::Url;
 

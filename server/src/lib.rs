@@ -45,7 +45,6 @@ pub mod mail;
 pub mod middleware;
 pub mod platform;
 pub mod process;
-pub mod render;
 pub mod router;
 pub mod store;
 pub mod telemetry;

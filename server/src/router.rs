@@ -1,182 +1,169 @@
-//! The whole URL table.
+//! Mounts the routes of all features behind their middleware.
 
 use std::sync::Arc;
 
-use axum::extract::{DefaultBodyLimit, State};
+use axum::extract::DefaultBodyLimit;
 use axum::middleware::{from_fn, from_fn_with_state};
-use axum::response::{IntoResponse, Redirect, Response};
-use axum::routing::{get, post};
-use axum::{Extension, Form, Json, Router};
-use http::{Method, StatusCode};
+use axum::response::Redirect;
+use axum::routing::get;
+use axum::{Json, Router};
+use http::Method;
 use postern_app::admin::api::Operators;
-use postern_app::factors::{FactorModule, FactorModules};
-use postern_app::gate::{self, api::ForwardAuth};
-use postern_app::pages::views::message::Message;
-use postern_app::quorum::{self, Streams};
-use postern_app::session::{CurrentSession, Sessions};
-use postern_app::ui::{Routes, SessionPolicy};
-use postern_app::web::context::AppState;
-use postern_app::web::path::{BEGIN_SESSION, CHOOSE_LANGUAGE, Page};
-use postern_app::{account, admin, api, clients, pages, sign_in, vault};
-use postern_core::engine::Answer;
-use postern_core::model::Visit;
-use serde::Deserialize;
+use postern_app::api::Description;
+use postern_app::gate::{self, Gate, api::ForwardAuth};
+use postern_app::quorum::{self, Quorum, Streams};
+use postern_app::session::Sessions;
+use postern_app::ui::factor::FactorCatalog;
+use postern_app::ui::path::Page;
+use postern_app::ui::{Routes, SessionPolicy, Site, SiteData};
+use postern_app::vault::{self, Vaults};
+use postern_app::{Services, account, admin, clients, reference, sign_in, walkthrough};
 use serde_json::json;
 use tower::ServiceBuilder;
 use tower_http::catch_panic::CatchPanicLayer;
 
-use crate::config::PublicOrigin;
-use crate::health;
-use crate::http::body::BodyLimit;
-use crate::http::guard::{self, Guard};
-use crate::http::headers::Https;
-use crate::http::large::{self, LargeBodyLimiter};
-use crate::http::network::Proxies;
-use crate::http::session::Visits;
-use crate::http::shared::shared;
-use crate::http::submission::{self, Submissions};
-use crate::http::{
-    arrival, body, compression, headers, language, network, outcome, run_to_completion, session, slash, unread,
-};
-use crate::render::{form, page};
+use crate::config::{Config, FrontPage};
+use crate::middleware::body::{self, BodyLimit};
+use crate::middleware::guard::{self, Guard};
+use crate::middleware::headers::{self, Https};
+use crate::middleware::large::{self, LargeBodyLimiter};
+use crate::middleware::network::{self, Proxies};
+use crate::middleware::session::{self, Visits};
+use crate::middleware::shared::shared;
+use crate::middleware::submission::{self, Submissions};
+use crate::middleware::{arrival, compression, language, outcome, run_to_completion, slash, unread};
+use crate::{assets, health};
 
-/// What a request body may weigh.
-const BODY: usize = 64 * 1024;
+/// The maximum size of a request body, in bytes.
+const MAX_BODY: usize = 64 * 1024;
 
-/// What the entries of a whole vault may weigh: 1,000 of 4 KiB, with their names.
-const VAULT: usize = 4608 * 1024;
+/// The maximum size of a body with a whole vault, in bytes: 1,000 entries of 4 KiB, with their names.
+const MAX_VAULT_BODY: usize = 4608 * 1024;
 
-/// Search engines list the front page alone (RFC 9309).
+/// Lets search engines index only the front page (RFC 9309).
 const ROBOTS: &str = "User-agent: *\nAllow: /$\nAllow: /assets/\nDisallow: /\n";
 
-/// What the layers need beside the state of the application.
-pub struct RouterConfig {
-    pub app: AppState,
-    pub assets: Router<AppState>,
+/// What the router shares with the rest of the process.
+pub struct RouterConfig<'a> {
+    pub config: &'a Config,
+    pub services: &'a Services,
+    pub factors: FactorCatalog,
     pub sessions: Arc<Sessions>,
-    pub origin: Arc<PublicOrigin>,
-    /// Further host names for the routes of services.
-    pub client_hosts: Arc<[String]>,
-    pub proxies: Proxies,
-    pub health: health::Health,
+    pub gate: Gate,
+    pub vaults: Vaults,
     pub streams: Streams,
-    /// `None`: no routes for operators.
+    pub health: health::Health,
+    /// `None` disables the admin API.
     pub operators: Option<Operators>,
-    /// The kinds of second factor, with their pages and forms.
-    pub factors: FactorModules,
+    pub is_demo: bool,
 }
 
 /// Returns the routes of all features.
-fn features(app: &AppState) -> Routes {
-    let gate = app.gate.clone();
+fn features(wiring: &RouterConfig<'_>) -> Routes {
+    let RouterConfig { config, services, factors, .. } = wiring;
+    let gate = wiring.gate.clone();
+    let quorum = Quorum::new(services.backend.clone()).with_max_shares(config.quorum_max_shares);
     Routes::from_iter([
-        account::routes(&app.portal.accounts, move || gate.has_applications()),
-        sign_in::routes(app.portal.sign_in.clone(), app.portal.security_keys.clone(), &app.factors),
-        postern_app::walkthrough::routes(app.portal.holders.clone(), app.demo.then(|| app.portal.demo.clone())),
-        // One line for each feature.
-        vault::routes(app.vaults.clone(), crate::assets::text("vault-worker.js")),
-        app.factors.routes(&app.portal.holders),
-        gate::routes(app.gate.clone()),
-        clients::routes(app.clients.clone(), app.portal.email_codes.clone()),
+        factors.routes(&services.holders),
+        sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
+        account::routes(&services.accounts, move || gate.has_applications()),
+        gate::routes(wiring.gate.clone()),
+        clients::routes(services.clients.clone().behind(config.gateway_key.clone()), services.email_codes.clone()),
+        vault::routes(wiring.vaults.clone(), assets::text("vault-worker.js")),
+        quorum::routes(quorum, wiring.streams.clone()),
+        walkthrough::routes(services.holders.clone(), wiring.is_demo.then(|| services.demo.clone())),
     ])
+    .provide(factors.clone())
 }
 
-pub fn router(wiring: RouterConfig) -> Router {
-    let RouterConfig { app, assets, sessions, origin, client_hosts, .. } = wiring;
-    let RouterConfig { proxies, health, streams, operators, factors, .. } = wiring;
-    let https = origin.is_https();
-    let of_sessions = |of_sessions| Submissions { app: app.clone(), sessions: sessions.clone(), of_sessions };
-    let mut described = api::Description::new(origin.as_str(), app.quorum.max_shares());
-    let mut routers = features(&app).merge(quorum::routes(app.quorum.clone(), streams)).into_routers();
-    let [start, start_on_post, required, optional, anonymous, sessionless] = {
-        use SessionPolicy::{Anonymous, None, Optional, Required, Start, StartOnPost};
-        [Start, StartOnPost, Required, Optional, Anonymous, None].map(|policy| {
-            routers.remove(&policy).into_iter().flatten().fold(Router::new(), |all, one| all.merge(described.of(one)))
-        })
-    };
-    let visits = |begins| shared(from_fn_with_state(Visits { app: app.clone(), begins }, session::require));
-    let is_read = |method: &Method| matches!(*method, Method::GET | Method::HEAD);
-    let visited = start
-        .merge(pages(&factors, app.demo))
-        .layer(visits(is_read))
-        .merge(start_on_post.layer(visits(|method| *method == Method::POST)))
-        .merge(required.merge(forms(&factors, app.demo)).layer(visits(|_| false)));
-    let quorums = anonymous.layer(shared(from_fn_with_state(of_sessions(false), submission::layer)));
-    let with_session = visited.merge(optional).route(CHOOSE_LANGUAGE, post(language::choose)).layer(
-        ServiceBuilder::new()
-            .layer(shared(from_fn_with_state(of_sessions(true), submission::layer)))
-            .layer(shared(from_fn_with_state((app.clone(), sessions.clone()), session::layer))),
-    );
-    let vaults = described
-        .of(vault::api::routes().with_state(app.vaults.clone()))
-        .layer(DefaultBodyLimit::max(VAULT))
-        .layer(shared(from_fn_with_state(
-            LargeBodyLimiter::new(BodyLimit(VAULT as u64), BodyLimit(BODY as u64)),
-            large::layer,
-        )));
-    let for_operators = operators.map(|operators| described.of(admin::api::routes(operators)));
-    let arrivals = (app.clone(), proxies.trusted());
-    let forward_auth =
-        Arc::new(ForwardAuth { gate: app.gate.clone(), site: app.clone(), proxies: Box::new(proxies.clone()) });
-    // One service for all of them: each call of `Router::layer` would box what is below it for every request.
+/// Returns all routes with their middleware.
+pub fn router(wiring: RouterConfig<'_>) -> Router {
+    let features = features(&wiring);
+    let RouterConfig { config, services, sessions, gate, vaults, health, operators, is_demo, .. } = wiring;
+    let (asset_routes, assets) = assets::routes();
+    let site =
+        SiteData::new(&services.holders, assets, is_demo, config.is_demo() || config.front == FrontPage::Walkthrough);
+    let proxies = Proxies::new(&config.trusted_proxies);
+    let guard = Guard::new(Arc::new(config.public_origin.clone()), config.client_hosts.clone().into());
+    let mut openapi = Description::new(&site.origin, config.quorum_max_shares);
+
+    // One service for all layers: each call of `Router::layer` would box what is below it for every request.
     let middleware = ServiceBuilder::new()
         .layer(shared(from_fn(unread::layer)))
-        .layer(shared(from_fn_with_state(Https(https), headers::layer)))
-        .layer(shared(from_fn_with_state(proxies, network::layer)))
+        .layer(shared(from_fn_with_state(Https(site.is_https()), headers::layer)))
+        .layer(shared(from_fn_with_state(proxies.clone(), network::layer)))
         .layer(shared(from_fn(run_to_completion::layer)))
-        .layer(shared(from_fn_with_state(app.clone(), language::layer)))
-        .layer(shared(from_fn_with_state(app.clone(), outcome::layer)))
+        .layer(shared(from_fn_with_state(site.clone(), language::layer)))
+        .layer(shared(from_fn_with_state(site.clone(), outcome::layer)))
         .layer(shared(CatchPanicLayer::custom(outcome::panicked)))
-        .layer(shared(from_fn_with_state(Guard::new(origin, client_hosts), guard::layer)));
+        .layer(shared(from_fn_with_state(guard, guard::layer)));
+    let body_limit = shared(from_fn_with_state(BodyLimit(MAX_BODY as u64), body::layer));
+
+    // The vault API has its own body limit.
+    let limiter = LargeBodyLimiter::new(BodyLimit(MAX_VAULT_BODY as u64), BodyLimit(MAX_BODY as u64));
+    let vault_api = openapi
+        .of(vault::api::routes().with_state(vaults))
+        .layer(DefaultBodyLimit::max(MAX_VAULT_BODY))
+        .layer(shared(from_fn_with_state(limiter, large::layer)));
+
+    // Forward auth admits most requests before the other middleware runs.
+    let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
     let fast_path = ServiceBuilder::new()
         .layer(shared(CatchPanicLayer::custom(outcome::panicked)))
         .layer(shared(from_fn_with_state(Arc::clone(&forward_auth), gate::api::fast_path)));
-    let body_limit = shared(from_fn_with_state(BodyLimit(BODY as u64), body::layer));
-    let gate = described
+    let gate_api = openapi
         .of(gate::api::routes().with_state(forward_auth))
         .layer(body_limit.clone())
         .layer(middleware.clone())
         .layer(fast_path);
-    Router::new()
-        .merge(with_session)
-        .merge(sessionless)
-        .merge(for_operators.unwrap_or_default())
-        .merge(quorums)
-        .merge(assets)
+
+    mount(features, &mut openapi, &site, &sessions)
+        .merge(operators.map(|operators| openapi.of(admin::api::routes(operators))).unwrap_or_default())
+        .merge(openapi.of(health::routes(health)))
+        .merge(asset_routes)
+        .merge(well_known(&site.origin))
         .route("/robots.txt", get(async || ROBOTS))
-        .merge(well_known(&app.origin))
-        .route(arrival::PATH, get(arrival::answer).with_state(arrivals))
-        .merge(described.of(health::routes(health)))
-        // The last one, as it tells of all the others.
-        .merge(postern_app::reference::routes(described).layer(compression::without_secrets()))
+        .route(arrival::PATH, get(arrival::answer).with_state((services.maintenance.clone(), proxies.trusted())))
+        // Last, because it describes all other routes.
+        .merge(reference::routes(openapi).layer(compression::without_secrets()))
         .fallback(slash::redirect)
-        .layer(DefaultBodyLimit::max(BODY))
+        .layer(DefaultBodyLimit::max(MAX_BODY))
         .layer(body_limit)
-        .merge(vaults)
+        .merge(vault_api)
         .layer(middleware)
-        .merge(gate)
-        .with_state(app)
+        .merge(gate_api)
+        .with_state(site)
+}
+
+/// Puts each route behind the middleware of its session policy, and adds its description to `openapi`.
+fn mount(routes: Routes, openapi: &mut Description, site: &Site, sessions: &Arc<Sessions>) -> Router<Site> {
+    let submit_once = |of_sessions| {
+        let state = Submissions { app: site.clone(), sessions: sessions.clone(), of_sessions };
+        shared(from_fn_with_state(state, submission::layer))
+    };
+    let load = || (submit_once(true), shared(from_fn_with_state((site.clone(), sessions.clone()), session::layer)));
+    let require = |begins: fn(&Method) -> bool| {
+        (load(), shared(from_fn_with_state(Visits { app: site.clone(), begins }, session::require)))
+    };
+    routes.into_routers().into_iter().fold(Router::new(), |all, (policy, router)| {
+        let router = openapi.of(router);
+        all.merge(match policy {
+            SessionPolicy::Start => router.layer(require(|method| matches!(*method, Method::GET | Method::HEAD))),
+            SessionPolicy::StartOnPost => router.layer(require(|method| method == Method::POST)),
+            SessionPolicy::Required => router.layer(require(|_| false)),
+            SessionPolicy::Optional => router.layer(load()),
+            SessionPolicy::Anonymous => router.layer(submit_once(false)),
+            SessionPolicy::None => router,
+        })
+    })
 }
 
 /// Where password managers find the pages on which an account's passkeys are managed (W3C "A Well-Known URL for Relying
 /// Party Passkey Endpoints") and its other factors ("A Well-Known URL for Changing Passwords").
-fn well_known<S: Clone + Send + Sync + 'static>(origin: &str) -> Router<S> {
+fn well_known(origin: &str) -> Router<Site> {
     let account = format!("{origin}{}", Page::Account);
     let endpoints = Json(json!({ "enroll": account, "manage": account }));
     Router::new()
         .route("/.well-known/passkey-endpoints", get(async move || endpoints.clone()))
         .route("/.well-known/change-password", get(async || Redirect::to(Page::Account.path())))
-}
-
-fn pages(factors: &FactorModules, demo: bool) -> Router<AppState> {
-    let router = Router::new();
-    let of_factors = factors.iter().filter_map(|factor| factor.page().zip(factor.view()));
-    of_factors.fold(router, |router, (at, view)| router.route(at.path(), page(view)))
-}
-
-fn forms(factors: &FactorModules, demo: bool) -> Router<AppState> {
-    let options = Router::new();
-    let of_factors = factors.iter().flat_map(FactorModule::forms);
-    let all = pages::forms(&factors.catalog(), demo).into_iter().chain(of_factors);
-    all.fold(options, |router, route| router.route(&route.path.clone(), form(route)))
 }

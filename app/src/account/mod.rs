@@ -31,6 +31,7 @@ pub fn routes(accounts: &Accounts, has_applications: impl Fn() -> bool + Send + 
         .merge(pages::end_sessions::routes())
         .merge(pages::change_address::routes())
         .merge(pages::delete::routes())
+        .merge(pages::language::routes())
         .provide(accounts.clone())
         .merge(pages::report::routes(Reports::new(holders.clone()), Notes::new(Arc::clone(&holders.backend))))
         .api(SessionPolicy::Start, api::routes().with_state(holders.clone()))

@@ -2,13 +2,13 @@
 //!
 //! A kind is a type that implements [`FactorModule`] and a line in [`built_in`].
 
-#![allow(clippy::needless_pass_by_value, reason = "a component owns its props")]
-
 mod code_hint;
 pub mod email;
 pub mod hotp;
 pub mod oath;
 pub mod recovery;
+#[cfg(test)]
+pub(crate) mod samples;
 pub mod totp;
 pub mod webauthn;
 
@@ -23,7 +23,7 @@ use postern_core::factor::{
 /// Returns the kinds that every portal offers. `totp_skew` is the number of time steps before and after the current one
 /// whose codes are accepted, 0 or 1 (RFC 6238 §5.2).
 pub fn built_in(totp_skew: u64) -> FactorCatalog {
-    FactorCatalog(vec![
+    FactorCatalog::new(vec![
         Arc::new(Email),
         Arc::new(Totp { skew: totp_skew }),
         Arc::new(Hotp),

@@ -99,7 +99,7 @@ async fn step_up(context: &RequestContext, state: &VisitState, refusal: GateRefu
     let with = assurance::kinds_with_grade(state.holder(), needed);
     if !with.is_empty() {
         let typed = vec![("host".into(), host.to_owned())];
-        let form = RefusedForm { path: HERE.to_string(), runs_once: false, is_whole: false, page: HERE, typed };
+        let form = RefusedForm { path: HERE.to_string(), runs_once: false, has_all_fields: false, page: HERE, typed };
         return Ok(Reply::redirect(refused(context, form, Refusal::StepUp { with }.into()).await?));
     }
     let (needs_key, account) = (t!("gate-needs-key", host = host), (t!("gate-account"), Page::Account));

@@ -32,7 +32,7 @@ pub struct Challenge<'a> {
     pub flash: &'a FlashMessage,
     /// For how many days the browser can be trusted, if at all.
     pub trust_days: Option<u64>,
-    pub factors: &'a FactorCatalog,
+    pub factors: FactorCatalog,
     pub origin: &'a str,
     pub support: Option<&'a str>,
     pub now: Timestamp,
@@ -42,7 +42,7 @@ impl<'a> Challenge<'a> {
     /// Returns the challenge for the current request.
     pub fn new(context: &'a RequestContext, flow: Flow, choices: &'a [Choice], flash: &'a FlashMessage) -> Self {
         let site = &context.app;
-        let (factors, origin, support) = (&site.factors, &site.origin, site.support.as_deref());
+        let (factors, origin, support) = (catalog(), &site.origin, site.support.as_deref());
         Self {
             flow,
             choices,

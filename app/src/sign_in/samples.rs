@@ -5,14 +5,14 @@ use std::time::Duration;
 use super::challenge::{Challenge, Flow};
 use super::page::{self, SignInPage, address_step, code_step, no_account, second_factor_step};
 use super::step_up::{self, StepUpPage, challenge_step, confirmed_step};
+use crate::factors::email::EmailCode;
 use crate::factors::email::cards::Sent;
 use crate::holders::{Choice, Delivery, SentCode};
-use crate::samples::sign_in::{NOT_AN_ADDRESS, sent, too_many_sends, void, wrong_code};
 use crate::ui::RefusedForm;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 use postern_core::factor::{email_code, hotp, recovery_codes, security_key, totp};
-use postern_core::model::{FactorId, FactorKind, KeyFlaw, NextTry, Refusal};
+use postern_core::model::{AddressError, FactorId, FactorKind, KeyFlaw, NextTry, Refusal, SendLimit};
 
 const ADDRESS: &str = "ada@example.org";
 const ORIGIN: &str = "http://localhost:3000";
@@ -90,7 +90,7 @@ fn render(flow: Flow, choices: &[Choice], refusal: Option<Refusal>) -> AnyView {
         requested: choices.first().map(|choice| choice.kind.to_string()),
         flash: &refusal.map(FlashMessage::from).unwrap_or_default(),
         trust_days: is_sign_in.then_some(30),
-        factors: &crate::factors::built_in(1),
+        factors: crate::factors::built_in(1),
         origin: ORIGIN,
         support: SUPPORT.filter(|_| !choices.is_empty()),
         now: at(),
@@ -153,7 +153,7 @@ fn step_ups(samples: &mut Samples) {
             _ => (Page::Account, ("factor", "1")),
         };
         let typed = vec![(field.into(), value.to_owned())];
-        RefusedForm { path: format!("/forms/account/{path}"), runs_once: true, is_whole: true, page, typed }
+        RefusedForm { path: format!("/forms/account/{path}"), runs_once: true, has_all_fields: true, page, typed }
     };
     let mut add = |name: &str, step: &dyn Fn() -> AnyView| {
         samples.add(
@@ -189,4 +189,36 @@ fn step_ups(samples: &mut Samples) {
     add("confirmed", &|| confirmed_step(form("address/send"), None));
     add("confirmed-app-password", &|| confirmed_step(form("app-password"), None));
     add("confirmed-remove", &|| confirmed_step(form("remove"), Some(PHONE)));
+}
+
+/// Returns a code that was sent, as it is shown after this refusal.
+fn sent(refusal: Option<Refusal>) -> Sent {
+    let flash = refusal.map(FlashMessage::from);
+    Sent::new(&pending_code(NextTry::Left(4)), flash.as_ref(), at())
+}
+
+/// Returns a code that was answered incorrectly too often.
+fn void() -> Sent {
+    Sent::new(&pending_code(NextTry::Never), None, at())
+}
+
+const fn wrong_code() -> Refusal {
+    Refusal::Wrong { next: NextTry::Left(4), hint: None }
+}
+
+fn pending_code(next: NextTry) -> EmailCode {
+    EmailCode {
+        to: "ada@example.org".parse().expect("an address"),
+        digits: 6,
+        ends: at() + Duration::from_secs(272),
+        resend_at: at() + Duration::from_secs(18),
+        next,
+    }
+}
+
+const NOT_AN_ADDRESS: Refusal = Refusal::NotAnAddress(AddressError::Malformed);
+
+/// Too many emails were requested.
+fn too_many_sends() -> Refusal {
+    Refusal::TooManySends { until: at() + Duration::from_mins(40), limit: SendLimit::Network }
 }

@@ -80,7 +80,7 @@ fn refuse_here(result: UiResult, kind: &FactorKind) -> UiResult {
 async fn resume(context: &RequestContext, sign_in: &SignIn) -> Reply {
     match figures::follow_up("intent", sign_in.notes.take::<Intent>(&context.visit, INTENT).await).flatten() {
         None => Reply::done(Outcome::SteppedUp, Page::Account),
-        Some(intent) if intent.form.is_whole => {
+        Some(intent) if intent.form.has_all_fields => {
             let intent = Intent { is_confirmed: true, ..intent };
             figures::follow_up("intent", sign_in.notes.put(&context.visit, INTENT, &intent).await);
             Reply::redirect(HERE)

@@ -1,82 +1,67 @@
-//! What all pages and forms work with: the application state, and the session that sent the request.
+//! What page loaders and server functions work with: the site, and the session that sent the request.
 
-use std::ops::Deref;
 use std::sync::Arc;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use http::Extensions;
 use http::request::Parts;
-use leptos::prelude::{expect_context, provide_context, use_context};
+use leptos::prelude::{expect_context, provide_context, use_context, with_context};
 
 use super::components::ShowsRefusal;
-use super::factor::FactorCatalog;
 use super::flash::FlashMessage;
 use super::form::PageToken;
 use super::path::Page;
-use crate::Services;
-use crate::clients::Clients;
-use crate::gate::Gate;
-use crate::holders::{SignedIn, VisitState};
-use crate::quorum::Quorum;
-use crate::session::CurrentSession;
-use crate::vault::Vaults;
+use crate::holders::{Holders, VisitState};
+use crate::session::{CurrentSession, Notes, Submissions};
 use postern_core::engine::{Answer, InternalError};
-use postern_core::model::{Session, Timestamp, Visit};
+use postern_core::model::{Timestamp, Visit};
 
-/// The key of the note with the message of the session's last form.
-const MESSAGE: &str = "message";
+/// The key of the session's flash message.
+const FLASH_KEY: &str = "message";
 
-/// How long a message for a page is stored.
-const MESSAGE_LIFETIME: Duration = Duration::from_mins(2);
+const FLASH_TTL: Duration = Duration::from_mins(2);
 
-/// The application state, which is the same for every request. It is one pointer, because every layer of the router has
-/// a copy.
-#[derive(Clone)]
-pub struct Site(Arc<SiteData>);
+/// The state of the router.
+pub type Site = Arc<SiteData>;
 
-/// The use cases of all products, and the settings of the pages.
+/// What all pages share. The services of features are not here: each feature provides its own.
 pub struct SiteData {
-    pub portal: Arc<Services>,
-    pub clients: Clients,
-    pub vaults: Vaults,
-    pub quorum: Quorum,
-    pub gate: Gate,
-    /// The kinds of second factor that the portal offers.
-    pub factors: FactorCatalog,
+    holders: Holders,
+    pub(super) notes: Notes,
+    submissions: Submissions,
     pub assets: Assets,
     /// `scheme://host[:port]`.
     pub origin: String,
-    /// Whom people can contact for help, in the operator's words.
+    /// The support contact that the operator configured.
     pub support: Option<String>,
-    /// Whether this is a demo, which shows emails and an authenticator app on pages of its own.
+    /// Whether this is a demo, with a simulated mailbox and authenticator app.
     pub demo: bool,
     /// Whether the front page is the walkthrough.
     pub begins_with_walkthrough: bool,
 }
 
-impl From<SiteData> for Site {
-    fn from(services: SiteData) -> Self {
-        Self(Arc::new(services))
-    }
-}
-
-impl Deref for Site {
-    type Target = SiteData;
-
-    fn deref(&self) -> &SiteData {
-        &self.0
-    }
-}
-
 impl SiteData {
+    pub fn new(holders: &Holders, assets: Assets, demo: bool, begins_with_walkthrough: bool) -> Site {
+        let backend = &holders.backend;
+        Arc::new(Self {
+            holders: holders.clone(),
+            notes: Notes::new(Arc::clone(backend)),
+            submissions: Submissions::new(Arc::clone(backend)),
+            assets,
+            origin: backend.settings.origin.clone(),
+            support: backend.settings.support.clone(),
+            demo,
+            begins_with_walkthrough,
+        })
+    }
+
     /// Returns the portal's name.
     pub fn name(&self) -> &str {
-        self.portal.backend.name()
+        self.holders.backend.name()
     }
 
     pub fn now(&self) -> Timestamp {
-        self.portal.backend.now()
+        self.holders.backend.now()
     }
 
     /// Returns the page with the walkthrough.
@@ -121,21 +106,19 @@ impl Assets {
 
 /// Returns a query parameter of the page that is being rendered.
 pub fn query(name: &str) -> Option<String> {
-    let parts = use_context::<Parts>()?;
-    let query = parts.uri.query().unwrap_or_default();
+    let uri = with_context(|parts: &Parts| parts.uri.clone())?;
+    let query = uri.query()?;
     let found = url::form_urlencoded::parse(query.as_bytes()).find(|(known, _)| known == name);
     found.map(|(_, value)| value.into_owned())
 }
 
-/// One request: its session, the application state, and the cookies of its response.
+/// A request with a live session.
 #[derive(Clone)]
 pub struct RequestContext {
     pub app: Site,
     pub visit: Visit,
     pub session: CurrentSession,
     loaded: Option<LoadedState>,
-    /// Whether this request has left a message for a page.
-    has_left_message: Arc<AtomicBool>,
 }
 
 /// The state of a visit as the middleware loaded it. Only sessions of accounts have it.
@@ -143,100 +126,55 @@ pub struct RequestContext {
 pub struct LoadedState(pub Arc<VisitState>);
 
 impl RequestContext {
-    /// Returns the context of the page that is being rendered. Fails with [`InternalError::MissingSession`] if the route
-    /// lacks the middleware that identifies the session.
-    pub fn of_request() -> Result<Self, InternalError> {
-        let (app, parts) = use_context::<Site>().zip(use_context::<Parts>()).ok_or(InternalError::MissingSession)?;
-        Self::of(app, &parts.extensions)
-    }
-
-    /// As [`of_request`](Self::of_request), for handlers that are not called by Leptos.
-    pub fn of(app: Site, found: &Extensions) -> Result<Self, InternalError> {
-        let visit = found.get::<Visit>().ok_or(InternalError::MissingSession)?.clone();
-        let session = found.get::<CurrentSession>().ok_or(InternalError::MissingSession)?.clone();
-        let loaded = found.get::<LoadedState>().cloned();
-        Ok(Self { app, visit, session, loaded, has_left_message: Arc::default() })
-    }
-
-    pub fn portal(&self) -> &Services {
-        &self.app.portal
+    /// Reads what the session middleware has put into a request.
+    pub(crate) fn of(app: Site, extensions: &Extensions) -> Result<Self, InternalError> {
+        let visit = extensions.get::<Visit>().ok_or(InternalError::MissingSession)?.clone();
+        let session = extensions.get::<CurrentSession>().ok_or(InternalError::MissingSession)?.clone();
+        let loaded = extensions.get::<LoadedState>().cloned();
+        Ok(Self { app, visit, session, loaded })
     }
 
     /// Returns the state of the visit. For a session of an account this is the state at the beginning of the request,
     /// without later changes.
-    pub async fn state(&self) -> Answer<Arc<VisitState>> {
+    pub(crate) async fn state(&self) -> Answer<Arc<VisitState>> {
         match &self.loaded {
             Some(LoadedState(state)) => Ok(Arc::clone(state)),
-            None => Ok(Arc::new(self.portal().holders.load_visit_state(&self.visit).await?)),
+            None => Ok(Arc::new(self.app.holders.load_visit_state(&self.visit).await?)),
         }
     }
 
     /// Stores the message of a form for a page. The page shows it until the next form, for at most two minutes, so that
     /// a second request shows it too: after a double click, a reload or a change of the language.
-    pub async fn leave_message(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
-        self.has_left_message.store(true, Ordering::Relaxed);
-        self.portal().notes.put_with_ttl(&self.visit, MESSAGE, &(page, message), MESSAGE_LIFETIME).await
+    pub(crate) async fn leave_message(&self, page: Page, message: &FlashMessage) -> Result<(), InternalError> {
+        self.app.notes.put_with_ttl(&self.visit, FLASH_KEY, &(page, message), FLASH_TTL).await
     }
 
     /// Returns the message for a page.
-    pub async fn message(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
-        let found: Option<(Page, FlashMessage)> = self.portal().notes.get(&self.visit, MESSAGE).await?;
+    pub(crate) async fn message(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
+        let found: Option<(Page, FlashMessage)> = self.app.notes.get(&self.visit, FLASH_KEY).await?;
         Ok(found.filter(|(named, _)| *named == page).map(|(_, message)| message))
     }
 
     /// Returns the host of the application behind the gate that the browser has yet to return to. The gate stores it
     /// first in the note of its page.
     pub(crate) async fn waiting_application(&self) -> Result<Option<String>, InternalError> {
-        let note = self.portal().notes.get(&self.visit, Page::Gate).await?;
+        let note = self.app.notes.get(&self.visit, Page::Gate).await?;
         Ok(note.map(|(host, serde::de::IgnoredAny)| host))
     }
 
     /// Deletes the message of an earlier form.
     pub(crate) async fn clear_message(&self) -> Result<(), InternalError> {
-        if self.has_left_message.load(Ordering::Relaxed) {
-            return Ok(());
-        }
-        self.portal().notes.delete(&self.visit, MESSAGE).await
-    }
-
-    /// Stores the changed session.
-    pub async fn save_session(&self, session: &Session) -> Result<(), InternalError> {
-        self.session.update(session).await
-    }
-
-    /// Remembers the page to return to after signing in.
-    pub async fn set_return_page(&self, page: Page) -> Result<(), InternalError> {
-        self.session.set_return_page(page).await
-    }
-
-    /// Returns the page to return to after signing in.
-    pub async fn return_page(&self) -> Result<Option<Page>, InternalError> {
-        self.session.return_page().await
-    }
-
-    /// Returns the page to return to after signing in, and forgets it.
-    pub async fn take_return_page(&self) -> Result<Option<Page>, InternalError> {
-        self.session.take_return_page().await
-    }
-
-    /// Ends the session, and everything enrolled in it if it is a visitor's.
-    pub async fn end_session(&self) -> Answer<()> {
-        self.session.end(&self.visit).await
-    }
-
-    /// Signs the browser in: replaces its session by that of the account, under a new id, and sets the device cookie.
-    pub async fn signed_in(&self, signed_in: SignedIn) -> Result<(), InternalError> {
-        self.session.sign_in(signed_in).await
+        self.app.notes.delete(&self.visit, FLASH_KEY).await
     }
 
     /// Ends this session, and returns the context of a new visitor's session under a new id.
-    pub async fn start_over(&self) -> Answer<Self> {
-        self.portal().holders.end_visit(&self.visit).await?;
+    pub(crate) async fn start_over(&self) -> Answer<Self> {
+        self.app.holders.end_visit(&self.visit).await?;
         self.replace_with_visitor_session().await
     }
 
     /// Replaces this session by that of a new visitor, and returns its context.
-    pub async fn replace_with_visitor_session(&self) -> Answer<Self> {
+    pub(crate) async fn replace_with_visitor_session(&self) -> Answer<Self> {
         let context = Self { visit: self.session.begin().await?, loaded: None, ..self.clone() };
         // The flash message of the reply belongs to the new session.
         provide_context(context.clone());
@@ -245,11 +183,11 @@ impl RequestContext {
 }
 
 /// Provides what every page needs and, if the request has a session, its [`RequestContext`].
-pub fn provide_request(site: &Site) {
-    provide_context(PageToken(site.portal.submissions.new_token().as_str().to_owned()));
+pub(super) fn provide_request(site: &Site) {
+    provide_context(PageToken(site.submissions.new_token().as_str().to_owned()));
     provide_context(ShowsRefusal::default());
     provide_context(site.clone());
-    if let Ok(context) = RequestContext::of_request() {
+    if let Some(Ok(context)) = with_context(|parts: &Parts| RequestContext::of(Arc::clone(site), &parts.extensions)) {
         provide_context(context);
     }
 }

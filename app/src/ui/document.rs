@@ -97,7 +97,7 @@ pub(super) fn render_current(title: &str, scripts: &[&str], view: AnyView) -> St
     render_in(&site(), uri.path(), title, scripts, view)
 }
 
-pub fn render_in(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> String {
+fn render_in(site: &Site, here: &str, title: &str, scripts: &[&str], view: AnyView) -> String {
     let document = Document {
         portal: site.name(),
         origin: &site.origin,

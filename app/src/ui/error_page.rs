@@ -17,21 +17,21 @@ use postern_core::model::Refusal;
 pub enum ErrorPage {
     NotFound,
     /// A form from another site.
-    Refused,
+    Forbidden,
     /// A form that cannot be parsed.
-    Unreadable,
+    BadRequest,
     TooLarge,
     /// A form that was submitted before, and whose stored response has expired.
     AlreadySubmitted,
     /// A form of a page that was opened too long ago.
     PageTooOld,
     /// The 60 minutes of a visitor's session are over.
-    TimeOver,
+    SessionExpired,
     /// The session of an account has ended, for any reason.
     SignedOut,
     /// The user ended the session.
     Ended,
-    TooMany {
+    RateLimited {
         wait_secs: u64,
     },
     /// An internal error. The log contains the same reference.
@@ -39,11 +39,11 @@ pub enum ErrorPage {
         reference: String,
     },
     /// The store does not answer.
-    Away {
+    Unavailable {
         wait_secs: u64,
     },
     /// The queue of heavy work is full.
-    Busy {
+    Overloaded {
         wait_secs: u64,
     },
 }
@@ -52,24 +52,26 @@ impl ErrorPage {
     fn explanation(&self) -> Message {
         match self {
             Self::NotFound => message!("error-not-found"),
-            Self::Refused => message!("error-cross-origin"),
-            Self::Unreadable => message!("error-unreadable"),
+            Self::Forbidden => message!("error-cross-origin"),
+            Self::BadRequest => message!("error-unreadable"),
             Self::TooLarge => message!("error-too-large"),
             Self::AlreadySubmitted => message!("error-already-submitted"),
             Self::PageTooOld => message!("error-page-too-old"),
-            Self::TimeOver => message!("error-session-expired"),
+            Self::SessionExpired => message!("error-session-expired"),
             Self::SignedOut => message!("error-signed-out"),
             Self::Ended => message!("error-ended"),
-            Self::TooMany { .. } => message!("error-rate-limited"),
+            Self::RateLimited { .. } => message!("error-rate-limited"),
             Self::InternalError { .. } => message!("error-internal"),
-            Self::Away { .. } => message!("error-unavailable"),
-            Self::Busy { .. } => message!("error-busy"),
+            Self::Unavailable { .. } => message!("error-unavailable"),
+            Self::Overloaded { .. } => message!("error-busy"),
         }
     }
 
     const fn wait_secs(&self) -> Option<u64> {
         match self {
-            Self::TooMany { wait_secs } | Self::Away { wait_secs } | Self::Busy { wait_secs } => Some(*wait_secs),
+            Self::RateLimited { wait_secs } | Self::Unavailable { wait_secs } | Self::Overloaded { wait_secs } => {
+                Some(*wait_secs)
+            }
             _ => None,
         }
     }
@@ -111,9 +113,11 @@ impl ErrorPage {
         let link = |label: String, href: &str| view! { <p><ButtonLink label href /></p> }.into_any();
         let begin = |label: String, hidden| view! { <OneButton action=BEGIN_SESSION label hidden /> }.into_any();
         match self {
-            Self::TimeOver | Self::Ended => begin(t!("error-begin"), Vec::new()),
+            Self::SessionExpired | Self::Ended => begin(t!("error-begin"), Vec::new()),
             Self::SignedOut => begin(t!("error-sign-in"), vec![("sign-in", String::new())]),
-            Self::TooMany { .. } | Self::Away { .. } | Self::Busy { .. } => link(t!("error-try-again"), path),
+            Self::RateLimited { .. } | Self::Unavailable { .. } | Self::Overloaded { .. } => {
+                link(t!("error-try-again"), path)
+            }
             // The codes cannot be shown again, but the account page can create new ones.
             Self::AlreadySubmitted if path == NEW_RECOVERY_CODES => {
                 link(t!("account-renew"), &format!("{}#codes", Page::Account))
@@ -127,16 +131,16 @@ impl ErrorPage {
 pub fn error_reply(error: &UseCaseError, site: &Site, path: &str) -> Reply {
     let (page, status) = match error {
         UseCaseError::Refused(Refusal::TooManySessions { until }) => {
-            (ErrorPage::TooMany { wait_secs: site.now().secs_until(*until) }, StatusCode::TOO_MANY_REQUESTS)
+            (ErrorPage::RateLimited { wait_secs: site.now().secs_until(*until) }, StatusCode::TOO_MANY_REQUESTS)
         }
-        UseCaseError::Refused(_) => (ErrorPage::Refused, StatusCode::FORBIDDEN),
+        UseCaseError::Refused(_) => (ErrorPage::Forbidden, StatusCode::FORBIDDEN),
         UseCaseError::InternalError(error) => {
             let FaultReport { kind, reference } = FaultReport::log(error);
             let wait_secs = FaultKind::RETRY_AFTER;
             let page = match kind {
-                FaultKind::Unavailable => ErrorPage::Away { wait_secs },
-                FaultKind::ShareExceeded => ErrorPage::TooMany { wait_secs },
-                FaultKind::Overloaded => ErrorPage::Busy { wait_secs },
+                FaultKind::Unavailable => ErrorPage::Unavailable { wait_secs },
+                FaultKind::ShareExceeded => ErrorPage::RateLimited { wait_secs },
+                FaultKind::Overloaded => ErrorPage::Overloaded { wait_secs },
                 FaultKind::Internal => ErrorPage::InternalError { reference },
             };
             (page, kind.status())

@@ -3,7 +3,7 @@
 
 use std::sync::Arc;
 
-use leptos::prelude::AnyView;
+use leptos::prelude::{AnyView, expect_context};
 
 pub use super::components::FactorLabel;
 use super::components::NoteView;
@@ -36,14 +36,6 @@ pub trait FactorModule: FactorMethod {
     /// Returns the pages, forms and API routes of this kind.
     fn routes(&self, _holders: &Holders) -> Routes {
         Routes::new()
-    }
-
-    fn view(&self) -> Option<fn() -> AnyView> {
-        None
-    }
-
-    fn forms(&self) -> Vec<crate::web::form::FormRoute> {
-        Vec::new()
     }
 }
 
@@ -87,14 +79,22 @@ pub struct ChallengeForm {
 
 /// The kinds of factor of a portal, in the order of the walkthrough.
 #[derive(Clone)]
-pub struct FactorCatalog(pub(crate) Vec<Arc<dyn FactorModule>>);
+pub struct FactorCatalog(Arc<[Arc<dyn FactorModule>]>);
+
+/// Returns the catalogue, which the router provides to all pages and forms.
+pub fn catalog() -> FactorCatalog {
+    expect_context()
+}
 
 impl FactorCatalog {
+    pub(crate) fn new(kinds: Vec<Arc<dyn FactorModule>>) -> Self {
+        Self(kinds.into())
+    }
+
     /// Adds more kinds.
     #[must_use]
-    pub fn with(mut self, more: impl IntoIterator<Item = Arc<dyn FactorModule>>) -> Self {
-        self.0.extend(more);
-        self
+    pub fn with(self, more: impl IntoIterator<Item = Arc<dyn FactorModule>>) -> Self {
+        Self(self.0.iter().cloned().chain(more).collect())
     }
 
     /// Returns the kinds without their user interface, for the services.

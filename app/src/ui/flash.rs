@@ -40,8 +40,6 @@ pub enum Outcome {
     AddressRestored,
     /// New recovery codes were saved and have replaced the previous ones.
     CodesRenewed,
-    /// The next page shows no message.
-    NoMessage,
 }
 
 impl Outcome {
@@ -51,9 +49,9 @@ impl Outcome {
     }
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct FlashMessage {
-    pub said: FlashContent,
+    pub content: FlashContent,
     typed: EchoedFields,
     /// The path of the form that was refused.
     pub(crate) form: Option<String>,
@@ -63,8 +61,8 @@ pub struct FlashMessage {
 pub type EchoedFields = Vec<(Cow<'static, str>, String)>;
 
 impl FlashMessage {
-    pub fn new(said: FlashContent, typed: EchoedFields) -> Self {
-        Self { said, typed: shown_again(typed), form: None }
+    pub fn new(content: FlashContent, typed: EchoedFields) -> Self {
+        Self { content, typed: truncate_fields(typed), form: None }
     }
 
     /// Returns a message with a feature's own outcome, which [`get`](Self::get) reads.
@@ -76,7 +74,7 @@ impl FlashMessage {
     #[must_use]
     pub fn with(mut self, name: &'static str, value: impl Into<String>) -> Self {
         self.typed.push((name.into(), value.into()));
-        Self { typed: shown_again(self.typed), ..self }
+        Self { typed: truncate_fields(self.typed), ..self }
     }
 
     /// Returns whether this is the refusal of the form with this path.
@@ -86,7 +84,7 @@ impl FlashMessage {
 
     /// Returns a feature's own outcome, if it is a `T`.
     pub fn get<T: DeserializeOwned>(&self) -> Option<T> {
-        if let FlashContent::Custom(json) = &self.said { serde_json::from_str(json).ok() } else { None }
+        if let FlashContent::Custom(json) = &self.content { serde_json::from_str(json).ok() } else { None }
     }
 
     /// Returns what was typed in a field, if it may be shown again.
@@ -100,27 +98,20 @@ impl FlashMessage {
     }
 
     pub fn done(&self) -> Option<Outcome> {
-        if let FlashContent::Done(done) = self.said { Some(done) } else { None }
+        if let FlashContent::Done(done) = self.content { Some(done) } else { None }
     }
 
     /// Returns the refusal, if it is one that all products share.
     pub const fn refusal(&self) -> Option<&Refusal> {
-        if let FlashContent::Refused(FormRefusal::Shared(refusal)) = &self.said { Some(refusal) } else { None }
+        if let FlashContent::Refused(FormRefusal::Shared(refusal)) = &self.content { Some(refusal) } else { None }
     }
 
     /// Returns a shared refusal or a feature's own, as the feature's type.
     pub fn refusal_as<R: From<Refusal> + DeserializeOwned>(&self) -> Option<R> {
-        match &self.said {
+        match &self.content {
             FlashContent::Refused(FormRefusal::Feature(json)) => serde_json::from_str(json).ok(),
             _ => self.refusal().cloned().map(R::from),
         }
-    }
-}
-
-/// A message that says nothing.
-impl Default for FlashMessage {
-    fn default() -> Self {
-        Outcome::NoMessage.into()
     }
 }
 
@@ -137,17 +128,17 @@ impl<R: FlashRefusal> From<R> for FlashMessage {
 }
 
 /// The maximum length of a field that is shown again, in characters. The fields of our pages accept no more.
-const LONGEST_SHOWN: usize = 254;
+const MAX_ECHO_LEN: usize = 254;
 
 /// The maximum number of values that are shown again. Our forms accept no more.
-const MOST_SHOWN: usize = 16;
+const MAX_ECHOED_VALUES: usize = 16;
 
 /// Shortens fields to what is shown again, because a form can be sent with more and longer values than its fields
 /// accept.
-pub(super) fn shown_again(mut typed: EchoedFields) -> EchoedFields {
-    typed.truncate(MOST_SHOWN);
+pub(super) fn truncate_fields(mut typed: EchoedFields) -> EchoedFields {
+    typed.truncate(MAX_ECHOED_VALUES);
     for (_, text) in &mut typed {
-        if let Some((end, _)) = text.char_indices().nth(LONGEST_SHOWN) {
+        if let Some((end, _)) = text.char_indices().nth(MAX_ECHO_LEN) {
             text.truncate(end);
         }
         text.shrink_to_fit();
@@ -155,8 +146,10 @@ pub(super) fn shown_again(mut typed: EchoedFields) -> EchoedFields {
     typed
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub enum FlashContent {
+    #[default]
+    Empty,
     Done(Outcome),
     /// A feature's own outcome, as JSON.
     Custom(String),

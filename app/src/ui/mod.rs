@@ -1,5 +1,14 @@
 //! What the pages of all features share. A feature lists its page loaders and `#[server]` functions in [`Routes`]; both
 //! return a [`Reply`]. Pages are rendered completely on the server, without hydration or inline scripts.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `routes`, `reply`, `form` | declaring and running pages and forms; their results and fields |
+//! | `context`, `path` | the site, the request context, and the site map |
+//! | `flash`, `page_cookie`, `refused_form` | what a form passes to the next page or to a step-up |
+//! | `document`, `components`, `rail` | shared markup |
+//! | `error_page`, `notice`, `refusals` | pages and texts for errors |
+//! | `factor` | the interface of a kind of factor |
 
 pub mod components;
 mod context;
@@ -19,16 +28,14 @@ mod routes;
 #[cfg(test)]
 pub(crate) mod samples;
 
-pub use context::{
-    Assets, LoadedState, RequestContext, Script, Site, SiteData, context, provide_request, query, request, site,
-};
-pub use document::{render_document, render_in};
+pub use context::{Assets, LoadedState, RequestContext, Script, Site, SiteData, context, query, request, site};
+pub use document::render_document;
 pub use error_page::{ErrorPage, error_reply};
 pub use flash::FlashRefusal;
 pub use form::{Input, TOKEN_FIELD, action};
 pub use notice::{Notice, other_host};
-pub use rail::{beside, cards, next_step, session_of};
-pub use refused_form::{INTENT, Intent, RefusedForm, refused};
+pub(crate) use rail::{beside, cards, next_step, session_of};
+pub(crate) use refused_form::{INTENT, Intent, RefusedForm, refused};
 pub use reply::{Reply, UiError, UiResult, extract};
 pub use routes::{Routes, ServerForm, SessionPolicy};
 
@@ -39,6 +46,7 @@ pub mod prelude {
 
     pub use super::components::*;
     pub use super::context::{RequestContext, context, query, request, site};
+    pub use super::factor::catalog;
     pub use super::flash::{FlashMessage, Outcome};
     pub use super::path::Page;
     pub use super::refusals::{General, Wording, describe};

@@ -5,6 +5,9 @@ use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
+/// The maximum length of a local URL, in bytes.
+const MAX_URL_LEN: usize = 2_000;
+
 /// The query parameters that pages read. Each page reads at most one.
 pub const QUERIES: [&str; 4] = ["with", "factor", "client", "ticket"];
 
@@ -95,21 +98,50 @@ pub const VAULT_OFFLINE: &str = "/vault/offline";
 pub const VAULT_WORKER: &str = "/vault-worker.js";
 pub const VAULT_MANIFEST: &str = "/vault.webmanifest";
 
-/// Forms that several pages use.
+// Forms that shared markup or middleware refers to. Their features declare them.
 pub const SIGN_OUT: &str = "/forms/sign-out";
 pub const DELETE_ACCOUNT: &str = "/forms/account/delete";
 pub const END_SESSION: &str = "/forms/session/end";
-/// Begins a new session for a browser whose session has ended. The process handles it, because a
-/// [`FormRoute`](super::form::FormRoute) needs a session.
 pub const BEGIN_SESSION: &str = "/forms/session/begin";
 pub const REPORT_CHANGE: &str = "/forms/not-me";
 pub const RESTORE_ADDRESS: &str = "/forms/not-me/restore";
 pub const RECOVER: &str = "/forms/recover";
-pub const KEEP_RECOVERY_CODES: &str = "/forms/account/keep-codes";
 pub const NEW_RECOVERY_CODES: &str = "/forms/account/recovery-codes";
 
 impl fmt::Display for Page {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.path())
+    }
+}
+
+/// Returns whether an address is a path on this portal, made of harmless characters only. `//host` would lead to another host.
+pub fn is_local(address: &str) -> bool {
+    address.len() <= MAX_URL_LEN
+        && address.starts_with('/')
+        && !address.starts_with("//")
+        && address.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"/-_?=&".contains(&byte))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_local;
+
+    #[test]
+    fn choice_leads_back_to_a_page_of_this_portal_only() {
+        for address in ["/", "/totp", "/step-up?with=totp", "/not-me?ticket=a-b_c"] {
+            assert!(is_local(address), "{address}");
+        }
+        for address in [
+            "",
+            "totp",
+            "//example.org",
+            "/\\example.org",
+            "https://example.org",
+            "/a b",
+            "/a\r\nb",
+            "/sign-in?next=https://example.org",
+        ] {
+            assert!(!is_local(address), "{address}");
+        }
     }
 }

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::context::RequestContext;
-use super::flash::{EchoedFields, FlashContent, FlashMessage, FormRefusal, shown_again};
+use super::flash::{EchoedFields, FlashContent, FlashMessage, FormRefusal, truncate_fields};
 use super::form::TOKEN_FIELD;
 use super::path::Page;
 use postern_core::engine::InternalError;
@@ -16,7 +16,7 @@ pub struct RefusedForm {
     /// Whether it had a submission token.
     pub runs_once: bool,
     /// Whether `typed` contains all of its fields, so that it can be sent again unchanged.
-    pub is_whole: bool,
+    pub has_all_fields: bool,
     pub page: Page,
     pub typed: EchoedFields,
 }
@@ -32,8 +32,8 @@ impl RefusedForm {
             typed.extend(values.map(|value| (name.into(), value)));
         }
         let runs_once = fields().any(|(name, _)| name == TOKEN_FIELD);
-        let is_whole = fields().all(|(name, _)| name == TOKEN_FIELD || echoed.contains(&&*name));
-        Self { path: path.to_owned(), runs_once, is_whole, page, typed }
+        let has_all_fields = fields().all(|(name, _)| name == TOKEN_FIELD || echoed.contains(&&*name));
+        Self { path: path.to_owned(), runs_once, has_all_fields, page, typed }
     }
 
     /// Returns what was typed in a field, if it may be shown again.
@@ -44,26 +44,30 @@ impl RefusedForm {
 
 /// Handles a refusal and returns the page to go to. If a factor has to be passed first, stores the form until that is
 /// done; otherwise tells the form's page why it was refused.
-pub async fn refused(context: &RequestContext, form: RefusedForm, refusal: FormRefusal) -> Result<Page, InternalError> {
+pub(crate) async fn refused(
+    context: &RequestContext,
+    form: RefusedForm,
+    refusal: FormRefusal,
+) -> Result<Page, InternalError> {
     let page = form.page;
     match refusal {
         FormRefusal::Shared(Refusal::StepUp { with }) => {
-            let form = RefusedForm { typed: shown_again(form.typed), ..form };
-            context.portal().notes.put(&context.visit, INTENT, &Intent { form, with, is_confirmed: false }).await?;
+            let form = RefusedForm { typed: truncate_fields(form.typed), ..form };
+            context.app.notes.put(&context.visit, INTENT, &Intent { form, with, is_confirmed: false }).await?;
             Ok(Page::StepUp)
         }
         // The session of an account has ended: the next request reports it.
         FormRefusal::Shared(Refusal::NoSession) if context.visit.is_signed_in() => Ok(page),
         // The person signed out in another tab, which began a visitor's session.
         FormRefusal::Shared(Refusal::NoSession) => {
-            let note = FlashMessage::new(FlashContent::Refused(Refusal::NoSession.into()), EchoedFields::new());
-            context.leave_message(Page::SignIn, &note).await?;
+            let flash = FlashMessage::from(Refusal::NoSession);
+            context.leave_message(Page::SignIn, &flash).await?;
             Ok(Page::SignIn)
         }
         refusal => {
-            let mut note = FlashMessage::new(FlashContent::Refused(refusal), form.typed);
-            note.form = Some(form.path);
-            context.leave_message(page, &note).await?;
+            let mut flash = FlashMessage::new(FlashContent::Refused(refusal), form.typed);
+            flash.form = Some(form.path);
+            context.leave_message(page, &flash).await?;
             Ok(page)
         }
     }

@@ -68,7 +68,7 @@ impl Reply {
 
     /// Redirects to a page that reports an outcome.
     pub fn done(outcome: Outcome, page: Page) -> Self {
-        if outcome == Outcome::NoMessage { Self::redirect(page) } else { Self::flash(outcome, page) }
+        Self::flash(outcome, page)
     }
 
     /// Redirects to a page that shows a message.

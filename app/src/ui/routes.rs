@@ -3,7 +3,7 @@
 //! Leptos' own handlers are not used: they add inline scripts, redirect to the `Referer` and mount every server function
 //! in the binary (see `docs/decisions/forms.md`).
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::sync::Arc;
 
@@ -38,7 +38,7 @@ use postern_core::figures;
 use postern_core::model::Refusal;
 
 /// Which session middleware the server puts in front of a route.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SessionPolicy {
     /// `GET` and `HEAD` start a session if the browser has none. Other methods need one.
     Start,
@@ -189,8 +189,8 @@ impl Routes {
         self
     }
 
-    /// Returns the routers for each session policy.
-    pub fn into_routers(mut self) -> BTreeMap<SessionPolicy, Vec<OpenApiRouter<Site>>> {
+    /// Returns axum routers, each with its session policy.
+    pub fn into_routers(mut self) -> Vec<(SessionPolicy, OpenApiRouter<Site>)> {
         let page_paths: BTreeSet<String> = self.pages.iter().map(|page| page.path.clone()).collect();
         for page in std::mem::take(&mut self.pages) {
             self = self.route(page.policy, &page.path.clone(), page.into_route());
@@ -199,11 +199,7 @@ impl Routes {
             let has_page = page_paths.contains(&form.path);
             self = self.route(form.policy, &form.path.clone(), form.into_route(has_page));
         }
-        let mut routers = BTreeMap::<_, Vec<_>>::new();
-        for (policy, router) in self.routers {
-            routers.entry(policy).or_default().push(router);
-        }
-        routers
+        self.routers
     }
 }
 
@@ -320,8 +316,10 @@ impl Endpoint<FormHandler> {
 /// Stores the flash message of a reply, or renders the page for an error.
 async fn finish(result: UiResult, site: &Site, uri: &Uri) -> Reply {
     let reply = result.unwrap_or_else(|error| match error {
-        UiError::BadRequest => ErrorPage::Unreadable.reply(StatusCode::BAD_REQUEST, site, uri.path()),
-        UiError::Refused(FormRefusal::Feature(_)) => ErrorPage::Refused.reply(StatusCode::FORBIDDEN, site, uri.path()),
+        UiError::BadRequest => ErrorPage::BadRequest.reply(StatusCode::BAD_REQUEST, site, uri.path()),
+        UiError::Refused(FormRefusal::Feature(_)) => {
+            ErrorPage::Forbidden.reply(StatusCode::FORBIDDEN, site, uri.path())
+        }
         UiError::Refused(FormRefusal::Shared(refusal)) => error_reply(&refusal.into(), site, uri.path()),
         UiError::Internal(error) => error_reply(&error.into(), site, uri.path()),
     });

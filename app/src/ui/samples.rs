@@ -17,10 +17,6 @@ pub fn at() -> Timestamp {
     Timestamp::from_secs(1_790_000_000)
 }
 
-pub fn provide_sample_token() {
-    provide_context(PageToken("1790000000-AAAAAAAAAAAAAAAAAAAAAA".to_owned()));
-}
-
 /// The name and the HTML document of each sample.
 #[derive(Default)]
 pub struct Samples(pub Vec<(String, String)>);
@@ -31,7 +27,7 @@ impl Samples {
         let (name, here) = (name.to_string(), path.to_string());
         let script = Script { name: "copy.js", path: "/assets/copy.js".to_owned(), needs: Vec::new() };
         let html = Owner::default().with(|| {
-            provide_sample_token();
+            provide_context(PageToken("1790000000-AAAAAAAAAAAAAAAAAAAAAA".to_owned()));
             provide_context(ShowsRefusal::default());
             let document = Document {
                 portal: "Postern",
@@ -54,15 +50,15 @@ impl Samples {
 pub fn error_pages(samples: &mut Samples) {
     for (name, page) in [
         ("not-found", ErrorPage::NotFound),
-        ("refused", ErrorPage::Refused),
-        ("unreadable", ErrorPage::Unreadable),
+        ("refused", ErrorPage::Forbidden),
+        ("unreadable", ErrorPage::BadRequest),
         ("too-large", ErrorPage::TooLarge),
-        ("time-over", ErrorPage::TimeOver),
+        ("time-over", ErrorPage::SessionExpired),
         ("ended", ErrorPage::Ended),
-        ("too-many", ErrorPage::TooMany { wait_secs: 40 }),
+        ("too-many", ErrorPage::RateLimited { wait_secs: 40 }),
         ("fault", ErrorPage::InternalError { reference: "f3k9-22xq".to_owned() }),
-        ("away", ErrorPage::Away { wait_secs: 5 }),
-        ("busy", ErrorPage::Busy { wait_secs: 5 }),
+        ("away", ErrorPage::Unavailable { wait_secs: 5 }),
+        ("busy", ErrorPage::Overloaded { wait_secs: 5 }),
     ] {
         samples.add(format!("message-{name}"), "", || page.view("/", Some("the front desk, extension 12")));
     }

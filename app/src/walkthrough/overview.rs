@@ -27,7 +27,7 @@ async fn load_walkthrough(title: String) -> UiResult {
     let context = request()?;
     let state = context.state().await?;
     let can_save = state.address()?.is_some() && state.account().is_none();
-    let (cards, session) = (cards(&context, &state, Page::Walkthrough, None), session_of(&state)?);
+    let (cards, session) = (cards(&state, Page::Walkthrough, None), session_of(&state)?);
     Ok(Reply::page(title, SCRIPTS, view! { <WalkthroughPage cards session can_save /> }))
 }
 
@@ -62,10 +62,10 @@ fn FrontPage(#[prop(into)] portal: String, is_signed_in: bool) -> impl IntoView 
 fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool) -> impl IntoView {
     let next = cards.iter().find(|card| card.state == FactorCardState::Next).cloned();
     let all_passed = cards.iter().all(|card| card.state.is_passed());
-    let (heading, lede) = match session {
-        SessionView::Account(_) => (t!("walkthrough-heading"), t!("walkthrough-intro-account")),
-        SessionView::Visitor(_) if all_passed => (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified")),
-        SessionView::Visitor(_) => (t!("walkthrough-heading"), t!("walkthrough-intro")),
+    let (heading, lede) = match session.account {
+        Some(_) => (t!("walkthrough-heading"), t!("walkthrough-intro-account")),
+        None if all_passed => (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified")),
+        None => (t!("walkthrough-heading"), t!("walkthrough-intro")),
     };
     // A page has at most one filled button: the next step, or else the link that saves the factors.
     let save = can_save.then(|| save_link(if next.is_some() { Kind::Outlined } else { Kind::Filled }));
@@ -97,7 +97,7 @@ fn save_link(kind: Kind) -> AnyView {
 
 #[cfg(test)]
 pub fn samples(samples: &mut crate::ui::samples::Samples) {
-    use crate::samples::cards::{session, walk};
+    use crate::factors::samples::{session, walk};
     use FactorCardState::{Closed, Next, Passed};
 
     samples.add("front", "/", || view! { <FrontPage portal="Postern" is_signed_in=false /> });

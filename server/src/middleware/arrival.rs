@@ -7,7 +7,7 @@ use axum::extract::{ConnectInfo, State};
 use axum::{Extension, Json};
 use data_encoding::BASE64URL_NOPAD;
 use http::{HeaderMap, HeaderName, StatusCode};
-use postern_app::web::context::AppState;
+use postern_app::maintenance::Maintenance;
 use postern_core::model::Network;
 use serde::{Deserialize, Serialize};
 
@@ -32,13 +32,13 @@ pub struct Arrival {
 }
 
 pub async fn answer(
-    State((app, trusted)): State<(AppState, TrustedProxies)>,
+    State((maintenance, trusted)): State<(Maintenance, TrustedProxies)>,
     ConnectInfo(peer): ConnectInfo<SocketAddr>,
     Extension(client): Extension<Network>,
     headers: HeaderMap,
 ) -> Result<Json<Arrival>, StatusCode> {
     let proof = headers.get(PROOF).and_then(|proof| BASE64URL_NOPAD.decode(proof.as_bytes()).ok());
-    if !proof.is_some_and(|proof| app.portal.maintenance.opens_canary(&proof)) {
+    if !proof.is_some_and(|proof| maintenance.opens_canary(&proof)) {
         return Err(StatusCode::NOT_FOUND);
     }
     let lines = headers.get_all(FORWARDED_FOR).iter();

@@ -5,7 +5,7 @@ use axum::middleware::Next;
 use axum::response::Response;
 use http::{HeaderMap, HeaderName, HeaderValue, header};
 use postern_app::ui::path::API_REFERENCE;
-use postern_app::web::path::{DELETE_ACCOUNT, Page, SIGN_OUT, VAULT_OFFLINE, VAULT_WORKER};
+use postern_app::ui::path::{DELETE_ACCOUNT, Page, SIGN_OUT, VAULT_OFFLINE, VAULT_WORKER};
 
 use crate::connections::OF_PROXIES;
 

@@ -10,8 +10,8 @@ use axum::response::{IntoResponse, Response};
 use http::{HeaderValue, StatusCode, header};
 use postern_app::api::{FaultKind, REFERENCE};
 use postern_app::api::{Problem, set_retry_after};
-use postern_app::pages::views::message::Message;
-use postern_app::web::context::AppState;
+use postern_app::ui::ErrorPage;
+use postern_app::ui::Site;
 use postern_core::engine::UseCaseError;
 use postern_core::model::Network;
 use tracing::Instrument as _;
@@ -21,7 +21,7 @@ use super::metrics::{known, route_of};
 use crate::telemetry::request_id::{self, RequestId};
 
 pub async fn layer(
-    State(app): State<AppState>,
+    State(app): State<Site>,
     Extension(network): Extension<Network>,
     mut request: Request,
     next: Next,
@@ -36,7 +36,7 @@ pub async fn layer(
     let answered = async {
         let response = next.run(request).await;
         let mut response = explain_error(response, &app, &path, audience);
-        set_retry_after(&mut response, app.portal.backend.now());
+        set_retry_after(&mut response, app.now());
         response.headers_mut().insert(request_id::HEADER, id.header());
         let (status, duration_ms) = (response.status().as_u16(), milliseconds(begun.elapsed()));
         tracing::info!(target: "postern::http", method, route, status, %network, duration_ms, "request");
@@ -51,13 +51,13 @@ fn milliseconds(duration: Duration) -> f64 {
 }
 
 /// Replaces an error response that has no explanation with a page or a problem document.
-fn explain_error(response: Response, app: &AppState, path: &str, audience: Audience) -> Response {
+fn explain_error(response: Response, app: &Site, path: &str, audience: Audience) -> Response {
     let status = response.status();
     let has_words = response.headers().get(header::CONTENT_TYPE).is_some_and(|kind| {
         [b"text/html".as_slice(), b"application/"].iter().any(|words| kind.as_bytes().starts_with(words))
     });
     if !(status.is_client_error() || status.is_server_error())
-        || (has_words && response.extensions().get::<Message>().is_none())
+        || (has_words && response.extensions().get::<ErrorPage>().is_none())
     {
         return response;
     }
@@ -67,7 +67,7 @@ fn explain_error(response: Response, app: &AppState, path: &str, audience: Audie
             postern_app::ui::other_host(app).into_response()
         }
         Audience::Person => {
-            let message = response.extensions().get::<Message>().cloned();
+            let message = response.extensions().get::<ErrorPage>().cloned();
             let message = message.unwrap_or_else(|| message_of(status, &response));
             page(&message, status, app, path)
         }
@@ -87,7 +87,7 @@ fn kept(old: &Response, mut new: Response) -> Response {
     new
 }
 
-fn problem(status: StatusCode, response: &Response, app: &AppState) -> Problem {
+fn problem(status: StatusCode, response: &Response, app: &Site) -> Problem {
     if status == StatusCode::MISDIRECTED_REQUEST {
         return Problem::other_host(&app.origin);
     }
@@ -98,16 +98,16 @@ fn problem(status: StatusCode, response: &Response, app: &AppState) -> Problem {
     }
 }
 
-fn message_of(status: StatusCode, response: &Response) -> Message {
+fn message_of(status: StatusCode, response: &Response) -> ErrorPage {
     match status {
-        StatusCode::NOT_FOUND | StatusCode::METHOD_NOT_ALLOWED => Message::NotFound,
-        StatusCode::FORBIDDEN => Message::Refused,
-        StatusCode::UNAUTHORIZED => Message::SignedOut,
-        StatusCode::PAYLOAD_TOO_LARGE => Message::TooLarge,
-        StatusCode::TOO_MANY_REQUESTS => Message::TooMany { wait_secs: wait_secs(response) },
-        StatusCode::SERVICE_UNAVAILABLE => Message::Away { wait_secs: FaultKind::RETRY_AFTER },
-        status if status.is_client_error() => Message::Unreadable,
-        _ => Message::InternalError { reference: reference(response) },
+        StatusCode::NOT_FOUND | StatusCode::METHOD_NOT_ALLOWED => ErrorPage::NotFound,
+        StatusCode::FORBIDDEN => ErrorPage::Forbidden,
+        StatusCode::UNAUTHORIZED => ErrorPage::SignedOut,
+        StatusCode::PAYLOAD_TOO_LARGE => ErrorPage::TooLarge,
+        StatusCode::TOO_MANY_REQUESTS => ErrorPage::RateLimited { wait_secs: wait_secs(response) },
+        StatusCode::SERVICE_UNAVAILABLE => ErrorPage::Unavailable { wait_secs: FaultKind::RETRY_AFTER },
+        status if status.is_client_error() => ErrorPage::BadRequest,
+        _ => ErrorPage::InternalError { reference: reference(response) },
     }
 }
 
@@ -130,12 +130,12 @@ fn unexplained() -> String {
 }
 
 /// Renders a page that says why a request failed.
-pub fn page(message: &Message, status: StatusCode, app: &AppState, path: &str) -> Response {
+pub fn page(message: &ErrorPage, status: StatusCode, app: &Site, path: &str) -> Response {
     message.reply(status, app, path).into_response()
 }
 
 /// Renders the page for the error of a use case.
-pub fn error_page(error: &UseCaseError, app: &AppState, path: &str) -> Response {
+pub fn error_page(error: &UseCaseError, app: &Site, path: &str) -> Response {
     postern_app::ui::error_reply(error, app, path).into_response()
 }
 

@@ -9,10 +9,10 @@ use axum::response::{IntoResponse, Response};
 use http::{Method, StatusCode, header};
 use postern_app::api::Problem;
 use postern_app::api::ToProblem as _;
-use postern_app::pages::views::message::Message;
 use postern_app::session::{CurrentSession, SessionStatus, Sessions, cookies};
-use postern_app::web::context::{AppState, LoadedState};
-use postern_app::web::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS};
+use postern_app::ui::ErrorPage;
+use postern_app::ui::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS};
+use postern_app::ui::{LoadedState, Site};
 use postern_core::engine::{Answer, UseCaseError};
 use postern_core::model::Network;
 
@@ -27,14 +27,14 @@ const LINK_FORMS: [&str; 3] = [REPORT_CHANGE, RESTORE_ADDRESS, RECOVER];
 /// The state of [`require`].
 #[derive(Clone)]
 pub struct Visits {
-    pub app: AppState,
+    pub app: Site,
     /// Whether a request by this method begins a session if the browser has none.
     pub begins: fn(&Method) -> bool,
 }
 
 /// Provides [`CurrentSession`] to handlers, and commits it unless the response is a server error.
 pub async fn layer(
-    State((app, sessions)): State<(AppState, Arc<Sessions>)>,
+    State((app, sessions)): State<(Site, Arc<Sessions>)>,
     Extension(network): Extension<Network>,
     Extension(audience): Extension<Audience>,
     mut request: Request,
@@ -69,8 +69,8 @@ pub async fn require(
     let resumed = match session.resume().await {
         Ok(SessionStatus::Active(visit, state)) => Ok((visit, state)),
         Ok(_) if begins => session.begin().await.map(|visit| (visit, None)),
-        Ok(SessionStatus::SignedOut) => return ended(audience, Message::SignedOut),
-        Ok(SessionStatus::Missing) => return ended(audience, Message::TimeOver),
+        Ok(SessionStatus::SignedOut) => return ended(audience, ErrorPage::SignedOut),
+        Ok(SessionStatus::Missing) => return ended(audience, ErrorPage::SessionExpired),
         Err(error) => Err(error),
     };
     let (visit, state) = match resumed {
@@ -94,14 +94,14 @@ fn needs_account(path: &str) -> bool {
     path.starts_with(Page::Account.path()) || path == Page::StepUp.path()
 }
 
-fn error_response(audience: Audience, error: &UseCaseError, app: &AppState, path: &str) -> Response {
+fn error_response(audience: Audience, error: &UseCaseError, app: &Site, path: &str) -> Response {
     match audience {
         Audience::Program => error.to_problem().into_response(),
         Audience::Person => outcome::error_page(error, app, path),
     }
 }
 
-fn ended(audience: Audience, message: Message) -> Response {
+fn ended(audience: Audience, message: ErrorPage) -> Response {
     if audience == Audience::Program {
         return Problem::no_session().into_response();
     }

@@ -5,6 +5,7 @@ pub(super) mod change_address;
 pub(super) mod delete;
 pub(super) mod end_sessions;
 mod flash;
+pub(super) mod language;
 pub(super) mod overview;
 pub(super) mod remove_factor;
 pub(super) mod report;

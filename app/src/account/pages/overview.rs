@@ -90,14 +90,14 @@ async fn load() -> UiResult {
     let flash = context.message(HERE).await?;
     if state.must_enrol {
         // The first card is the email code, which has been verified.
-        let (cards, session) = (cards(&context, &state, HERE, None).split_off(1), session_of(&state)?);
+        let (cards, session) = (cards(&state, HERE, None).split_off(1), session_of(&state)?);
         let page = view! { <EnrolmentRequiredPage cards session is_recovery=state.has_second_factor() /> };
         return Ok(Reply::page(t!("account-title"), SCRIPTS, page));
     }
     // With a flash message, a sign-in or an enrolment has led here instead of back to the application.
     let application = if flash.is_some() { context.waiting_application().await? } else { None };
     let events = accounts.holders.activity.list(state.session.holder, state.now).await?;
-    let (catalog, HasApplications(has_applications)) = (context.app.factors.clone(), expect_context());
+    let (catalog, HasApplications(has_applications)) = (catalog(), expect_context());
     let item = |record: &FactorRecord| FactorItem {
         record: record.clone(),
         kind_name: catalog.label(&record.kind).name,

@@ -34,7 +34,7 @@ async fn load() -> UiResult {
     };
     // Once the last second factor is gone, the email code alone keeps the session valid.
     let ends_session = required > Grade::Mail && state.is_opened_by(id);
-    let (name, label) = (record.name.clone(), context.app.factors.label(&record.kind));
+    let (name, label) = (record.name.clone(), catalog().label(&record.kind));
     Ok(Reply::page(t!("remove-factor-title"), &[], view! { <RemoveFactorPage id name label warning ends_session /> }))
 }
 

@@ -23,7 +23,7 @@ async fn load() -> UiResult {
     let state = context.state().await?;
     let flash = context.message(HERE).await?.unwrap_or_default();
     let (site, factors) = (&context.app, ClaimableFactor::list(&state));
-    let (catalog, support) = (site.factors.clone(), site.support.clone());
+    let (catalog, support) = (catalog(), site.support.clone());
     let page = view! { <SaveVisitPage factors flash catalog support back=site.walkthrough() now=state.now /> };
     Ok(Reply::page(t!("save-account-title"), &["local-time.js"], page))
 }

@@ -31,7 +31,7 @@ async fn load() -> UiResult {
     let verified = state.address()?.zip(state.only(&KIND).and_then(|factor| factor.last_used_at));
     let (next, done, now) = (next_step(&context, &state, HERE), flash.done(), state.now);
     let content = view! { <EmailCodePage pending verified flash next now /> };
-    Ok(Reply::page(t!("email-code-title"), SCRIPTS, beside(&context, &state, HERE, done, content.into_any())?))
+    Ok(Reply::page(t!("email-code-title"), SCRIPTS, beside(&state, HERE, done, content.into_any())?))
 }
 
 #[component]
@@ -97,7 +97,7 @@ fn verified_address(address: String, at: Timestamp, note: Option<NoteView>, next
 
 #[cfg(test)]
 pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
-    use crate::samples::cards::{next_of, session, walk};
+    use crate::factors::samples::{next_of, session, walk};
     use crate::ui::samples::at;
     use FactorCardState::{Closed, Next, Passed};
     use postern_core::model::{AddressError, NextTry, SendLimit};

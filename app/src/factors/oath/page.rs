@@ -95,7 +95,7 @@ async fn load<S: OathPage>() -> UiResult {
         next_step: crate::ui::next_step(&context, &state, S::PAGE),
     };
     let content = S::view(service.status(&state)?, page);
-    Ok(Reply::page(S::default_name(), SCRIPTS, crate::ui::beside(&context, &state, S::PAGE, outcome, content)?))
+    Ok(Reply::page(S::default_name(), SCRIPTS, crate::ui::beside(&state, S::PAGE, outcome, content)?))
 }
 
 #[server(prefix = "/forms", endpoint = "{kind}/check")]

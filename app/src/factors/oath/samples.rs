@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use super::page::{OathPage, PageState};
 use super::service::{Enrolment, Status};
-use crate::samples::cards::{account_session, next_of, session, walk};
+use crate::factors::samples::{account_session, next_of, session, walk};
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 use postern_core::model::{FactorRecord, Hint, NextTry, Refusal, Secret, Timestamp};

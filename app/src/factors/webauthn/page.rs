@@ -37,7 +37,7 @@ async fn load() -> UiResult {
         <SecurityKeysPage keys max_keys flash note next origin overview />
         <Passkeys details />
     };
-    Ok(Reply::page(t!("webauthn-label-name"), SCRIPTS, beside(&context, &state, HERE, done, content.into_any())?))
+    Ok(Reply::page(t!("webauthn-label-name"), SCRIPTS, beside(&state, HERE, done, content.into_any())?))
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/register")]
@@ -270,7 +270,7 @@ fn describe_transports(transports: &[String]) -> String {
 
 #[cfg(test)]
 pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
-    use crate::samples::cards::{next_of, session, walk};
+    use crate::factors::samples::{next_of, session, walk};
     use crate::ui::samples::at;
     use FactorCardState::{Closed, Next, Passed};
     use postern_core::factor::security_key::State;

@@ -7,7 +7,9 @@ use super::layout::{Disclosure, Link};
 use super::text::embed;
 use super::time::{Countdown, Moment};
 use crate::i18n::SLOT;
+use crate::ui::path::{END_SESSION, Page, SIGN_OUT};
 use postern_core::model::Timestamp;
+use postern_core::rules::limits::VISITOR_SESSION_LIFETIME;
 
 /// The texts for one kind of factor.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,7 +89,7 @@ pub fn Door(state: FactorCardState, #[prop(optional)] just_passed: bool) -> impl
 #[component]
 pub fn FactorCard(card: CardView) -> impl IntoView {
     let CardView { label, path, state, just_passed } = card;
-    let said = match state {
+    let status = match state {
         FactorCardState::Closed => t!("factor-not-set-up").into_any(),
         FactorCardState::Next => t!("factor-next").into_any(),
         FactorCardState::Passed(at) => embed(&t!("factor-verified-at", time = SLOT), view! { <Moment at=at /> }),
@@ -98,7 +100,7 @@ pub fn FactorCard(card: CardView) -> impl IntoView {
             <div class="door-words">
                 <h2><a href=path>{label.name}</a></h2>
                 <p class="promise">{label.summary}</p>
-                <p class="state">{said}</p>
+                <p class="state">{status}</p>
             </div>
         </li>
     }
@@ -106,7 +108,7 @@ pub fn FactorCard(card: CardView) -> impl IntoView {
 
 /// The rail: each factor with its picture, and the session under them. On a phone the factors are a row.
 #[component]
-pub fn Rail(cards: Vec<CardView>, session: SessionView, here: &'static str) -> impl IntoView {
+fn Rail(cards: Vec<CardView>, session: SessionView, here: &'static str) -> impl IntoView {
     let steps = cards.into_iter().map(|card| view! { <Step card=card here=here /> }).collect_view();
     view! {
         <div class="rail">
@@ -139,101 +141,86 @@ fn Step(card: CardView, here: &'static str) -> impl IntoView {
 
 /// The session of a visitor or of an account.
 #[derive(Clone, Debug)]
-pub enum SessionView {
-    Visitor(VisitorSession),
-    Account(AccountSession),
-}
-
-#[derive(Clone, Copy, Debug)]
-pub struct VisitorSession {
-    pub left_secs: u64,
-    pub whole_secs: u64,
+pub struct SessionView {
     /// 0 to 3.
     pub level: u8,
-    /// Whether the session has factors, which are deleted when it ends.
+    /// The address of the account; `None` for a visitor.
+    pub account: Option<String>,
+    pub expires_in_secs: u64,
+    /// Whether there are factors, which a visitor loses when the session ends.
     pub has_factors: bool,
-    /// The target of the form that ends the session.
-    pub end_action: &'static str,
-}
-
-#[derive(Clone, Debug)]
-pub struct AccountSession {
-    pub address: String,
-    /// 1 to 3.
-    pub level: u8,
-    /// The account's page.
-    pub account: &'static str,
-    /// The target of the form that signs out.
-    pub sign_out: &'static str,
 }
 
 /// The session below the rail. The session of a visitor has a bar that shows the remaining time.
 #[component]
-pub fn SessionPanel(session: SessionView) -> impl IntoView {
-    match session {
-        SessionView::Visitor(session) => view! {
-            <section class="session-panel" aria-label=t!("session-label")>
-                <p><Countdown text=countdown!("session-ends") secs=session.left_secs short=true /></p>
-                <progress
-                    class="bar"
-                    aria-label=t!("session-bar")
-                    max=session.whole_secs.to_string()
-                    value=session.left_secs.to_string()
-                    data-drain=""
-                ></progress>
-                <p class="level">{level_text(session.level)}</p>
-                {end(session)}
-            </section>
-        }
-        .into_any(),
-        SessionView::Account(account) => view! {
-            <section class="session-panel" aria-label=t!("session-account-label")>{signed_in(account)}</section>
-        }
-        .into_any(),
+fn SessionPanel(session: SessionView) -> impl IntoView {
+    if let Some(address) = session.account {
+        return signed_in("session-panel", address, session.level);
     }
+    view! {
+        <section class="session-panel" aria-label=t!("session-label")>
+            <p><Countdown text=countdown!("session-ends") secs=session.expires_in_secs short=true /></p>
+            <progress
+                class="bar"
+                aria-label=t!("session-bar")
+                max=VISITOR_SESSION_LIFETIME.as_secs().to_string()
+                value=session.expires_in_secs.to_string()
+                data-drain=""
+            ></progress>
+            <p class="level">{level_text(session.level)}</p>
+            {end_button(session.has_factors)}
+        </section>
+    }
+    .into_any()
 }
 
-fn end(session: VisitorSession) -> impl IntoView {
-    let VisitorSession { has_factors, end_action, .. } = session;
-    let deleting = t!("walkthrough-end-deleting");
-    view! { <LeaveSession action=end_action label=t!("session-end") label_deleting=deleting deletes=has_factors /> }
-}
-
-/// The session in one line, at the end of the walkthrough. `start_over` is the target of the form that replaces the
-/// session with a new one; it is offered once all factors are passed.
+/// The session in one line. `start_over` is the target of a form that replaces a visitor's session with a new one.
 #[component]
 pub fn SessionFoot(session: SessionView, start_over: Option<&'static str>) -> impl IntoView {
-    let start_over = start_over.map(|action| {
-        let deleting = t!("walkthrough-start-over-deleting");
-        view! { <LeaveSession action=action label=t!("session-start-over") label_deleting=deleting deletes=true /> }
-    });
-    match session {
-        SessionView::Visitor(session) => view! {
-            <section class="session-foot" aria-label=t!("session-label")>
-                <p><Countdown text=countdown!("session-ends") secs=session.left_secs short=true /></p>
-                <p class="level">{level_text(session.level)}</p>
-                <div class="ways-out">
-                    {start_over}
-                    {end(session)}
-                </div>
-            </section>
-        }
-        .into_any(),
-        SessionView::Account(account) => view! {
-            <section class="session-foot" aria-label=t!("session-account-label")>{signed_in(account)}</section>
-        }
-        .into_any(),
+    if let Some(address) = session.account {
+        return signed_in("session-foot", address, session.level);
     }
+    let start_over = start_over
+        .map(|action| confirm_deletion(action, t!("session-start-over"), t!("walkthrough-start-over-deleting")));
+    view! {
+        <section class="session-foot" aria-label=t!("session-label")>
+            <p><Countdown text=countdown!("session-ends") secs=session.expires_in_secs short=true /></p>
+            <p class="level">{level_text(session.level)}</p>
+            <div class="ways-out">{start_over} {end_button(session.has_factors)}</div>
+        </section>
+    }
+    .into_any()
 }
 
-fn signed_in(session: AccountSession) -> impl IntoView {
-    let AccountSession { address, level, account, sign_out } = session;
+fn signed_in(class: &'static str, address: String, level: u8) -> AnyView {
+    let link = view! { <a href=Page::Account.path()>{address}</a> };
     view! {
-        <p class="who">{embed(&t!("session-signed-in-as", address = SLOT), view! { <a href=account>{address}</a> })}</p>
-        // During a recovery, the session has no level yet.
-        {(level > 0).then(|| view! { <p class="level">{level_text(level)}</p> })}
-        <OneButton action=sign_out label=t!("session-sign-out") kind=Kind::Outlined />
+        <section class=class aria-label=t!("session-account-label")>
+            <p class="who">{embed(&t!("session-signed-in-as", address = SLOT), link)}</p>
+            // During a recovery, the session has no level yet.
+            {(level > 0).then(|| view! { <p class="level">{level_text(level)}</p> })}
+            <OneButton action=SIGN_OUT label=t!("session-sign-out") kind=Kind::Outlined />
+        </section>
     }
+    .into_any()
+}
+
+fn end_button(has_factors: bool) -> AnyView {
+    if has_factors {
+        return confirm_deletion(END_SESSION, t!("session-end"), t!("walkthrough-end-deleting"));
+    }
+    view! { <OneButton action=END_SESSION label=t!("session-end") kind=Kind::Quiet /> }.into_any()
+}
+
+/// Puts a button that deletes a visitor's factors into a disclosure with a warning.
+fn confirm_deletion(action: &'static str, summary: String, label: String) -> AnyView {
+    view! {
+        <Disclosure summary>
+            <p>{t!("walkthrough-deletes")}</p>
+            <OneButton action label kind=Kind::Danger />
+        </Disclosure>
+    }
+    .into_any()
 }
 
 /// Describes a level, as in `Level 1 of 3: email only.`
@@ -244,29 +231,6 @@ pub fn level_text(level: u8) -> String {
         2 => t!("session-level-2"),
         _ => t!("session-level-3"),
     }
-}
-
-/// The button that ends a visitor's session. If that deletes factors, the button is in a disclosure with a warning.
-#[component]
-pub fn LeaveSession(
-    action: &'static str,
-    #[prop(into)] label: String,
-    /// The label of the button if it deletes something.
-    #[prop(into)]
-    label_deleting: String,
-    /// Whether the session has factors, which would be deleted.
-    deletes: bool,
-) -> impl IntoView {
-    if !deletes {
-        return view! { <OneButton action=action label=label kind=Kind::Quiet /> }.into_any();
-    }
-    view! {
-        <Disclosure summary=label>
-            <p>{t!("walkthrough-deletes")}</p>
-            <OneButton action=action label=label_deleting kind=Kind::Danger />
-        </Disclosure>
-    }
-    .into_any()
 }
 
 /// A page with the rail of factors and the session beside the content, or below it on a phone.

@@ -3,7 +3,7 @@
 use std::fmt::Debug;
 
 use postern_app::email::CodeForm;
-use postern_app::web::path::Page;
+use postern_app::ui::path::Page;
 use postern_core::engine::Answer;
 use postern_core::factor::{recovery_codes, security_key, totp as app};
 use postern_core::model::{BrowserName, Language, Letter, Refusal};

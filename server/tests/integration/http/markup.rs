@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use postern_app::factors::{FactorModule, FactorModules};
 use postern_core::testing::Authenticator;
 use scraper::Selector;
 use serde_json::json;
@@ -214,10 +213,7 @@ on_each_store! {
         walk.page(&mut service, "/clients/rotate").await;
         walk.page(&mut signed_in(&app, "third@example.org").await, "/account").await;
 
-        let factors = FactorModules::built_in(1);
-        let of_factors = factors.iter().flat_map(FactorModule::forms);
-        let forms = postern_app::pages::forms(&factors.catalog(), false).into_iter().chain(of_factors);
-        let known: BTreeSet<String> = forms.map(|form| form.path.into_owned()).collect();
+        let known = crate::http::wired::session_forms().await;
         let left: Vec<&String> = known
             .iter()
             .filter(|path| !walk.actions.contains(*path) && !BUTTONS.contains(&path.as_str()))

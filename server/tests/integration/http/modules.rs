@@ -5,7 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use postern::assets;
-use postern_app::web::context::Script;
+use postern_app::ui::Script;
 use postern_core::testing::MemoryStore;
 use reqwest::Url;
 

@@ -3,8 +3,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use postern_app::factors::{FactorModule, FactorModules};
-use postern_app::pages;
 use serde_json::json;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
@@ -79,10 +77,7 @@ async fn every_refusal_of_every_form_is_told_on_the_page_that_follows() {
     account_with_an_app(&app, &mut walk).await;
     assert!(walk.failures.is_empty(), "{:#?}", walk.failures);
 
-    let modules = FactorModules::built_in(1);
-    let of_factors = modules.iter().flat_map(FactorModule::forms);
-    let all = pages::forms(&modules.catalog(), false).into_iter().chain(of_factors);
-    let all: BTreeSet<String> = all.map(|form| form.path.into_owned()).collect();
+    let all = super::wired::session_forms().await;
     let seen: BTreeSet<String> = walk.said.into_keys().chain(NEVER_REFUSED.map(str::to_owned)).collect();
     assert_eq!(all, seen);
 }

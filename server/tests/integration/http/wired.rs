@@ -1,15 +1,13 @@
 //! A portal over a store of the test's making, wired as `app` does it; and the router's own table of routes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
-use postern::assets;
 use postern::config::{Config, ConfigSources};
 use postern::health::{Health, StoreHealth};
-use postern::http::network::Proxies;
 use postern::mail::MailHealth;
 use postern::platform::SystemEntropy;
 use postern::router::{self, RouterConfig};
@@ -17,10 +15,9 @@ use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::factors::FactorModules;
 use postern_app::gate::{Gate, GateSettings};
-use postern_app::quorum::{Quorum, Streams};
+use postern_app::quorum::Streams;
 use postern_app::session::{EncryptedSessionStore, Sessions};
 use postern_app::vault::Vaults;
-use postern_app::web::context::AppServices;
 use postern_core::model::{ApiKey, Network, Secret};
 use postern_core::port::{BlockingPool, Clock, Lane, Store};
 use postern_core::testing::{InlinePool, MemoryStore, StoppedClock};
@@ -59,32 +56,17 @@ impl Wired {
         let factors = FactorModules::built_in(1);
         let portal = Services::open(outside, &[Secret::new([7; 32])], settings, factors.methods()).await;
         let portal = Arc::new(portal.expect("it opens"));
-        let (files, assets) = assets::routes();
-        let clients = portal.clients.clone();
-        let app = AppServices {
-            portal: Arc::clone(&portal),
-            clients,
-            quorum: Quorum::new(portal.backend.clone()),
-            vaults: Vaults::new(portal.backend.clone()),
-            gate: Gate::new(portal.holders.clone(), GateSettings::default()),
-            factors: factors.catalog(),
-            assets,
-            origin: origin.to_owned(),
-            support: None,
-            demo,
-            begins_with_walkthrough: true,
-        };
         let sessions =
             Arc::new(Sessions::new(EncryptedSessionStore::new(portal.backend.clone()), portal.holders.clone(), false));
         let (kept, inside) = (Arc::clone(&store), Arc::clone(&portal));
         let router = router::router(RouterConfig {
             factors,
-            app: app.into(),
-            assets: files,
+            config: &config,
+            services: &portal,
             sessions,
-            origin: Arc::new(config.public_origin),
-            client_hosts: Arc::default(),
-            proxies: Proxies::new(&[]),
+            is_demo: demo,
+            vaults: Vaults::new(portal.backend.clone()),
+            gate: Gate::new(portal.holders.clone(), GateSettings::default()),
             health: Health {
                 store: Arc::new(StoreHealth::new(inside.maintenance.clone())),
                 mail: Arc::new(MailHealth::default()),
@@ -176,6 +158,15 @@ pub fn templates(router: &Router) -> BTreeMap<String, Vec<Method>> {
 pub async fn table(demo: bool) -> BTreeMap<String, Vec<Method>> {
     let wired = Wired::over(Arc::new(MemoryStore::default()), demo).await;
     templates(&wired.router).into_iter().map(|(path, methods)| (of_nobody(&path), methods)).collect()
+}
+
+/// Returns the paths of the forms that need a session. Only those also answer `GET`, with a redirect to their page.
+pub async fn session_forms() -> BTreeSet<String> {
+    let routes = table(false).await.into_iter();
+    routes
+        .filter(|(path, methods)| path.starts_with("/forms/") && methods.contains(&Method::GET))
+        .map(|(path, _)| path)
+        .collect()
 }
 
 /// A path in which everything that differs is nobody's.

@@ -1,12 +1,11 @@
-//! Samples of the walkthrough and the email code page, and the factor cards that other samples show.
+//! Factor cards and sessions for the samples of several pages.
 
-use super::label;
-use crate::pages::parts::{AccountSession, CardView, FactorCardState, Link, SessionView, VisitorSession, next_step};
+use crate::ui::components::{CardView, FactorCardState, Link, SessionView, next_step};
 use postern_core::factor::{email_code as email_rule, hotp, security_key, totp};
 
 /// Returns the cards of all factors with these states, and a security key that is not set up.
 pub fn walk(email: FactorCardState, app: FactorCardState, token: FactorCardState) -> Vec<CardView> {
-    let card = |kind, path, state| CardView { label: label(&kind), path, state, just_passed: false };
+    let card = |kind, path, state| CardView { label: super::built_in(1).label(&kind), path, state, just_passed: false };
     vec![
         card(email_rule::KIND, "/email-code", email),
         card(totp::KIND, "/totp", app),
@@ -21,20 +20,9 @@ pub fn next_of(cards: &[CardView], here: &str) -> Option<Link> {
 }
 
 pub fn session(level: u8) -> SessionView {
-    SessionView::Visitor(VisitorSession {
-        left_secs: 2460,
-        whole_secs: 3600,
-        level,
-        has_factors: level > 0,
-        end_action: "/forms/end",
-    })
+    SessionView { level, account: None, expires_in_secs: 2460, has_factors: level > 0 }
 }
 
 pub fn account_session(level: u8) -> SessionView {
-    SessionView::Account(AccountSession {
-        address: "ada@example.org".to_owned(),
-        level,
-        account: "/account",
-        sign_out: "/forms/sign-out",
-    })
+    SessionView { account: Some("ada@example.org".to_owned()), ..session(level) }
 }

@@ -1,8 +1,26 @@
 //! Tests of rules that hold on every page in every state.
 
 use crate::i18n::write_in;
-use crate::samples;
 use postern_core::model::Language;
+
+/// Returns the name and the document of every sample.
+fn all_pages() -> Vec<(String, String)> {
+    let mut samples = crate::ui::samples::Samples::default();
+    crate::account::samples(&mut samples);
+    crate::clients::samples(&mut samples);
+    crate::factors::email::samples(&mut samples);
+    crate::factors::hotp::samples(&mut samples);
+    crate::factors::recovery::samples(&mut samples);
+    crate::factors::totp::samples(&mut samples);
+    crate::factors::webauthn::samples(&mut samples);
+    crate::gate::samples(&mut samples);
+    crate::quorum::pages::samples::samples(&mut samples);
+    crate::sign_in::samples(&mut samples);
+    crate::ui::samples::error_pages(&mut samples);
+    crate::vault::samples(&mut samples);
+    crate::walkthrough::samples(&mut samples);
+    samples.0
+}
 
 fn count(html: &str, what: &str) -> usize {
     html.matches(what).count()
@@ -15,7 +33,7 @@ fn without_templates(html: &str) -> String {
 
 #[test]
 fn no_page_has_inline_script_or_style_or_hydration_data() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         assert!(!html.contains("style="), "{name}");
         assert!(!html.contains("<style"), "{name}");
         assert!(!html.contains("data-hk"), "{name}");
@@ -28,7 +46,7 @@ fn no_page_has_inline_script_or_style_or_hydration_data() {
 
 #[test]
 fn every_page_is_a_document_with_a_language_one_heading_and_one_main() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         assert!(html.starts_with("<!DOCTYPE html><html lang=\"en\">"), "{name}");
         assert_eq!(count(&html, "<h1"), 1, "{name}");
         assert_eq!(count(&html, "<main"), 1, "{name}");
@@ -37,8 +55,8 @@ fn every_page_is_a_document_with_a_language_one_heading_and_one_main() {
 
 #[test]
 fn every_page_is_whole_in_german() {
-    let english = samples::all();
-    let german = write_in(Language::German, samples::all);
+    let english = all_pages();
+    let german = write_in(Language::German, all_pages);
     assert_eq!(english.len(), german.len());
     for (name, html) in german {
         assert!(html.starts_with("<!DOCTYPE html><html lang=\"de\">"), "{name}");
@@ -55,7 +73,7 @@ fn nothing_on_a_german_page_is_english() {
     const ENGLISH: [&str; 10] = ["the", "your", "you", "with", "this", "and", "is", "for", "of", "to"];
     let mut found = Vec::new();
     // The emails in the outbox are in English.
-    let pages = write_in(Language::German, samples::all).into_iter().filter(|(name, _)| !name.starts_with("outbox"));
+    let pages = write_in(Language::German, all_pages).into_iter().filter(|(name, _)| !name.starts_with("outbox"));
     for (name, html) in pages {
         let content = html.split("<main").nth(1).unwrap_or_default();
         // Each piece begins with text, up to the next tag.
@@ -73,7 +91,7 @@ fn nothing_on_a_german_page_is_english() {
 
 #[test]
 fn titles_say_first_that_something_was_refused() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         let refuses = without_templates(&html).contains("<div class=\"note refused\"");
         let title = html.split("<title>").nth(1).unwrap_or_default();
         if refuses {
@@ -85,14 +103,14 @@ fn titles_say_first_that_something_was_refused() {
 /// Firefox treats animated CSS properties as inline styles.
 #[test]
 fn nothing_animates_what_the_policy_forbids() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         assert!(!html.contains("<animate "), "{name}");
     }
 }
 
 #[test]
 fn a_page_has_at_most_one_filled_button() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         // Only one stage is visible at a time, and an open dialog blocks the rest of the page.
         let html = without_templates(&html);
         for part in html.split("<section data-stage=").flat_map(|stage| stage.split("<dialog")) {
@@ -103,7 +121,7 @@ fn a_page_has_at_most_one_filled_button() {
 
 #[test]
 fn ids_are_unique_and_described_by_names_only_what_is_there() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         let html = without_templates(&html);
         let ids = attributes(&html, " id=\"");
         let mut unique = ids.clone();
@@ -120,7 +138,7 @@ fn ids_are_unique_and_described_by_names_only_what_is_there() {
 
 #[test]
 fn texts_have_no_exclamation_mark_or_please() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         let text = text_of(&html).to_lowercase();
         assert!(!text.contains('!') && !text.contains("please"), "{name}: {text}");
     }
@@ -128,7 +146,7 @@ fn texts_have_no_exclamation_mark_or_please() {
 
 #[test]
 fn an_enrolments_key_stands_in_its_link_and_in_its_box_and_nowhere_else() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         let expected = usize::from(name.contains("totp-scan") || name.contains("hotp-scan"));
         assert_eq!(count(&html, "JBSWY3DPEHPK3PXP"), 2 * expected, "{name}: in the link");
         assert_eq!(count(&html, ">JBSW<"), 2 * expected, "{name}: in groups");
@@ -137,7 +155,7 @@ fn an_enrolments_key_stands_in_its_link_and_in_its_box_and_nowhere_else() {
 
 #[test]
 fn every_form_posts_and_has_a_button_to_do_so() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         let forms: Vec<_> = html.split("<form").skip(1).collect();
         for form in forms {
             let form = form.split("</form>").next().unwrap_or_default();
@@ -160,13 +178,13 @@ const MAY_RUN_TWICE: [&str; 20] = [
     "/forms/clients/options",
     "/forms/clients/sign-in",
     "/forms/email-code/another",
-    "/forms/end",
     "/forms/hotp/begin",
     "/forms/hotp/start-over",
     "/forms/phone/forget",
     "/forms/phone/press",
     "/forms/phone/scan",
     "/forms/session/begin",
+    "/forms/session/end",
     "/forms/session/start-over",
     "/forms/sign-in/another",
     "/forms/sign-out",
@@ -177,7 +195,7 @@ const MAY_RUN_TWICE: [&str; 20] = [
 #[test]
 fn every_form_carries_a_submission_token_unless_it_may_run_twice() {
     let mut without = std::collections::BTreeSet::new();
-    for (name, html) in samples::all().iter().filter(|(name, _)| !name.starts_with("vault")) {
+    for (name, html) in all_pages().iter().filter(|(name, _)| !name.starts_with("vault")) {
         for form in html.split("<form").skip(1).filter_map(|form| form.split("</form>").next()) {
             if !form.contains("name=\"submission\"") {
                 let action = attributes(form, " action=\"").first().map(ToString::to_string);
@@ -191,7 +209,7 @@ fn every_form_carries_a_submission_token_unless_it_may_run_twice() {
 /// If one of the forms were submitted by mistake, it would send nothing.
 #[test]
 fn no_field_of_the_vault_has_a_name_and_none_is_filled_in_by_browsers() {
-    let pages = samples::all();
+    let pages = all_pages();
     let (_, html) = pages.iter().find(|(name, _)| name == "vault").expect("the vault");
     let fields = ["<input", "<textarea", "<select"].iter().flat_map(|kind| html.split(kind).skip(1));
     let fields: Vec<_> = fields.filter_map(|rest| rest.split('>').next()).collect();
@@ -204,7 +222,7 @@ fn no_field_of_the_vault_has_a_name_and_none_is_filled_in_by_browsers() {
 
 #[test]
 fn recovery_codes_stand_on_one_page_alone_and_once_each() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         let shown = count(&html, "-x3fp-9t2w-hc4v-b8n");
         // The example below the field is not a real code.
         let example = count(&html, "k7qm-x3fp-9t2w-hc4v-b8nd");
@@ -214,7 +232,7 @@ fn recovery_codes_stand_on_one_page_alone_and_once_each() {
 
 #[test]
 fn an_api_secret_stands_on_one_page_alone_and_once() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         let expected = usize::from(name == "clients-secret");
         assert_eq!(count(&html, "q3Zl0VvT9yHkXo2cWm8sJ4bRd7uNf1Ae5gPiK6tYxEw="), expected, "{name}");
     }
@@ -222,14 +240,14 @@ fn an_api_secret_stands_on_one_page_alone_and_once() {
 
 #[test]
 fn an_app_password_stands_on_one_page_alone_and_once() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         assert_eq!(count(&html, "postern_"), usize::from(name == "app-password-created"), "{name}");
     }
 }
 
 #[test]
 fn the_code_of_a_quorum_stands_on_one_page_alone_and_shares_where_they_are_dealt_or_typed() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         assert_eq!(html.contains("5904\u{a0}0513"), name == "quorum-asked-code", "{name}");
         let typed = ["quorum-ask-bad-reason", "quorum-agree-bad", "quorum-agree-twice"].contains(&name.as_str());
         let shares = if name == "quorum-shares" { 3 } else { usize::from(typed) };
@@ -244,7 +262,7 @@ fn the_code_of_a_quorum_stands_on_one_page_alone_and_shares_where_they_are_dealt
 #[test]
 fn a_field_for_a_secret_is_never_filled_nor_kept_by_the_browser() {
     let mut found = 0;
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         for input in html.split("<input").skip(1).filter_map(|rest| rest.split('>').next()) {
             if input.contains("secret\"") {
                 found += 1;
@@ -261,7 +279,7 @@ fn a_field_for_a_secret_is_never_filled_nor_kept_by_the_browser() {
 
 #[test]
 fn before_the_email_code_was_right_sign_in_says_the_same_of_every_address() {
-    for (name, html) in samples::all() {
+    for (name, html) in all_pages() {
         let before = name.starts_with("sign-in-ask") || name.starts_with("sign-in-sent");
         let told = ["There is no account", "There is an account", "Confirm your second factor"]
             .iter()
@@ -282,7 +300,7 @@ fn text_of(html: &str) -> String {
 #[test]
 fn sheets_for_printing_say_where_and_when_they_were_created() {
     let is_sheet = |name: &str| ["recovery-codes", "vault", "clients-secret"].iter().any(|kind| name.starts_with(kind));
-    let sheets: Vec<_> = samples::all().into_iter().filter(|(name, _)| is_sheet(name)).collect();
+    let sheets: Vec<_> = all_pages().into_iter().filter(|(name, _)| is_sheet(name)).collect();
     assert_eq!(sheets.len(), 5);
     for (name, html) in sheets {
         assert!(text_of(&html).contains("Created at http://localhost:3000 on 21 September 2026"), "{name}");
@@ -302,8 +320,18 @@ fn main_element(html: &str) -> String {
 fn pages_match_snapshots() {
     let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/snapshots/pages");
     insta::with_settings!({ snapshot_path => directory, prepend_module_to_snapshot => false, omit_expression => true }, {
-        for (name, html) in samples::all() {
+        for (name, html) in all_pages() {
             insta::assert_snapshot!(name, main_element(&html));
         }
     });
+}
+
+#[test]
+fn shared_form_paths_belong_to_server_functions() {
+    use crate::ui::path::*;
+    let sessions = [BEGIN_SESSION, END_SESSION, SIGN_OUT, CHOOSE_LANGUAGE];
+    let accounts = [DELETE_ACCOUNT, NEW_RECOVERY_CODES, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS];
+    for path in sessions.into_iter().chain(accounts) {
+        assert!(leptos::server_fn::axum::server_fn_paths().any(|(declared, _)| declared == path), "{path}");
+    }
 }

@@ -1,0 +1,30 @@
+//! The form of the language menu, which is in the footer of every page.
+
+use http::header::SET_COOKIE;
+
+use crate::account::service::Accounts;
+use crate::session::{CurrentSession, browser};
+use crate::ui::error_reply;
+use crate::ui::path::is_local;
+use crate::ui::prelude::*;
+use postern_core::engine::UseCaseError;
+
+pub fn routes() -> Routes {
+    Routes::new().form_with::<ChooseLanguage>(SessionPolicy::Optional)
+}
+
+/// Stores the language in a cookie and, if the browser is signed in, in the account. Then returns to `page`.
+#[server(prefix = "/forms", endpoint = "language")]
+async fn choose_language(language: String, page: String) -> UiResult {
+    let (accounts, site) = (expect_context::<Accounts>(), site());
+    let language = language.parse().map_err(|_| UiError::BadRequest)?;
+    // A refusal means that the account's session has ended. The cookie is set anyway.
+    if let Some(visit) = extract::<CurrentSession>().await?.visit()
+        && visit.is_signed_in()
+        && let Err(error @ UseCaseError::InternalError(_)) = accounts.set_language(&visit, language).await
+    {
+        return Ok(error_reply(&error, &site, "/"));
+    }
+    let cookie = browser::language_cookie(language, site.is_https());
+    Ok(Reply::redirect_to(if is_local(&page) { &page } else { "/" }).header(SET_COOKIE, cookie.to_string()))
+}
