@@ -40,10 +40,8 @@ struct Entry {
     holder: HolderId,
     reserved_at: Timestamp,
     /// Whether the entry was written without an expiry, because unused accounts are kept forever.
-    #[serde(default)]
     is_permanent: bool,
     /// Whether the address stays reserved until the owner or an operator releases it.
-    #[serde(default)]
     is_protected: bool,
 }
 

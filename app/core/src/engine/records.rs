@@ -6,13 +6,16 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use zeroize::Zeroizing;
 
-use super::{InternalError, TRIES};
+use super::InternalError;
 use crate::model::Timestamp;
 use crate::port::{
     Content, Entropy, Expect, Key, LoadedRecord, Revision, SideEffects, Store, StoredValue, Write, WriteOutcome,
 };
 use crate::rules::record_sizes;
 use crate::seal::Sealer;
+
+/// The maximum number of tries of a conditional write. People do not cause that many conflicts.
+pub const TRIES: u32 = 100;
 
 /// The store, with everything needed to read and write records in it.
 pub struct Records {

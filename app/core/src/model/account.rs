@@ -10,11 +10,11 @@ use super::{
 };
 
 /// The maximum number of browsers that an account remembers. Beyond it, a new one replaces the one unseen for longest.
-const MOST_DEVICES: usize = 20;
+const MAX_DEVICES: usize = 20;
 
 /// The maximum number of replaced addresses that an account remembers. Further ones are not remembered, so that an
 /// intruder who changes the address repeatedly cannot push out the owner's.
-const MOST_FORMER_ADDRESSES: usize = 8;
+const MAX_FORMER_ADDRESSES: usize = 8;
 
 /// How long a replaced address can be restored by the link in the email that was sent to it.
 pub const ADDRESS_RESTORE_PERIOD: Duration = Duration::from_hours(7 * 24);
@@ -113,7 +113,7 @@ impl Account {
         let known = brought.iter().any(|device| self.knows(*device));
         self.devices.retain(|device| !brought.contains(device) && *device != fresh);
         self.devices.push(fresh);
-        let surplus = self.devices.len().saturating_sub(MOST_DEVICES);
+        let surplus = self.devices.len().saturating_sub(MAX_DEVICES);
         self.devices.drain(..surplus);
         !known
     }
@@ -146,7 +146,7 @@ impl Account {
         let lapsed = |former: &mut FormerAddress| now >= former.restorable_until();
         let mut dropped: Vec<FactorRecord> =
             self.former_addresses.extract_if(.., lapsed).map(|former| former.record).collect();
-        if self.former_addresses.len() < MOST_FORMER_ADDRESSES {
+        if self.former_addresses.len() < MAX_FORMER_ADDRESSES {
             self.former_addresses.push(FormerAddress {
                 record,
                 replaced_at: now,

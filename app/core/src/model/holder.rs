@@ -1,125 +1,12 @@
 //! A holder's factors and sessions: one record with one revision, so that accepting an answer, burning it and recording
 //! the proof are one conditional write.
 
-use std::borrow::Cow;
-use std::fmt;
-
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Account, BrowserName, ChangeNumber, FactorId, Secret, Session, SessionHandle, SessionKind, SubjectId, Timestamp,
-    secret,
+    Account, BrowserName, FactorId, FactorKind, FactorRecord, Grade, Session, SessionHandle, SessionKind, SubjectId,
+    Timestamp,
 };
-
-/// The stable name of a kind of factor, for instance `totp`. Each module of [`factor`](crate::factor) defines its own.
-/// The name is stored and is part of the API.
-#[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
-#[serde(transparent)]
-pub struct FactorKind(Cow<'static, str>);
-
-impl FactorKind {
-    /// Creates a kind from its name, which consists of lower-case ASCII letters and dashes.
-    pub const fn new(name: &'static str) -> Self {
-        Self(Cow::Borrowed(name))
-    }
-
-    /// Returns the name.
-    pub fn as_str(&self) -> &str {
-        &self.0
-    }
-}
-
-impl fmt::Display for FactorKind {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0)
-    }
-}
-
-/// What passing a factor proves, from weak to strong. [`Level`](crate::rules::level::Level) is derived from it.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Grade {
-    /// Access to a mailbox.
-    #[default]
-    Mail,
-    /// Possession of a shared secret or a recovery code, which can be phished, or of a key that such a code authorised.
-    Code,
-    /// Possession of an approved key, which signs for this site only. Cannot be phished.
-    Key,
-}
-
-impl Grade {
-    /// Returns the level that this grade gives, 1 to 3.
-    pub const fn level(self) -> u8 {
-        self as u8 + 1
-    }
-
-    /// Returns the grade that a level needs.
-    pub const fn for_level(level: u8) -> Self {
-        match level {
-            0 | 1 => Self::Mail,
-            2 => Self::Code,
-            _ => Self::Key,
-        }
-    }
-}
-
-/// How a factor was added, which decides how far it is trusted; see [`assurance`](crate::assurance).
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Provenance {
-    /// The session that began the enrolment. Only it can see and confirm the unconfirmed factor.
-    pub begun_by: Option<SessionHandle>,
-    /// The change that added, kept or approved the factor.
-    pub added_by: ChangeNumber,
-    /// The grade of the proof that authorised adding it.
-    pub authorized_by: Grade,
-    /// Whether it is a security key that gives only level 2 until it is approved.
-    pub needs_approval: bool,
-    /// Whether it is a security key that has verified its user in a session that had passed the email code.
-    pub verified_user_with_email: bool,
-}
-
-/// The data of a factor, in a format that only its kind reads.
-pub type FactorState = Secret<Vec<u8>>;
-
-/// One factor of a holder, enrolled or being enrolled.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct FactorRecord {
-    /// Names the factor within its holder.
-    pub id: FactorId,
-    /// The kind of factor, which determines the format of `state`.
-    pub kind: FactorKind,
-    /// The factor's name on pages and in emails. The owner can choose it if the kind allows that.
-    pub name: String,
-    /// When the enrolment began.
-    pub added_at: Timestamp,
-    /// When the first right answer confirmed the enrolment. `None` while the factor is unconfirmed and does not count.
-    pub confirmed_at: Option<Timestamp>,
-    /// When the factor was last passed.
-    pub last_used_at: Option<Timestamp>,
-    /// The kind's own data, secrets included.
-    #[serde(with = "secret::bytes")]
-    pub state: FactorState,
-    /// How the factor was added.
-    pub provenance: Provenance,
-}
-
-impl FactorRecord {
-    /// Returns a factor whose enrolment begins at `now`.
-    pub fn unconfirmed(id: FactorId, kind: FactorKind, name: String, state: FactorState, now: Timestamp) -> Self {
-        let provenance = Provenance::default();
-        Self { id, kind, name, added_at: now, confirmed_at: None, last_used_at: None, state, provenance }
-    }
-
-    /// Returns a factor that is usable from `now` on.
-    pub fn confirmed(id: FactorId, kind: FactorKind, name: String, state: FactorState, now: Timestamp) -> Self {
-        Self { confirmed_at: Some(now), ..Self::unconfirmed(id, kind, name, state, now) }
-    }
-
-    /// Returns whether the factor is confirmed, or this session is enrolling it.
-    pub fn is_visible_to(&self, session: SessionHandle) -> bool {
-        self.confirmed_at.is_some() || self.provenance.begun_by == Some(session)
-    }
-}
 
 /// A factor that a session passed, and when. Levels and step-ups are derived from these.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -214,6 +101,11 @@ impl Holder {
         self.subject.as_ref()?.transfer.as_ref()
     }
 
+    /// Returns the account's [`sign_in_epoch`](Account::sign_in_epoch); `None` for other holders.
+    pub fn sign_in_epoch(&self) -> Option<u64> {
+        self.account.as_ref().map(|account| account.sign_in_epoch)
+    }
+
     /// Returns the factor with this id.
     pub fn factor(&self, id: FactorId) -> Option<&FactorRecord> {
         self.factors.iter().find(|factor| factor.id == id)
@@ -304,13 +196,12 @@ impl Holder {
 mod tests {
     use super::*;
 
-    /// Tests the rules of "How records evolve" in `docs/architecture.md`.
+    /// During a rolling upgrade, instances read records that a newer version has written.
     #[test]
-    fn unknown_and_missing_optional_fields_are_accepted() {
+    fn unknown_fields_are_ignored() {
         let now = Timestamp::from_secs(1_000);
         let holder = Holder { account: Some(Account::new(crate::model::Language::English, now)), ..Holder::default() };
         let mut record = serde_json::to_value(&holder).expect("JSON");
-        record.as_object_mut().expect("a record").remove("subject");
         record["field_of_a_newer_version"] = 1.into();
 
         let stored = rmp_serde::to_vec_named(&record).expect("MessagePack");

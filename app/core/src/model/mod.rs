@@ -9,6 +9,7 @@ mod client;
 mod client_options;
 mod code;
 mod event;
+mod factor;
 mod group;
 mod holder;
 mod id;
@@ -17,7 +18,6 @@ mod language;
 mod letter;
 mod refusal;
 pub mod secret;
-mod send_limit;
 mod stretching;
 mod time;
 mod trusted_browser;
@@ -35,18 +35,15 @@ pub use client::{
 pub use client_options::ClientOptions;
 pub use code::{Code, CodeError};
 pub use event::{ActivityPart, Event, EventKind, EventSource, summarize};
+pub use factor::{FactorKind, FactorRecord, FactorState, Grade, Provenance};
 pub use group::{GroupName, InvalidGroup};
-pub use holder::{
-    FactorKind, FactorRecord, FactorState, Grade, Holder, Proof, Provenance, SessionEntry, SessionOrigin, Subject,
-    TransferState,
-};
+pub use holder::{Holder, Proof, SessionEntry, SessionOrigin, Subject, TransferState};
 pub use id::{AppPasswordId, ClientId, DeviceId, DrillId, FactorId, HolderId, IdError, QuorumId, SessionHandle};
 pub use key_flaw::KeyFlaw;
 pub use language::{Language, UnknownLanguage};
 pub use letter::Letter;
-pub use refusal::{Hint, NextTry, Refusal};
+pub use refusal::{Hint, NextTry, Refusal, SendLimit};
 pub use secret::Secret;
-pub use send_limit::SendLimit;
 pub use stretching::StretchCost;
 pub use time::Timestamp;
 pub use trusted_browser::{TrustedBrowser, TrustedBrowsers};

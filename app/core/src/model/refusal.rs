@@ -1,9 +1,8 @@
-//! Refusals: errors that a caller can act on. Their texts for people are in `app/src/words`, their status codes in
-//! `app/src/api`.
+//! Refusals: errors that a caller can act on.
 
 use serde::{Deserialize, Serialize};
 
-use super::{AddressError, FactorId, FactorKind, KeyFlaw, SendLimit, Timestamp};
+use super::{AddressError, FactorId, FactorKind, KeyFlaw, Timestamp};
 
 /// The reason why a use case refused a request, for the caller to act on.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -132,6 +131,25 @@ pub enum Refusal {
         /// When it can begin another.
         until: Timestamp,
     },
+}
+
+/// The limit that refused an email. All of them count within an hour.
+/// [`Refusal::TooManySends`] carries it, so that the refusal can name the reason.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "kebab-case")]
+pub enum SendLimit {
+    /// Emails to one address, whichever network or browser requests them.
+    Address,
+    /// Emails requested by one network.
+    Network,
+    /// Emails requested by one IPv6 /48.
+    Site,
+    /// Emails to one address requested by one network.
+    AddressAndNetwork,
+    /// Emails to one address requested by a browser that has signed in to its account before.
+    AddressAndDevice,
+    /// All emails of this portal.
+    Portal,
 }
 
 impl Refusal {

@@ -25,7 +25,7 @@ pub struct Session {
     /// When the session ends at the latest. A visitor's holder, with all its factors, ends at the same time.
     pub ends_at: Timestamp,
     /// The sign-in that waits for its second factor, if there is one. It grants nothing.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub pending: Option<PendingSignIn>,
 }
 

@@ -1,0 +1,271 @@
+//! The steps of a verification.
+
+use super::context::{Committed, VerificationContext, Verified};
+use super::outcome::{Answer, InternalError, UseCaseError};
+use super::records::TRIES;
+use crate::factor::{Factor, Submission, Unreadable, Verdict};
+use crate::figures;
+use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, Holder, NextTry, Refusal, Timestamp};
+use crate::port::{Expect, Key, LoadedRecord, Revision, SideEffects, Store};
+use crate::rules::throttle::{Attempt, Policy};
+
+/// The maximum number of retries when an attempt is taken back.
+const TAKE_BACK_TRIES: u32 = 2;
+
+/// Returns the key of the attempt count for a kind of factor of the holder at `holder`. Attempts are counted by kind,
+/// so that enrolling again does not reset the count.
+pub fn tries(holder: &Key, kind: &FactorKind) -> Key {
+    Key::new(holder.slot(), format_args!("tries/{kind}"))
+}
+
+/// An attempt that was counted, with the holder as it was loaded in the same step. `attempt` is its number since the
+/// last success; `next` is when another attempt is allowed if this one is wrong.
+pub struct CountedAttempt {
+    attempt: u32,
+    next: NextTry,
+    stored: Option<LoadedRecord>,
+}
+
+impl CountedAttempt {
+    /// Returns the number of this attempt since the last right answer, from 1.
+    pub const fn attempt(&self) -> u32 {
+        self.attempt
+    }
+
+    /// Returns the holder, if there is one.
+    pub fn holder(&self, context: &impl VerificationContext) -> Result<Option<Holder>, InternalError> {
+        let Some(stored) = &self.stored else { return Ok(None) };
+        Ok(Some(context.records().open_stored(context.place(), stored)?.0))
+    }
+}
+
+/// Counts an attempt and judges the answer.
+pub async fn answer<D: VerificationContext>(
+    context: &D,
+    kind: &FactorKind,
+    submission: &Submission<'_>,
+    now: Timestamp,
+) -> Answer<D::Passed, D::Refusal> {
+    let counted = count(context, kind, now).await?;
+    judge(context, kind, submission, counted, now).await
+}
+
+/// Counts an attempt before anything is judged, and loads the holder in the same step.
+pub async fn count<D: VerificationContext>(
+    context: &D,
+    kind: &FactorKind,
+    now: Timestamp,
+) -> Answer<CountedAttempt, D::Refusal> {
+    let (count, policy) = (tries(context.place(), kind), context.policy(now));
+    for _ in 0..TRIES {
+        match context.records().store.attempt(&count, &policy, context.place(), now).await? {
+            (Attempt::Go(attempt), stored) => {
+                return Ok(CountedAttempt { attempt, next: next_try(&policy, attempt, now), stored });
+            }
+            (Attempt::Wait(until), _) => return Err(Refusal::Throttled { until }.into()),
+            (Attempt::Blocked, _) if context.reopen(kind, now).await? => {}
+            (Attempt::Blocked, _) => return Err(Refusal::Blocked.into()),
+        }
+    }
+    Err(InternalError::Contended.into())
+}
+
+/// Loads the holder without counting an attempt or applying a lockout. Only for answers that cannot be guessed and that
+/// anybody can send, because counting those would let strangers lock the factor.
+pub async fn load_uncounted(
+    context: &impl VerificationContext,
+    now: Timestamp,
+) -> Result<CountedAttempt, InternalError> {
+    let stored = context.records().store.load(context.place(), now).await?;
+    Ok(CountedAttempt { attempt: 0, next: next_try(&context.policy(now), 0, now), stored })
+}
+
+/// Judges an answer whose attempt was counted.
+///
+/// Takes the attempt back if an internal error prevented it from being judged, or if a right answer could not be
+/// written. A wrong answer stays counted whatever fails afterwards: otherwise an attacker who can cause errors could
+/// guess without limit.
+pub async fn judge<D: VerificationContext>(
+    context: &D,
+    kind: &FactorKind,
+    submission: &Submission<'_>,
+    counted: CountedAttempt,
+    now: Timestamp,
+) -> Answer<D::Passed, D::Refusal> {
+    let factor = context.factors().of(kind).ok_or(Refusal::NotEnrolled)?;
+    let CountedAttempt { attempt, next, mut stored } = counted;
+    let count = tries(context.place(), kind);
+    let store = &*context.records().store;
+    let mut conflicts = 0;
+    while let Some(found) = stored {
+        let judged = judge_and_burn(context, factor, &found, submission, next, now).await;
+        match take_back_on_fault(store, &count, attempt, judged, now).await? {
+            Judged::Passed(passed) => return Ok(passed),
+            Judged::NothingThere => break,
+            Judged::Cloned(name, id, holder) => {
+                context.cloned(&holder, kind, &name, now).await?;
+                return Err(Refusal::Cloned { factor: id }.into());
+            }
+            Judged::Conflict => {
+                conflicts += 1;
+                let found: Answer<_, D::Refusal> = if conflicts < TRIES {
+                    store.load(context.place(), now).await.map_err(UseCaseError::from)
+                } else {
+                    Err(InternalError::Contended.into())
+                };
+                stored = take_back_on_fault(store, &count, attempt, found, now).await?;
+            }
+        }
+    }
+    refuse_not_enrolled(context, kind).await
+}
+
+/// Takes the attempt back if `outcome` is an internal error from before the answer was judged. Returns `outcome`.
+pub async fn take_back_if_unjudged<T, D: VerificationContext>(
+    context: &D,
+    kind: &FactorKind,
+    counted: &CountedAttempt,
+    outcome: Answer<T, D::Refusal>,
+    now: Timestamp,
+) -> Answer<T, D::Refusal> {
+    take_back_on_fault(&*context.records().store, &tries(context.place(), kind), counted.attempt, outcome, now).await
+}
+
+/// Takes back attempt number `attempt` of `count` if `outcome` is an internal error, and returns `outcome`. The caller
+/// must ensure that the answer was not judged wrong.
+pub async fn take_back_on_fault<T, R>(
+    store: &dyn Store,
+    count: &Key,
+    attempt: u32,
+    outcome: Answer<T, R>,
+    now: Timestamp,
+) -> Answer<T, R> {
+    if attempt > 0 && matches!(outcome, Err(UseCaseError::InternalError(_))) {
+        let mut taken_back = store.take_back(count, attempt, now).await;
+        // After a failed write, the embedded store reopens its file only at the next one, so a retry can succeed.
+        for _ in 0..TAKE_BACK_TRIES {
+            if taken_back.is_ok() {
+                break;
+            }
+            taken_back = store.take_back(count, attempt, now).await;
+        }
+        if let Err(fault) = taken_back {
+            tracing::warn!(%fault, "an attempt could not be taken back after an internal error");
+        }
+    }
+    outcome
+}
+
+/// Refuses an answer to a factor that does not exist, and resets the count, since there was nothing to guess.
+pub async fn refuse_not_enrolled<T, D: VerificationContext>(context: &D, kind: &FactorKind) -> Answer<T, D::Refusal> {
+    context.records().store.reset_attempts(&tries(context.place(), kind)).await?;
+    Err(Refusal::NotEnrolled.into())
+}
+
+enum Judged<P> {
+    Passed(P),
+    NothingThere,
+    /// Right, but the signature counter did not increase: the factor's name and id, and its holder.
+    Cloned(String, FactorId, Box<Holder>),
+    Conflict,
+}
+
+async fn judge_and_burn<D: VerificationContext>(
+    context: &D,
+    factor: &dyn Factor,
+    stored: &LoadedRecord,
+    submission: &Submission<'_>,
+    next: NextTry,
+    now: Timestamp,
+) -> Answer<Judged<D::Passed>, D::Refusal> {
+    let (mut holder, revision) = context.records().open_stored::<Holder>(context.place(), stored)?;
+    let before = context.admit(&holder, now).map_err(UseCaseError::Refused)?;
+    let Some((record, verdict)) = judge_each(&mut holder, factor, context, submission, now)? else {
+        // The count of a factor that exists but may not answer here must not be reset, or guessing would be unlimited.
+        let is_hidden = |record: &FactorRecord| {
+            record.kind == factor.kind() && record.confirmed_at.is_some() && !context.may_answer(record)
+        };
+        return if holder.factors.iter().any(is_hidden) {
+            Err(Refusal::NotEnrolled.into())
+        } else {
+            Ok(Judged::NothingThere)
+        };
+    };
+    let (id, name) = (record.id, record.name.clone());
+    let notice = factor.notice(&record.state, submission)?;
+    let state = match verdict {
+        Verdict::Right { state } => state,
+        Verdict::Replayed { fresh_at } => return Err(Refusal::Replayed { fresh_at, next }.into()),
+        Verdict::Cloned => return Ok(Judged::Cloned(name, id, Box::new(holder))),
+        Verdict::Wrong => {
+            let hint = record.confirmed_at.is_none().then(|| factor.diagnose(&record.state, submission, now)).flatten();
+            return Err(Refusal::Wrong { next, hint }.into());
+        }
+    };
+    let confirmed_now = record.confirmed_at.is_none();
+    burn(record, state, now);
+    let verified = Verified { id, name, kind: factor.kind(), confirmed_now };
+    let Committed { passed, event } = context.accept(&mut holder, before, &verified, now)?;
+    let effects = SideEffects { reset: Some(tries(context.place(), &factor.kind())), ..SideEffects::event(event) };
+    if write_holder(context, &holder, Expect::Revision(revision), effects, now).await?.is_none() {
+        return Ok(Judged::Conflict);
+    }
+    // The answer is already burned and accepted, so a failure to record the notice does not fail the request.
+    if let Some(notice) = notice {
+        figures::follow_up("notice", context.noticed(&holder, &verified, notice, now).await);
+    }
+    Ok(Judged::Passed(passed))
+}
+
+/// Writes a holder if it meets the condition. Returns `None` if it does not.
+pub async fn write_holder(
+    context: &impl VerificationContext,
+    holder: &Holder,
+    expect: Expect,
+    effects: SideEffects,
+    now: Timestamp,
+) -> Result<Option<Revision>, InternalError> {
+    context.records().write(context.place(), expect, holder, context.ends(holder, now), effects, now).await
+}
+
+/// Judges an answer by each factor that it may be meant for. Returns the factor that accepts it or, if none does, the one
+/// that has accepted it before, or else the newest, which may be unconfirmed and say why the answer is wrong.
+fn judge_each<'h>(
+    holder: &'h mut Holder,
+    factor: &dyn Factor,
+    context: &impl VerificationContext,
+    submission: &Submission<'_>,
+    now: Timestamp,
+) -> Result<Option<(&'h mut FactorRecord, Verdict)>, Unreadable> {
+    let mut refused = None;
+    let of_kind = holder.factors.iter_mut().filter(|record| record.kind == factor.kind());
+    for record in of_kind.filter(|record| !context.has_lapsed(record, now) && context.may_answer(record)) {
+        if !factor.is_for(&record.state, submission)? {
+            continue;
+        }
+        match factor.judge(&record.state, submission, now)? {
+            verdict @ Verdict::Right { .. } => return Ok(Some((record, verdict))),
+            _ if matches!(refused, Some((_, Verdict::Replayed { .. }))) => {}
+            verdict => refused = Some((record, verdict)),
+        }
+    }
+    Ok(refused)
+}
+
+/// Stores the state that burns an answer. The first right answer confirms the enrolment.
+fn burn(record: &mut FactorRecord, state: FactorState, now: Timestamp) {
+    record.confirmed_at.get_or_insert(now);
+    record.last_used_at = Some(now);
+    record.state = state;
+}
+
+/// Returns when the next attempt is allowed after failure number `failures`.
+fn next_try(policy: &Policy, failures: u32, now: Timestamp) -> NextTry {
+    if failures >= policy.blocked_at {
+        return NextTry::Never;
+    }
+    match policy.wait_after(failures) {
+        std::time::Duration::ZERO => NextTry::Left(policy.free_attempts - failures),
+        wait => NextTry::At(now + wait),
+    }
+}
