@@ -77,6 +77,9 @@ pub struct ExportedEvent {
 
 impl Accounts {
     /// Returns the stored data of the account except its secrets, and notifies the owner.
+    ///
+    /// # Errors
+    /// Refuses a session that has ended or needs a step-up.
     pub async fn export(&self, visit: &Visit) -> Answer<Export> {
         let state = self.holders.load_visit_state(visit).await?;
         let Account { created_at, groups, app_passwords, .. } = state.account().ok_or(Refusal::NoSession)?;

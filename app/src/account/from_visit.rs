@@ -41,6 +41,9 @@ impl ClaimableFactor {
 impl Accounts {
     /// Creates an account from this visit, with the address that it proved and the selected factors. Removes all
     /// others.
+    ///
+    /// # Errors
+    /// Refuses if the address or a key is taken, sign-up is closed, or a proof is older than 10 minutes.
     pub async fn create_from_visit(&self, visit: &Visit, ticked: &[FactorId]) -> Answer<SignedIn> {
         let outcome = self.adopt(visit, ticked).await;
         logged(visit, &email_code::KIND, AuthEvent::SavedToAccount, outcome)

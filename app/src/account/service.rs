@@ -34,6 +34,9 @@ impl Accounts {
     }
 
     /// Returns the activity of a visit's holder, newest first.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
     pub async fn activity(&self, visit: &Visit) -> Answer<Vec<Event>> {
         let now = self.backend.now();
         self.holders.load(visit, now).await?;
@@ -41,12 +44,18 @@ impl Accounts {
     }
 
     /// Ends one other session of the account.
+    ///
+    /// # Errors
+    /// Refuses a session that has ended or needs a step-up.
     pub async fn end_session(&self, visit: &Visit, other: SessionHandle) -> Answer<()> {
         self.end_sessions(visit, |handle| handle == other, false).await
     }
 
     /// Ends all other sessions of the account and all pending sign-ins. Forgets all other browsers, so that the next
     /// sign-in from each of them is reported as one from a new browser.
+    ///
+    /// # Errors
+    /// Refuses a session that has ended or needs a step-up.
     pub async fn end_other_sessions(&self, visit: &Visit) -> Answer<()> {
         self.end_sessions(visit, |_| true, true).await
     }
@@ -74,6 +83,9 @@ impl Accounts {
     }
 
     /// Sends a code to the address that is to become the account's.
+    ///
+    /// # Errors
+    /// Refuses an invalid, unchanged or disallowed address, too many emails and a session that needs a step-up.
     pub async fn begin_address_change(&self, visit: &Visit, address: &str) -> Answer<Sent> {
         let state = self.holders.load_visit_state(visit).await?;
         state.account().ok_or(Refusal::NoSession)?;
@@ -90,6 +102,9 @@ impl Accounts {
 
     /// Changes the account's address to the one that this code was sent to. Ends its other sessions, because they
     /// passed a code for the old address.
+    ///
+    /// # Errors
+    /// Refuses a wrong or expired code, an address that is taken and a session that needs a step-up.
     pub async fn finish_address_change(&self, visit: &Visit, code: &Code) -> Answer<MailAddress> {
         let state = self.holders.load_visit_state(visit).await?;
         state.account().ok_or(Refusal::NoSession)?;
@@ -173,6 +188,9 @@ impl Accounts {
     }
 
     /// Sets the language of an account's pages and emails.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] unless the session is signed in.
     pub async fn set_language(&self, visit: &Visit, language: Language) -> Answer<()> {
         self.holders
             .update(visit, |holder, _| {
@@ -184,6 +202,9 @@ impl Accounts {
 
     /// Deletes the account. `typed` is the address that its owner typed as a confirmation. All sessions end with the
     /// record. The address of an account with a second factor stays reserved, unless `releases_address`.
+    ///
+    /// # Errors
+    /// Refuses another address than the account's, and a session that has ended or needs a step-up.
     pub async fn delete(&self, visit: &Visit, typed: &str, releases_address: bool) -> Answer<()> {
         let (now, id) = (self.backend.now(), visit.session.holder);
         let place = keys::holder(id);
@@ -229,6 +250,9 @@ impl Accounts {
     }
 
     /// Ends the trust in the browser that was trusted in this session or, without one, in all. Sessions stay open.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
     pub async fn revoke_browser_trust(&self, visit: &Visit, session: Option<SessionHandle>) -> Answer<()> {
         self.holders
             .update(visit, |holder, _| {
@@ -288,6 +312,9 @@ impl Accounts {
     }
 
     /// Removes an app password. Does nothing if there is none with this id.
+    ///
+    /// # Errors
+    /// Refuses a session that has ended or needs a step-up.
     pub async fn remove_app_password(&self, visit: &Visit, id: AppPasswordId) -> Answer<()> {
         self.holders
             .update_and_notify(visit, |holder, now| {

@@ -212,6 +212,9 @@ impl AccountIndex {
 
     /// Adds the entries that accounts lack. A backup of a store that changes meanwhile can have an account without its
     /// entry. Returns how many were added.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is unreadable.
     pub async fn repair(&self) -> Answer<usize> {
         let (now, mut added) = (self.backend.now(), 0);
         let mut scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;

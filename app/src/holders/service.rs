@@ -148,6 +148,9 @@ impl Holders {
     /// Begins the enrolment of a factor of a kind of which a holder may have `most`. `state` returns the data to store.
     /// Replaces an enrolment that was not confirmed, and refuses with [`Refusal::AlreadyEnrolled`] if as many were. The
     /// first right answer confirms the enrolment.
+    ///
+    /// # Errors
+    /// Also refuses a session that needs a step-up, and a kind whose limit is reached with suspended factors.
     pub async fn begin_enrolment(
         &self,
         visit: &Visit,
@@ -175,6 +178,9 @@ impl Holders {
     }
 
     /// Deletes this session's unconfirmed enrolment.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
     pub async fn abandon_enrolment(&self, visit: &Visit, kind: &FactorKind) -> Answer<()> {
         self.update(visit, |holder, _| {
             let is_own =
@@ -193,6 +199,9 @@ impl Holders {
     /// Renames a factor and returns its name as it is stored. Refuses with [`Refusal::FixedName`] if owners do not
     /// choose the names of this kind: the email factor is named by its address, which API clients read, and recovery
     /// codes have no name.
+    ///
+    /// # Errors
+    /// Also refuses an unknown factor, an invalid name and a session that needs a step-up.
     pub async fn rename_factor(&self, visit: &Visit, id: FactorId, name: &str) -> Answer<String> {
         let name = checked_name(name)?;
         self.update_and_notify(visit, |holder, now| {
@@ -211,6 +220,10 @@ impl Holders {
     }
 
     /// Removes a factor, whether unconfirmed, usable or suspended, and every proof made by it. Ends all other sessions that passed it.
+    ///
+    /// # Errors
+    /// Refuses an unknown factor, an account's address, the last required second factor and a session that needs a
+    /// step-up.
     pub async fn remove_factor(&self, visit: &Visit, id: FactorId) -> Answer<()> {
         let (handle, mut keys, mut unprotected) = (visit.session.handle, Vec::new(), None);
         let kind = self
@@ -368,7 +381,10 @@ impl Holders {
     }
 }
 
-/// Returns a factor's name as it is stored: 1 to 40 visible characters on one line. Refuses any other.
+/// Returns a factor's name as it is stored: 1 to 40 visible characters on one line.
+///
+/// # Errors
+/// Refuses any other.
 pub fn checked_name(name: &str) -> Result<String, Refusal> {
     display_name(name, NAME_LENGTH).map_err(|_| Refusal::BadSetting(NAME_MEMBER.to_owned()))
 }

@@ -67,7 +67,10 @@ pub struct SignedIn {
 }
 
 impl Holders {
-    /// Returns a new visitor's session. Refuses with [`Refusal::TooManySessions`] if the network has begun too many.
+    /// Returns a new visitor's session.
+    ///
+    /// # Errors
+    /// Refuses with [`Refusal::TooManySessions`] if the network has begun too many.
     pub async fn begin_visit(&self, network: Network) -> Answer<Session> {
         let now = self.backend.now();
         if let Count::Over(until) = self.backend.count_by_network(network, "beginnings", &BEGINNINGS, now).await? {
@@ -81,6 +84,9 @@ impl Holders {
     }
 
     /// Loads the holder of a visit and returns the state of both.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
     pub async fn load_visit_state(&self, visit: &Visit) -> Answer<VisitState> {
         let now = self.backend.now();
         let holder = self.load(visit, now).await?.map(|(holder, _)| holder).unwrap_or_default();
@@ -95,6 +101,9 @@ impl Holders {
     }
 
     /// Ends a session because its user asks for it. A visitor's holder is deleted with it; an account stays.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
     pub async fn end_visit(&self, visit: &Visit) -> Answer<()> {
         if visit.is_signed_in() { self.sign_out(visit).await } else { self.delete_visitor(visit).await }?;
         figures::count_session_end(visit.session.kind);
@@ -130,6 +139,9 @@ impl Holders {
 
     /// Checks that a session of an account is live, and returns its state; `None` for a visitor. Records at most once a
     /// minute that the session is used.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
     pub async fn admit(&self, visit: &Visit) -> Answer<Option<VisitState>> {
         if !visit.is_signed_in() {
             return Ok(None);
@@ -262,6 +274,9 @@ impl Holders {
     }
 
     /// Removes this session from the account. The caller deletes the session's own record.
+    ///
+    /// # Errors
+    /// [`Refusal::NoSession`] if the session has ended.
     pub async fn sign_out(&self, visit: &Visit) -> Answer<()> {
         let now = self.backend.now();
         self.update(visit, |holder, now| {

@@ -44,6 +44,9 @@ impl VisitState {
     }
 
     /// The confirmed email address.
+    ///
+    /// # Errors
+    /// Fails if the stored state of the factor is unreadable.
     pub fn address(&self) -> Result<Option<MailAddress>, InternalError> {
         Ok(address_of(&self.holder)?)
     }
@@ -73,6 +76,9 @@ impl VisitState {
     }
 
     /// How many recovery codes are left, and how many the set had; `None` without a set.
+    ///
+    /// # Errors
+    /// Fails if the stored state of the factor is unreadable.
     pub fn recovery_codes_left(&self) -> Result<Option<(usize, usize)>, InternalError> {
         let record = self.only(&recovery_codes::KIND);
         let set = record.map(|record| recovery_codes::State::read(&record.state)).transpose()?;

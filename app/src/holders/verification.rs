@@ -211,6 +211,9 @@ impl Holders {
     }
 
     /// Returns when the next attempt at a factor of the session's holder is allowed, without counting one.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is unreadable.
     pub async fn next_attempt(&self, visit: &Visit, kind: &FactorKind) -> Answer<NextTry> {
         Ok(self.next_try(visit.session.holder, kind, self.backend.now()).await?)
     }

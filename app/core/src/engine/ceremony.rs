@@ -47,7 +47,10 @@ impl CeremonyKind {
     }
 }
 
-/// Stores a ceremony for 5 minutes. Fails with [`Refusal::TooManyChallenges`] if its slot has reached the limit.
+/// Stores a ceremony for 5 minutes.
+///
+/// # Errors
+/// Fails with [`Refusal::TooManyChallenges`] if its slot has reached the limit.
 pub async fn store<T: Serialize>(
     records: &Records,
     (slot, what): (&str, CeremonyKind),
@@ -68,6 +71,9 @@ pub async fn store<T: Serialize>(
 }
 
 /// Returns and deletes a ceremony, so that at most one caller gets it.
+///
+/// # Errors
+/// Fails if the store is unavailable or a record is unreadable.
 pub async fn take<T: DeserializeOwned>(
     records: &Records,
     (slot, what): (&str, CeremonyKind),
@@ -90,6 +96,7 @@ pub struct KeyAttempt<C> {
 /// Counts an attempt at a security key, then takes its ceremony out of `slot`. The attempt is taken back if an internal
 /// error prevents it from being judged.
 ///
+/// # Errors
 /// Fails with a refusal if the holder has no key that `may_answer`, or if the ceremony expired or was already answered.
 pub async fn begin_key_attempt<D: VerificationContext, C: DeserializeOwned>(
     context: &D,

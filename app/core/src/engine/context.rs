@@ -40,6 +40,9 @@ pub trait VerificationContext: Sync {
     }
 
     /// Checks that the caller may answer for this holder.
+    ///
+    /// # Errors
+    /// Returns why the caller may not answer.
     fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Self::Before, Self::Refusal>;
 
     /// Returns whether this factor may be answered here.
@@ -76,6 +79,9 @@ pub trait VerificationContext: Sync {
     }
 
     /// Changes the holder for a right answer, in the same write that burns the answer.
+    ///
+    /// # Errors
+    /// An error cancels the write.
     fn accept(
         &self,
         holder: &mut Holder,

@@ -86,6 +86,9 @@ impl InternalError {
 
     /// Returns a record for a list. A record that cannot be read is logged and left out, so that the others are still
     /// listed.
+    ///
+    /// # Errors
+    /// Passes on every other error.
     pub fn skip_unreadable<T>(found: Result<Option<T>, Self>) -> Result<Option<T>, Self> {
         match found {
             Err(fault) if fault.is_damage() => {

@@ -34,6 +34,9 @@ impl Records {
     }
 
     /// Returns a record with its revision, if there is one.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is unreadable.
     pub async fn load<T: DeserializeOwned>(
         &self,
         key: &Key,
@@ -46,6 +49,9 @@ impl Records {
     }
 
     /// Returns several records of one slot, in the order of the keys.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is unreadable.
     pub async fn load_each<T: DeserializeOwned>(
         &self,
         keys: &[Key],
@@ -59,11 +65,17 @@ impl Records {
     }
 
     /// Returns and deletes a record, so that at most one caller gets it.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or a record is unreadable.
     pub async fn take<T: DeserializeOwned>(&self, key: &Key, now: Timestamp) -> Result<Option<T>, InternalError> {
         self.store.take(key, now).await?.map(|sealed| self.open(key, &sealed)).transpose()
     }
 
     /// Decrypts and decodes a record that was loaded by another operation.
+    ///
+    /// # Errors
+    /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
     pub fn open_stored<T: DeserializeOwned>(
         &self,
         key: &Key,
@@ -73,18 +85,27 @@ impl Records {
     }
 
     /// Decrypts and decodes the bytes of a record.
+    ///
+    /// # Errors
+    /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
     pub fn open<T: DeserializeOwned>(&self, place: &Key, sealed: &[u8]) -> Result<T, InternalError> {
         open(&self.sealer, place, sealed)
     }
 
     /// Decrypts and decodes a record that a scan has returned. Returns `None` for other values, and for a record that
     /// cannot be read, which is logged.
+    ///
+    /// # Errors
+    /// Those of [`InternalError::skip_unreadable`].
     pub fn open_scanned<T: DeserializeOwned>(&self, value: &StoredValue) -> Result<Option<T>, InternalError> {
         let Content::Record(record, _) = &value.content else { return Ok(None) };
         InternalError::skip_unreadable(self.open(&value.key, &record.value).map(Some))
     }
 
     /// Encrypts the bytes of a record again, with the newest master key.
+    ///
+    /// # Errors
+    /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
     pub fn seal_again(&self, place: &Key, sealed: &[u8]) -> Result<Vec<u8>, InternalError> {
         let unreadable = |why: String| InternalError::Unreadable { place: place.name().to_owned(), why };
         let plain = self.sealer.open(place, sealed).map_err(|why| unreadable(why.to_string()))?;
@@ -92,6 +113,9 @@ impl Records {
     }
 
     /// Encodes, encrypts and writes a record if it meets the condition. Returns `None` if it does not.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the record is too large.
     pub async fn write<T: Serialize>(
         &self,
         place: &Key,
@@ -104,13 +128,19 @@ impl Records {
         Update { records: self, place, now, expect, loads: 0 }.write(value, ends, effects).await
     }
 
-    /// Encodes and encrypts a record. Fails if it exceeds the maximum size of its kind.
+    /// Encodes and encrypts a record.
+    ///
+    /// # Errors
+    /// Fails if it exceeds the maximum size of its kind.
     pub fn seal<T: Serialize>(&self, place: &Key, value: &T) -> Result<Vec<u8>, InternalError> {
         seal(&self.sealer, place, value, &*self.entropy)
     }
 }
 
 /// Decrypts and decodes the bytes of a record.
+///
+/// # Errors
+/// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
 pub fn open<T: DeserializeOwned>(sealer: &Sealer, place: &Key, sealed: &[u8]) -> Result<T, InternalError> {
     let unreadable = |why: String| InternalError::Unreadable { place: place.name().to_owned(), why };
     let plain = sealer.open(place, sealed).map_err(|why| unreadable(why.to_string()))?;
@@ -118,7 +148,10 @@ pub fn open<T: DeserializeOwned>(sealer: &Sealer, place: &Key, sealed: &[u8]) ->
     rmp_serde::from_slice(&plain).map_err(|_| unreadable("not in the form of this version".to_owned()))
 }
 
-/// Encodes and encrypts a record. Fails if it exceeds the maximum size of its kind.
+/// Encodes and encrypts a record.
+///
+/// # Errors
+/// Fails if it exceeds the maximum size of its kind.
 pub fn seal<T: Serialize>(
     sealer: &Sealer,
     place: &Key,
@@ -163,8 +196,10 @@ pub struct Update<'a> {
 }
 
 impl Update<'_> {
-    /// Loads the record, or returns `None` if there is none. Fails with [`InternalError::Contended`] after [`TRIES`]
-    /// loads.
+    /// Loads the record, or returns `None` if there is none.
+    ///
+    /// # Errors
+    /// Fails with [`InternalError::Contended`] after [`TRIES`] loads.
     pub async fn load<T: DeserializeOwned>(&mut self) -> Result<Option<T>, InternalError> {
         if self.loads == TRIES {
             return Err(InternalError::Contended);
@@ -176,6 +211,9 @@ impl Update<'_> {
     }
 
     /// Writes the record with `effects` in the same step. It expires at `ends`, or never. Returns `None` on a conflict.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the record is too large.
     pub async fn write<T: Serialize>(
         &self,
         value: &T,
@@ -191,6 +229,9 @@ impl Update<'_> {
     }
 
     /// Deletes the record that was loaded. Returns `false` on a conflict.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn delete(&self) -> Result<bool, InternalError> {
         Ok(self.records.store.delete(self.place, self.expect, self.now).await?)
     }

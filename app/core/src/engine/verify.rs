@@ -33,6 +33,9 @@ impl CountedAttempt {
     }
 
     /// Returns the holder, if there is one.
+    ///
+    /// # Errors
+    /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
     pub fn holder(&self, context: &impl VerificationContext) -> Result<Option<Holder>, InternalError> {
         let Some(stored) = &self.stored else { return Ok(None) };
         Ok(Some(context.records().open_stored(context.place(), stored)?.0))
@@ -40,6 +43,9 @@ impl CountedAttempt {
 }
 
 /// Counts an attempt and judges the answer.
+///
+/// # Errors
+/// Those of [`count`] and [`judge`].
 pub async fn answer<D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
@@ -51,6 +57,9 @@ pub async fn answer<D: VerificationContext>(
 }
 
 /// Counts an attempt before anything is judged, and loads the holder in the same step.
+///
+/// # Errors
+/// Refuses while the factor is throttled or locked.
 pub async fn count<D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
@@ -72,6 +81,9 @@ pub async fn count<D: VerificationContext>(
 
 /// Loads the holder without counting an attempt or applying a lockout. Only for answers that cannot be guessed and that
 /// anybody can send, because counting those would let strangers lock the factor.
+///
+/// # Errors
+/// Fails if the store is unavailable.
 pub async fn load_uncounted(
     context: &impl VerificationContext,
     now: Timestamp,
@@ -85,6 +97,9 @@ pub async fn load_uncounted(
 /// Takes the attempt back if an internal error prevented it from being judged, or if a right answer could not be
 /// written. A wrong answer stays counted whatever fails afterwards: otherwise an attacker who can cause errors could
 /// guess without limit.
+///
+/// # Errors
+/// Refuses a wrong or replayed answer, a missing factor and a caller that the context does not admit.
 pub async fn judge<D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
@@ -121,6 +136,9 @@ pub async fn judge<D: VerificationContext>(
 }
 
 /// Takes the attempt back if `outcome` is an internal error from before the answer was judged. Returns `outcome`.
+///
+/// # Errors
+/// Returns the error of `outcome`.
 pub async fn take_back_if_unjudged<T, D: VerificationContext>(
     context: &D,
     kind: &FactorKind,
@@ -133,6 +151,9 @@ pub async fn take_back_if_unjudged<T, D: VerificationContext>(
 
 /// Takes back attempt number `attempt` of `count` if `outcome` is an internal error, and returns `outcome`. The caller
 /// must ensure that the answer was not judged wrong.
+///
+/// # Errors
+/// Returns the error of `outcome`.
 pub async fn take_back_on_fault<T, R>(
     store: &dyn Store,
     count: &Key,
@@ -157,6 +178,9 @@ pub async fn take_back_on_fault<T, R>(
 }
 
 /// Refuses an answer to a factor that does not exist, and resets the count, since there was nothing to guess.
+///
+/// # Errors
+/// [`Refusal::NotEnrolled`], unless the store fails.
 pub async fn refuse_not_enrolled<T, D: VerificationContext>(context: &D, kind: &FactorKind) -> Answer<T, D::Refusal> {
     context.records().store.reset_attempts(&tries(context.place(), kind)).await?;
     Err(Refusal::NotEnrolled.into())
@@ -218,6 +242,9 @@ async fn judge_and_burn<D: VerificationContext>(
 }
 
 /// Writes a holder if it meets the condition. Returns `None` if it does not.
+///
+/// # Errors
+/// Fails if the store is unavailable or the record is too large.
 pub async fn write_holder(
     context: &impl VerificationContext,
     holder: &Holder,

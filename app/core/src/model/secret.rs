@@ -48,11 +48,17 @@ pub mod bytes {
     use super::Secret;
 
     /// Writes a byte string.
+    ///
+    /// # Errors
+    /// Passes on errors of the serializer.
     pub fn serialize<S: Serializer>(bytes: &Secret<Vec<u8>>, to: S) -> Result<S::Ok, S::Error> {
         serde_bytes::serialize(bytes.expose(), to)
     }
 
     /// Reads a byte string.
+    ///
+    /// # Errors
+    /// Fails if the value is not a byte string.
     pub fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Secret<Vec<u8>>, D::Error> {
         serde_bytes::deserialize(from).map(Secret::new)
     }

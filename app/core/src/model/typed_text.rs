@@ -78,11 +78,12 @@ pub enum NameError {
     Control,
 }
 
-/// Normalises a name that is stored and shown: of a factor, a portal, an issuer, an account or a custodian.
+/// Normalises a name that is stored and shown: of a factor, a portal, an issuer, an account or a custodian. Removes
+/// invisible characters, so that two names that look the same are the same.
 ///
-/// Removes invisible characters, so that two names that look the same are the same. Refuses control characters, line
-/// breaks and changes of direction, because they could rearrange the text around the name. Also refuses a name that is
-/// empty or has more than `max_chars` characters.
+/// # Errors
+/// Refuses control characters, line breaks and changes of direction, because they could rearrange the text around the
+/// name. Also refuses a name that is empty or has more than `max_chars` characters.
 pub fn display_name(text: &str, max_chars: usize) -> Result<String, NameError> {
     if text.chars().any(overrides_direction) {
         return Err(NameError::Control);

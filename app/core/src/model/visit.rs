@@ -60,6 +60,9 @@ impl Session {
     /// The maximum difference assumed between the clocks of several instances.
     pub const SKEW: Duration = Duration::from_mins(1);
 
+    /// Checks that the session is live.
+    ///
+    /// # Errors
     /// Fails with [`Refusal::NoSession`] if the session has ended, or if it begins in the future: then it was written
     /// by a clock that was ahead, and would last too long.
     pub fn check_live(&self, now: Timestamp) -> Result<(), Refusal> {

@@ -25,6 +25,9 @@ pub enum AllowListEntry {
 
 impl AllowListEntry {
     /// Parses an address such as `ada@example.org`, or a domain such as `example.org` or `@example.org`.
+    ///
+    /// # Errors
+    /// Fails if the text is neither an address nor a domain.
     pub fn read(text: &str) -> Result<Self, AddressError> {
         // `*@example.org` is a valid address, but whoever writes it means a pattern.
         if text.contains('*') {

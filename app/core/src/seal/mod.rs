@@ -116,6 +116,9 @@ impl Sealer {
     }
 
     /// Decrypts a record that was read from this place.
+    ///
+    /// # Errors
+    /// Fails if the master key is unknown, or the record was modified or sealed for another place.
     pub fn open(&self, place: &Key, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, UnsealError> {
         let (header, body) = sealed.split_at_checked(HEADER).ok_or(UnsealError::Damaged)?;
         if header[0] != VERSION {

@@ -38,6 +38,9 @@ pub struct HashingError(argon2::password_hash::Error);
 
 impl PasswordHash {
     /// Parses a hash in PHC string format.
+    ///
+    /// # Errors
+    /// Fails if the text is not an Argon2id hash with acceptable parameters.
     pub fn parse(text: &str) -> Result<Self, PasswordHashError> {
         let error = |_| PasswordHashError::NotArgon2id;
         let hash = phc::PasswordHash::new(text).map_err(error)?;

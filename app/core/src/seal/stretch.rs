@@ -14,6 +14,9 @@ use crate::model::{Secret, StretchCost};
 pub struct StretchError(argon2::Error);
 
 /// Returns the Argon2id tag of a secret (32 bytes), by which secrets are compared.
+///
+/// # Errors
+/// Fails if Argon2 rejects the parameters.
 pub fn stretch(secret: &[u8], salt: &[u8], cost: StretchCost) -> Result<Secret<[u8; 32]>, StretchError> {
     let params = Params::new(cost.memory_kib, cost.passes, cost.lanes, Some(32)).map_err(StretchError)?;
     let mut out = zeroize::Zeroizing::new([0; 32]);

@@ -54,6 +54,9 @@ pub struct InvalidHost;
 
 impl HostPattern {
     /// Parses a host name in any case, or `*.` and a host name.
+    ///
+    /// # Errors
+    /// Fails if the text has any other form.
     pub fn read(text: &str) -> Result<Self, InvalidHost> {
         let name = |text| target::host_name(text).ok_or(InvalidHost);
         match text.strip_prefix("*.") {
@@ -119,6 +122,9 @@ impl Method {
     }
 
     /// Parses a method of 1 to 32 capital letters and dashes.
+    ///
+    /// # Errors
+    /// Fails if the text has any other form.
     pub fn read(text: &str) -> Result<Self, InvalidMethod> {
         let is_method = (1..=32).contains(&text.len()) && text.bytes().all(|b| b.is_ascii_uppercase() || b == b'-');
         if is_method { Ok(Self(text.to_owned())) } else { Err(InvalidMethod) }
@@ -159,6 +165,9 @@ impl Rules {
     ///
     /// The first matching rule decides a canonical path. An application may route any other path anywhere, so that
     /// needs the requirements of all paths of the host.
+    ///
+    /// # Errors
+    /// Fails if no rule covers the request.
     pub fn requirements(&self, target: &Target, method: &Method) -> Result<Vec<&Requirement>, Unmatched> {
         let rules = self.0.iter().filter(|rule| rule.applies_to(target.host(), method));
         if let Some(path) = CanonicalPath::parse(target.path()) {

@@ -29,6 +29,9 @@ pub enum InvalidPrefix {
 
 impl PathPrefix {
     /// Parses a path such as `/admin`. A slash at its end makes no difference.
+    ///
+    /// # Errors
+    /// Fails if the text is not a canonical absolute path.
     pub fn read(text: &str) -> Result<Self, InvalidPrefix> {
         let has_operator = text.contains(|c| "*^|,()[]{}<>".contains(c)) || text.ends_with('$');
         if has_operator || text.contains("/:") || text.contains(".+") {

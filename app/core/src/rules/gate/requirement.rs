@@ -64,6 +64,9 @@ pub enum Shortfall {
 
 impl Requirement {
     /// Checks what a session has at `now`.
+    ///
+    /// # Errors
+    /// Returns what the session lacks.
     pub fn check(&self, session: &SessionProofs<'_>, now: Timestamp) -> Result<(), Shortfall> {
         let is_named = || {
             let address = session.address.lookup_form();

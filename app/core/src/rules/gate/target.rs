@@ -25,6 +25,9 @@ pub struct InvalidTarget;
 
 impl Target {
     /// Builds an address from its parts: the scheme, `host` or `host:port`, and path and query as they were sent.
+    ///
+    /// # Errors
+    /// Fails if a part is malformed.
     pub fn new(scheme: &str, authority: &str, path_and_query: &str) -> Result<Self, InvalidTarget> {
         // Traefik reports the schemes of WebSocket.
         let is_https = match scheme {
