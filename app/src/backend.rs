@@ -16,10 +16,10 @@ pub const WRITES_AT_ONCE: usize = 128;
 const SITE_FACTOR: u32 = 10;
 
 /// The maximum number of requests with a wrong secret from one network.
-const REFUSALS: Window = Window { limit: 200, span: Duration::from_mins(10) };
+const FAILURES_PER_NETWORK: Window = Window { limit: 200, span: Duration::from_mins(10) };
 
 /// The maximum number of requests with a wrong secret from one network for one credential.
-const REFUSALS_OF_CREDENTIAL: Window = Window { limit: 20, span: Duration::from_mins(10) };
+const FAILURES_PER_CREDENTIAL: Window = Window { limit: 20, span: Duration::from_mins(10) };
 
 /// For how long a code that a client's user entered just before the restore could still be accepted: three time steps
 /// of the longest period.
@@ -95,16 +95,19 @@ pub struct Backend {
 
 impl Backend {
     /// Counts an event for a network and, for IPv6, for its /48, whose limit is ten times as high. Returns
-    /// [`Count::Over`] if one of the two has reached its limit. `what` names the events that are counted together.
+    /// [`Count::Over`] if one of the two has reached its limit. `counter` names the events that are counted together.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn count_by_network(
         &self,
         network: Network,
-        what: &str,
+        counter: &str,
         window: &Window,
         now: Timestamp,
     ) -> Result<Count, InternalError> {
         let mut counted = Count::Within(0);
-        for (key, window) in self.windows_of(network, what, *window) {
+        for (key, window) in self.windows_of(network, counter, *window) {
             counted = self.store.count(&key, &window, now).await?;
             if let Count::Over(_) = counted {
                 break;
@@ -114,7 +117,7 @@ impl Backend {
     }
 
     /// Counts a request with a wrong secret, for a credential whose secrets nobody can guess. Returns [`Count::Over`]
-    /// if there were too many. `what` names the credentials that are counted together, and `credential` is the id of
+    /// if there were too many. `counter` names the credentials that are counted together, and `credential` is the id of
     /// the one that the request names.
     ///
     /// Requests with the right secret are never counted and never wait, so that nobody can lock out a program by using
@@ -122,29 +125,32 @@ impl Backend {
     pub(crate) async fn count_refusal(
         &self,
         network: Network,
-        what: &str,
+        counter: &str,
         credential: &str,
         now: Timestamp,
     ) -> Result<Count, InternalError> {
         // The limit of the network comes first, because it also limits how many records made-up ids leave in the store.
-        let count = self.count_by_network(network, what, &REFUSALS, now).await?;
+        let count = self.count_by_network(network, counter, &FAILURES_PER_NETWORK, now).await?;
         if let Count::Over(_) = count {
             return Ok(count);
         }
-        let of_both = self.lookup.name("credential and network", &format!("{credential} {network}"));
-        Ok(self.store.count(&Key::new(of_both, what), &REFUSALS_OF_CREDENTIAL, now).await?)
+        let slot = self.lookup.name("credential and network", &format!("{credential} {network}"));
+        Ok(self.store.count(&Key::new(slot, counter), &FAILURES_PER_CREDENTIAL, now).await?)
     }
 
     /// Returns when a network that has reached its limit may continue, without counting; `None` if it may now.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn network_full_until(
         &self,
         network: Network,
-        what: &str,
+        counter: &str,
         window: &Window,
         now: Timestamp,
     ) -> Result<Option<Timestamp>, InternalError> {
         let mut full_until = None;
-        for (key, window) in self.windows_of(network, what, *window) {
+        for (key, window) in self.windows_of(network, counter, *window) {
             full_until = full_until.max(self.store.full_until(&key, &window, now).await?);
         }
         Ok(full_until)
@@ -154,13 +160,14 @@ impl Backend {
     pub(crate) fn windows_of(
         &self,
         network: Network,
-        what: &str,
+        counter: &str,
         window: Window,
     ) -> impl Iterator<Item = (Key, Window)> {
-        let key = |text: &str| Key::new(self.lookup.name("network", text), what);
-        let of_network = (key(&network.to_string()), window);
-        let of_site = network.site().map(|site| (key(&site), of_site(window)));
-        std::iter::once(of_network).chain(of_site)
+        let key = |text: &str| Key::new(self.lookup.name("network", text), counter);
+        let per_network = (key(&network.to_string()), window);
+        let limit = window.limit.saturating_mul(SITE_FACTOR);
+        let per_site = network.site().map(|site| (key(&site), Window { limit, ..window }));
+        std::iter::once(per_network).chain(per_site)
     }
 
     pub fn now(&self) -> Timestamp {
@@ -183,11 +190,6 @@ impl Backend {
             _ => Ok(()),
         }
     }
-}
-
-/// Returns the window of a /48, which has a higher limit.
-const fn of_site(window: Window) -> Window {
-    Window { limit: window.limit.saturating_mul(SITE_FACTOR), span: window.span }
 }
 
 pub(crate) fn identity_key(name: &str) -> Key {

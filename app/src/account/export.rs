@@ -10,7 +10,6 @@ use postern_core::assurance::AccountAction;
 use postern_core::engine::Answer;
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{Account, AppPassword, EventKind, GroupName, Refusal, Timestamp, Visit};
-use postern_core::port::SideEffects;
 
 /// What is stored about an account, in readable form and without secrets.
 #[derive(Clone, Debug, Serialize)]
@@ -84,14 +83,9 @@ impl Accounts {
         let state = self.holders.load_visit_state(visit).await?;
         let Account { created_at, groups, app_passwords, .. } = state.account().ok_or(Refusal::NoSession)?;
         self.holders
-            .update_and_notify(visit, |holder, now| {
-                self.holders.authorize(AccountAction::Manage, visit, holder, now)?;
-                let event = Some(self.holders.activity.event(visit, EventKind::Exported, &EMAIL, now)?);
-                Ok((
-                    (),
-                    SideEffects::event(event),
-                    self.holders.notifier.prepare(holder, visit, &AccountChange::Exported, now)?,
-                ))
+            .update(visit, |holder, tx| {
+                self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
+                tx.record(holder, visit, &EMAIL, &AccountChange::Exported)
             })
             .await?;
         let factors = state.enrolled().chain(state.suspended()).map(|factor| ExportedFactor {

@@ -9,9 +9,8 @@ use postern_core::assurance;
 use postern_core::engine::Answer;
 use postern_core::factor::email_code;
 use postern_core::model::{
-    Account, DeviceId, EventKind, FactorId, FactorRecord, Holder, MailAddress, Refusal, SessionEntry, Timestamp, Visit,
+    Account, DeviceId, FactorId, FactorRecord, Holder, MailAddress, Refusal, SessionEntry, Timestamp, Visit,
 };
-use postern_core::port::SideEffects;
 use postern_core::rules::step_up::FRESH;
 
 /// A factor that an account created from this visit can keep.
@@ -44,80 +43,77 @@ impl Accounts {
     ///
     /// # Errors
     /// Refuses if the address or a key is taken, sign-up is closed, or a proof is older than 10 minutes.
-    pub async fn create_from_visit(&self, visit: &Visit, ticked: &[FactorId]) -> Answer<SignedIn> {
-        let outcome = self.adopt(visit, ticked).await;
+    pub async fn create_from_visit(&self, visit: &Visit, selected: &[FactorId]) -> Answer<SignedIn> {
+        let outcome = self.convert_visitor(visit, selected).await;
         logged(visit, &email_code::KIND, AuthEvent::SavedToAccount, outcome)
     }
 
-    async fn adopt(&self, visit: &Visit, ticked: &[FactorId]) -> Answer<SignedIn> {
+    async fn convert_visitor(&self, visit: &Visit, selected: &[FactorId]) -> Answer<SignedIn> {
         let now = self.backend.now();
         if visit.is_signed_in() {
             return Err(Refusal::AddressOfAccount.into());
         }
         let (holder, _) = self.holders.load(visit, now).await?.ok_or(Refusal::NotPassedLately)?;
-        let address = check_recently_passed(visit, &holder, ticked, now)?;
+        let address = check_fresh(visit, &holder, selected, now)?;
         if self.holders.index.find_by_address(&address, now).await?.is_some() {
             return Err(Refusal::AddressTaken.into());
         }
         self.holders.index.check_sign_up(&address, now).await?;
         self.holders.index.reserve(UniqueKey::Address(&address), visit.session.holder, now).await?;
         let mut kept = holder;
-        kept.factors.retain(|factor| ticked.contains(&factor.id));
+        kept.factors.retain(|factor| selected.contains(&factor.id));
         for credential in credentials(&kept)? {
             self.holders.index.reserve(UniqueKey::Credential(&credential), visit.session.holder, now).await?;
         }
-        let inside = account_visit(visit, visit.session.holder, now);
+        let as_account = account_visit(visit, visit.session.holder, now);
         let device = self.holders.new_device(visit.session.holder);
         self.holders
-            .update_and_notify(visit, |holder, now| {
+            .update(visit, |holder, tx| {
                 // Another tab may have proved a different address in the meantime, which is not reserved.
-                let still = check_recently_passed(visit, holder, ticked, now)?;
-                if still.lookup_form() != address.lookup_form() {
+                let current = check_fresh(visit, holder, selected, tx.now)?;
+                if current.lookup_form() != address.lookup_form() {
                     return Err(Refusal::NotPassedLately.into());
                 }
-                become_account(holder, &inside, device, ticked, now);
-                let event =
-                    Some(self.holders.activity.event(&inside, EventKind::AccountMade, &email_code::KIND, now)?);
-                let notifications = self.holders.notifier.prepare(holder, &inside, &AccountChange::Created, now)?;
-                Ok(((), SideEffects::event(event), notifications))
+                become_account(holder, &as_account, device, selected, tx.now);
+                tx.record(holder, &as_account, &email_code::KIND, &AccountChange::Created)
             })
             .await?;
-        self.holders.index.protect_addresses(&inside).await;
+        self.holders.index.protect_addresses(&as_account).await;
         self.holders.index.accept_invitation(&address, now).await;
-        let signed_in = self.holders.complete_sign_in(visit, &inside, device, now).await;
+        let signed_in = self.holders.complete_sign_in(visit, &as_account, device, now).await;
         Ok(SignedIn { is_new: true, ..signed_in })
     }
 }
 
 /// Returns whether this visit has passed a factor within the last 10 minutes.
-fn lately(holder: &Holder, visit: &Visit, id: FactorId, now: Timestamp) -> bool {
+fn is_fresh(holder: &Holder, visit: &Visit, id: FactorId, now: Timestamp) -> bool {
     let proofs = holder.proofs(visit.session.handle).iter();
     proofs.filter(|proof| proof.factor == id).any(|proof| now <= proof.at + FRESH)
 }
 
 /// Returns the address. Refuses unless it and all selected factors were passed within the last 10 minutes.
-fn check_recently_passed(visit: &Visit, holder: &Holder, ticked: &[FactorId], now: Timestamp) -> Answer<MailAddress> {
+fn check_fresh(visit: &Visit, holder: &Holder, selected: &[FactorId], now: Timestamp) -> Answer<MailAddress> {
     let address = address_of(holder)?.ok_or(Refusal::NotPassedLately)?;
     let email = holder.only(&email_code::KIND).map(|record| record.id);
     let enrolled = |id: &FactorId| holder.factor(*id).is_some_and(|factor| factor.confirmed_at.is_some());
-    let passed = |id: &FactorId| enrolled(id) && lately(holder, visit, *id, now);
-    let all = email.iter().chain(ticked).all(passed);
+    let passed = |id: &FactorId| enrolled(id) && is_fresh(holder, visit, *id, now);
+    let all = email.iter().chain(selected).all(passed);
     if all { Ok(address) } else { Err(Refusal::NotPassedLately.into()) }
 }
 
 /// Turns the visitor's record into an account and the visit into a session of it. Removes the factors that were not
 /// selected.
-fn become_account(holder: &mut Holder, inside: &Visit, device: DeviceId, ticked: &[FactorId], now: Timestamp) {
-    let handle = inside.session.handle;
-    let kept = |factor: &FactorRecord| factor.kind == email_code::KIND || ticked.contains(&factor.id);
-    let left: Vec<FactorId> = holder.factors.iter().filter(|factor| !kept(factor)).map(|factor| factor.id).collect();
-    for id in left {
+fn become_account(holder: &mut Holder, as_account: &Visit, device: DeviceId, selected: &[FactorId], now: Timestamp) {
+    let handle = as_account.session.handle;
+    let kept = |factor: &FactorRecord| factor.kind == email_code::KIND || selected.contains(&factor.id);
+    let dropped: Vec<FactorId> = holder.factors.iter().filter(|factor| !kept(factor)).map(|factor| factor.id).collect();
+    for id in dropped {
         holder.remove(id, Some(handle));
     }
     let proofs = holder.proofs(handle).to_vec();
-    holder.open(SessionEntry { handle, proofs, opened: Some(session_origin(inside)) });
-    let mut account = Account::new(inside.browser.language, now);
-    account.renew_device(&inside.browser.devices, device);
+    holder.open(SessionEntry { handle, proofs, opened: Some(session_origin(as_account)) });
+    let mut account = Account::new(as_account.browser.language, now);
+    account.renew_device(&as_account.browser.devices, device);
     holder.account = Some(account);
-    assurance::record_addition(holder, ticked, now);
+    assurance::record_addition(holder, selected, now);
 }

@@ -4,14 +4,13 @@
 use std::sync::Arc;
 
 use crate::backend::Backend;
-use crate::email::AccountChange;
-use crate::holders::{Holders, ReportEffects, ReportTicket, UniqueKey, account_visit, report_ticket_key};
+use crate::email::{AccountChange, ReportEffects};
+use crate::holders::{Holders, ReportTicket, UniqueKey, account_visit, report_ticket_key, restore_address};
 use crate::i18n;
 use postern_core::assurance;
 use postern_core::engine::{Answer, UseCaseError};
 use postern_core::factor::email_code::{self, KIND as EMAIL};
 use postern_core::model::{EventKind, FactorId, Holder, PendingSignIn, Refusal, Session, Timestamp, Visit};
-use postern_core::port::SideEffects;
 use postern_core::rules::limits;
 
 /// The event that a link is about, and what reporting it would do.
@@ -79,17 +78,19 @@ impl Reports {
         self.holders.index.renew_entries(id, &holder, self.backend.now()).await?;
         let mut reporter = visit.clone();
         reporter.session.holder = id;
-        let reported = self.holders.update_account(id, |holder, now| {
-            let effects = ticket.effects(holder, now)?;
-            assurance::report(holder, ticket.scope.address, ticket.since(holder), now);
-            let event = self.holders.activity.external_event(id, EventKind::Disowned, visit.network.into(), now)?;
-            let mut notifications =
-                self.holders.notifier.prepare(holder, &reporter, &AccountChange::Reported(effects.clone()), now)?;
-            if let Some((former, mut copy)) = ticket.former_address(holder, now).zip(notifications.first().cloned()) {
+        let reported = self.holders.update_account(id, |holder, tx| {
+            let effects = ticket.effects(holder, tx.now)?;
+            assurance::report(holder, ticket.scope.address, ticket.since(holder), tx.now);
+            let event = self.holders.activity.external_event(id, EventKind::Disowned, visit.network.into(), tx.now)?;
+            tx.effects.event = Some(event);
+            tx.notify(holder, &reporter, &AccountChange::Reported(effects.clone()))?;
+            if let Some((former, mut copy)) =
+                ticket.former_address(holder, tx.now).zip(tx.notifications.first().cloned())
+            {
                 copy.letter.to = email_code::State::read(&former.record.state)?.address;
-                notifications.push(copy);
+                tx.notifications.push(copy);
             }
-            Ok((effects, SideEffects::event(Some(event)), notifications))
+            Ok(effects)
         });
         let effects = reported.await.map_err(|error| match error {
             // The account was deleted in the meantime.
@@ -126,7 +127,7 @@ impl Reports {
         self.holders.index.reserve(UniqueKey::Address(&address), id, now).await?;
         self.holders.index.renew_entries(id, &holder, now).await?;
         if restore_requirement(&holder, former.id, now) == Some(RestoreRequirement::OlderFactor) {
-            let epoch = holder.account.as_ref().map(|account| account.sign_in_epoch).unwrap_or_default();
+            let epoch = holder.sign_in_epoch().unwrap_or_default();
             let ends_at = visit.session.ends_at.min(now + limits::PENDING_SIGN_IN_LIFETIME);
             let pending =
                 PendingSignIn { holder: id, address, proved_at: now, epoch, ends_at, restores: Some(former.id) };
@@ -134,14 +135,14 @@ impl Reports {
         }
         let owner = account_visit(visit, id, now);
         self.holders
-            .update_account(id, |holder, now| {
-                let former = ticket.former_address(holder, now).ok_or(Refusal::TicketOver)?.record.id;
-                if restore_requirement(holder, former, now) != Some(RestoreRequirement::Link) {
+            .update_account(id, |holder, tx| {
+                let former = ticket.former_address(holder, tx.now).ok_or(Refusal::TicketOver)?.record.id;
+                if restore_requirement(holder, former, tx.now) != Some(RestoreRequirement::Link) {
                     return Err(Refusal::TicketOver.into());
                 }
-                let notifications = self.holders.restore_address(holder, former, &owner, now)?;
-                let event = self.holders.activity.event(&owner, EventKind::AddressRestored, &EMAIL, now)?;
-                Ok((None, SideEffects::event(Some(event)), notifications))
+                restore_address(holder, former, &owner, tx)?;
+                tx.log(&owner, &EMAIL, EventKind::AddressRestored)?;
+                Ok(None)
             })
             .await
     }

@@ -6,8 +6,8 @@ use crate::backend::Backend;
 use crate::email::{AccountChange, CodeForm};
 use crate::factors::email::{EmailCodes, Sent};
 use crate::holders::{
-    AuthEvent, Holders, Notifications, UniqueKey, VisitState, address_of, check_admitted, deletion_notifications,
-    has_address, keys, log, logged, set_address,
+    AuthEvent, Holders, UniqueKey, VisitState, address_of, check_admitted, deletion_notifications, has_address, keys,
+    log, logged, set_address,
 };
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::Answer;
@@ -15,10 +15,9 @@ use postern_core::factor::email_code::{GRADE, KIND as EMAIL, Purpose};
 use postern_core::factor::security_key;
 use postern_core::figures;
 use postern_core::model::{
-    AppPasswordId, Code, Event, EventKind, FactorId, Holder, Language, MailAddress, Proof, Refusal, SessionHandle,
-    Timestamp, TrustedBrowser, Visit,
+    AppPasswordId, Code, Event, FactorId, Holder, Language, MailAddress, Proof, Refusal, SessionHandle, Timestamp,
+    TrustedBrowser, Visit,
 };
-use postern_core::port::SideEffects;
 
 /// Lets owners create and manage their accounts.
 #[derive(Clone)]
@@ -60,26 +59,31 @@ impl Accounts {
         self.end_sessions(visit, |_| true, true).await
     }
 
-    async fn end_sessions(&self, visit: &Visit, ends: impl Fn(SessionHandle) -> bool, all: bool) -> Answer<()> {
-        let own = visit.session.handle;
+    async fn end_sessions(&self, visit: &Visit, should_end: impl Fn(SessionHandle) -> bool, all: bool) -> Answer<()> {
+        let current = visit.session.handle;
         self.holders
-            .update_and_notify(visit, |holder, now| {
-                self.holders.authorize(AccountAction::Manage, visit, holder, now)?;
+            .update(visit, |holder, tx| {
+                self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
                 if let Some(account) = holder.account.as_mut().filter(|_| all) {
                     account.forget_devices_except(&visit.browser.devices);
                     account.end_sign_ins();
                 }
                 let before = holder.sessions.len();
-                holder.sessions.retain(|session| session.handle == own || !ends(session.handle));
+                holder.sessions.retain(|session| session.handle == current || !should_end(session.handle));
                 if holder.sessions.len() == before {
                     // The session has already ended.
-                    return Ok(((), SideEffects::default(), Notifications::new()));
+                    return Ok(());
                 }
-                let event = Some(self.holders.activity.event(visit, EventKind::SessionsEnded, &EMAIL, now)?);
-                let notifications = self.holders.notifier.prepare(holder, visit, &AccountChange::SessionsEnded, now)?;
-                Ok(((), SideEffects::event(event), notifications))
+                tx.record(holder, visit, &EMAIL, &AccountChange::SessionsEnded)
             })
             .await
+    }
+
+    async fn authorize_address_change(&self, visit: &Visit) -> Answer<VisitState> {
+        let state = self.holders.load_visit_state(visit).await?;
+        state.account().ok_or(Refusal::NoSession)?;
+        self.holders.authorize(AccountAction::ChangeAddress, visit, state.holder(), state.now)?;
+        Ok(state)
     }
 
     /// Sends a code to the address that is to become the account's.
@@ -87,9 +91,7 @@ impl Accounts {
     /// # Errors
     /// Refuses an invalid, unchanged or disallowed address, too many emails and a session that needs a step-up.
     pub async fn begin_address_change(&self, visit: &Visit, address: &str) -> Answer<Sent> {
-        let state = self.holders.load_visit_state(visit).await?;
-        state.account().ok_or(Refusal::NoSession)?;
-        self.holders.authorize(AccountAction::ChangeAddress, visit, state.holder(), state.now)?;
+        let state = self.authorize_address_change(visit).await?;
         let new: MailAddress = address.parse().map_err(Refusal::from)?;
         if has_address(state.holder(), &new)? {
             return Err(Refusal::AddressOfAccount.into());
@@ -106,10 +108,8 @@ impl Accounts {
     /// # Errors
     /// Refuses a wrong or expired code, an address that is taken and a session that needs a step-up.
     pub async fn finish_address_change(&self, visit: &Visit, code: &Code) -> Answer<MailAddress> {
-        let state = self.holders.load_visit_state(visit).await?;
-        state.account().ok_or(Refusal::NoSession)?;
-        // Checked before the code is burned, so that a refusal does not use it up.
-        self.holders.authorize(AccountAction::ChangeAddress, visit, state.holder(), state.now)?;
+        // Checked first, so that a refusal does not consume the code.
+        let state = self.authorize_address_change(visit).await?;
         self.holders.index.renew_entries(visit.session.holder, state.holder(), state.now).await?;
         let outcome = match self.email_codes.consume(visit, Purpose::ChangeAddress, code).await {
             Ok(address) => self.change_address(visit, address, state.now).await,
@@ -120,35 +120,24 @@ impl Accounts {
 
     async fn change_address(&self, visit: &Visit, address: MailAddress, now: Timestamp) -> Answer<MailAddress> {
         self.holders.index.reserve(UniqueKey::Address(&address), visit.session.holder, now).await?;
-        let (handle, fresh) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
+        let (handle, new_id) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
         let dropped = self
             .holders
-            .update_and_notify(visit, |holder, now| {
-                let grade = self.holders.authorize(AccountAction::ChangeAddress, visit, holder, now)?;
-                let mut notifications = self.holders.notifier.prepare(
-                    holder,
-                    visit,
-                    &AccountChange::AddressReplaced(address.masked()),
-                    now,
-                )?;
-                let earlier = holder.only(&EMAIL).filter(|record| record.id != fresh).cloned();
-                let factor = set_address(holder, &address, Some(handle), fresh, now)?;
+            .update(visit, |holder, tx| {
+                let grade = self.holders.authorize(AccountAction::ChangeAddress, visit, holder, tx.now)?;
+                tx.notify(holder, visit, &AccountChange::AddressReplaced(address.masked()))?;
+                let previous = holder.only(&EMAIL).filter(|record| record.id != new_id).cloned();
+                let factor = set_address(holder, &address, Some(handle), new_id, tx.now)?;
                 // Sessions that a passkey opened have no proof of the old address.
                 holder.sessions.retain(|session| session.handle == handle);
-                holder.record_proof(handle, Proof::new(factor, GRADE, now));
-                notifications.extend(self.holders.notifier.prepare(
-                    holder,
-                    visit,
-                    &AccountChange::AddressChanged(address.masked()),
-                    now,
-                )?);
-                let replaced = earlier.filter(|earlier| earlier.id != factor).zip(holder.account.as_mut());
-                let dropped = replaced.map(|(earlier, account)| {
+                holder.record_proof(handle, Proof::new(factor, GRADE, tx.now));
+                tx.record(holder, visit, &EMAIL, &AccountChange::AddressChanged(address.masked()))?;
+                let replaced = previous.filter(|previous| previous.id != factor).zip(holder.account.as_mut());
+                let dropped = replaced.map(|(previous, account)| {
                     account.trusted_browsers.clear();
-                    account.remember_address(earlier, grade, now)
+                    account.remember_address(previous, grade, tx.now)
                 });
-                let event = Some(self.holders.activity.event(visit, EventKind::AddressChanged, &EMAIL, now)?);
-                Ok((dropped.unwrap_or_default(), SideEffects::event(event), notifications))
+                Ok(dropped.unwrap_or_default())
             })
             .await?;
         self.holders.index.release_addresses(&dropped, visit.session.holder, now).await;
@@ -162,28 +151,11 @@ impl Accounts {
     ///
     /// [`Refusal::AddressNotReserved`] for any other address; [`Refusal::AddressReplaced`] while it can be restored.
     pub async fn release_former_address(&self, visit: &Visit, address: &str) -> Answer<()> {
-        let state = self.holders.load_visit_state(visit).await?;
-        state.account().ok_or(Refusal::NoSession)?;
-        self.holders.authorize(AccountAction::ChangeAddress, visit, state.holder(), state.now)?;
+        let state = self.authorize_address_change(visit).await?;
         let address: MailAddress = address.parse().map_err(Refusal::from)?;
         self.holders.index.free_address(&address, Some(visit.session.holder)).await?;
-        let (what, now) = (EventKind::AddressReleased, state.now);
-        figures::follow_up(
-            "activity",
-            self.backend.store.append(self.holders.activity.event(visit, what, &EMAIL, now)?, now).await,
-        );
-        self.holders
-            .notifier
-            .send(
-                self.holders.notifier.prepare(
-                    state.holder(),
-                    visit,
-                    &AccountChange::AddressReleased(address.masked()),
-                    now,
-                )?,
-                now,
-            )
-            .await;
+        let change = AccountChange::AddressReleased(address.masked());
+        figures::follow_up("activity", self.holders.record(state.holder(), visit, &EMAIL, &change).await);
         Ok(())
     }
 
@@ -195,7 +167,7 @@ impl Accounts {
         self.holders
             .update(visit, |holder, _| {
                 holder.account.as_mut().ok_or(Refusal::NoSession)?.language = language;
-                Ok(((), SideEffects::default()))
+                Ok(())
             })
             .await
     }
@@ -207,26 +179,23 @@ impl Accounts {
     /// Refuses another address than the account's, and a session that has ended or needs a step-up.
     pub async fn delete(&self, visit: &Visit, typed: &str, releases_address: bool) -> Answer<()> {
         let (now, id) = (self.backend.now(), visit.session.holder);
-        let place = keys::holder(id);
-        let mut update = self.backend.records.update(&place, now);
+        let key = keys::holder(id);
+        let mut update = self.backend.records.update(&key, now);
         loop {
             let holder: Holder = update.load().await?.ok_or(Refusal::NoSession)?;
             check_admitted(visit, Some(&holder), now)?;
-            let address = self.may_delete(visit, &holder, typed, now)?;
+            let address = self.authorize_deletion(visit, &holder, typed, now)?;
             self.holders.index.renew_entries(id, &holder, now).await?;
-            let deletion_notifications = deletion_notifications(
-                &holder,
-                self.holders.notifier.prepare(&holder, visit, &AccountChange::Deleted, now)?,
-                now,
-            )?;
+            let notification = self.holders.notifier.prepare(&holder, visit, &AccountChange::Deleted, now)?;
+            let notifications = deletion_notifications(&holder, notification, now)?;
             // Deletes only the revision that was checked: in the meantime this session may have ended, or the address
             // changed.
             if update.delete().await? {
                 if releases_address {
                     figures::follow_up("address reservation", self.holders.index.unprotect_address(&address, id).await);
                 }
-                figures::follow_up("rest of an account", self.holders.purge_account(id, &holder, &address, now).await);
-                self.holders.notifier.send(deletion_notifications, now).await;
+                figures::follow_up("account cleanup", self.holders.purge_account(id, &holder, &address, now).await);
+                self.holders.notifier.send(notifications, now).await;
                 log(visit, &EMAIL, AuthEvent::AccountDeleted);
                 return Ok(());
             }
@@ -234,7 +203,7 @@ impl Accounts {
     }
 
     /// Checks that this session may delete the account and that `typed` is its address. Returns the address.
-    fn may_delete(&self, visit: &Visit, holder: &Holder, typed: &str, now: Timestamp) -> Answer<MailAddress> {
+    fn authorize_deletion(&self, visit: &Visit, holder: &Holder, typed: &str, now: Timestamp) -> Answer<MailAddress> {
         if holder.account.is_none() {
             return Err(Refusal::NoSession.into());
         }
@@ -262,7 +231,7 @@ impl Accounts {
                         None => account.trusted_browsers.clear(),
                     }
                 }
-                Ok(((), SideEffects::default()))
+                Ok(())
             })
             .await
     }
@@ -274,18 +243,12 @@ impl Accounts {
     /// [`Refusal::NotEnrolled`] if no such factor is suspended, and those of [`assurance::authorize`].
     pub async fn keep_factor(&self, visit: &Visit, id: FactorId) -> Answer<String> {
         self.holders
-            .update_and_notify(visit, |holder, now| {
+            .update(visit, |holder, tx| {
                 let factor = holder.suspended().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?.clone();
-                self.holders.authorize(AccountAction::KeepFactor(id), visit, holder, now)?;
-                assurance::keep_factor(holder, id, now);
-                let event = self.holders.activity.event(visit, EventKind::Enrolled, &factor.kind, now)?;
-                let notifications = self.holders.notifier.prepare(
-                    holder,
-                    visit,
-                    &AccountChange::FactorAdded(factor.name.clone()),
-                    now,
-                )?;
-                Ok((factor.name, SideEffects::event(Some(event)), notifications))
+                self.holders.authorize(AccountAction::KeepFactor(id), visit, holder, tx.now)?;
+                assurance::keep_factor(holder, id, tx.now);
+                tx.record(holder, visit, &factor.kind, &AccountChange::FactorAdded(factor.name.clone()))?;
+                Ok(factor.name)
             })
             .await
     }
@@ -297,16 +260,14 @@ impl Accounts {
     /// [`Refusal::NotEnrolled`] if no such key awaits approval, and those of [`assurance::authorize`].
     pub async fn approve_key(&self, visit: &Visit, fingerprint: &str) -> Answer<String> {
         self.holders
-            .update_and_notify(visit, |holder, now| {
+            .update(visit, |holder, tx| {
                 let unapproved = holder.factors.iter().filter(|factor| factor.provenance.needs_approval);
                 let key =
                     security_key::find_by_fingerprint(unapproved, fingerprint).ok_or(Refusal::NotEnrolled)?.clone();
-                self.holders.authorize(AccountAction::ApproveKey, visit, holder, now)?;
-                assurance::approve_key(holder, key.id, now);
-                let event = self.holders.activity.event(visit, EventKind::KeyApproved, &key.kind, now)?;
-                let notifications =
-                    self.holders.notifier.prepare(holder, visit, &AccountChange::KeyApproved(key.name.clone()), now)?;
-                Ok((key.name, SideEffects::event(Some(event)), notifications))
+                self.holders.authorize(AccountAction::ApproveKey, visit, holder, tx.now)?;
+                assurance::approve_key(holder, key.id, tx.now);
+                tx.record(holder, visit, &key.kind, &AccountChange::KeyApproved(key.name.clone()))?;
+                Ok(key.name)
             })
             .await
     }
@@ -317,20 +278,14 @@ impl Accounts {
     /// Refuses a session that has ended or needs a step-up.
     pub async fn remove_app_password(&self, visit: &Visit, id: AppPasswordId) -> Answer<()> {
         self.holders
-            .update_and_notify(visit, |holder, now| {
-                self.holders.authorize(AccountAction::Manage, visit, holder, now)?;
+            .update(visit, |holder, tx| {
+                self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
                 let passwords = &mut holder.account.as_mut().ok_or(Refusal::NoSession)?.app_passwords;
                 let Some(at) = passwords.iter().position(|password| password.id == id) else {
-                    return Ok(((), SideEffects::default(), Notifications::new()));
+                    return Ok(());
                 };
                 let name = passwords.remove(at).name;
-                let what = EventKind::AppPasswordRemoved;
-                let event = Some(self.holders.activity.event(visit, what, &EMAIL, now)?);
-                Ok((
-                    (),
-                    SideEffects::event(event),
-                    self.holders.notifier.prepare(holder, visit, &AccountChange::AppPasswordRemoved(name), now)?,
-                ))
+                tx.record(holder, visit, &EMAIL, &AccountChange::AppPasswordRemoved(name))
             })
             .await
     }

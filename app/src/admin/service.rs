@@ -9,7 +9,7 @@ use crate::backend::Backend;
 use crate::email::{AccountChange, EmailQueue};
 use crate::factors::email::EmailCodes;
 use crate::holders::{
-    FoundAccount, Holders, Notifications, UniqueKey, address_of, credentials, deletion_notifications, keys, set_address,
+    FoundAccount, Holders, UniqueKey, address_of, credentials, deletion_notifications, keys, set_address,
 };
 use crate::{email, i18n};
 use postern_core::engine::{Answer, InternalError};
@@ -18,7 +18,7 @@ use postern_core::model::{
     Account, EventSource, FactorId, GroupName, Holder, HolderId, Language, MailAddress, RecoveryLink, Refusal, Secret,
     Timestamp,
 };
-use postern_core::port::{Expect, Lane, SideEffects, Write};
+use postern_core::port::{Expect, Lane, Write};
 use postern_core::rules::limits;
 use postern_core::{assurance, figures};
 
@@ -192,7 +192,7 @@ impl AdminService {
                     }
                     groups.insert(groups.partition_point(|current| current < group), group.clone());
                 }
-                Ok(((), SideEffects::default(), Notifications::new()))
+                Ok(())
             })
             .await?;
         log(found.id, if is_member { "added to a group" } else { "removed from a group" }, now);
@@ -213,10 +213,7 @@ impl AdminService {
         let deletion_notifications = deletion_notifications(&found.holder, notification, now)?;
         let current = address_of(&found.holder)?.unwrap_or_else(|| address.clone());
         self.backend.store.delete(&keys::holder(found.id), Expect::Anything, now).await?;
-        figures::follow_up(
-            "rest of an account",
-            self.holders.purge_account(found.id, &found.holder, &current, now).await,
-        );
+        figures::follow_up("account cleanup", self.holders.purge_account(found.id, &found.holder, &current, now).await);
         self.holders.notifier.send(deletion_notifications, now).await;
         log(found.id, "account deleted", now);
         Ok(())
@@ -259,18 +256,15 @@ impl AdminService {
     ) -> Answer<()> {
         let now = self.backend.now();
         self.holders.index.renew_entries(found.id, &found.holder, now).await?;
-        let changed = self.holders.update_account(found.id, |holder, now| {
+        let changed = self.holders.update_account(found.id, |holder, tx| {
             let mut ended: Vec<_> = holder.sessions.iter().map(|session| session.handle).collect();
             let keys = credentials(holder)?;
             let change = change(holder)?;
             ended.retain(|handle| holder.session(*handle).is_none());
-            let event =
-                Some(self.holders.activity.external_event(found.id, change.kind(), EventSource::Operator, now)?);
-            Ok((
-                (ended, keys),
-                SideEffects::event(event),
-                self.holders.notifier.prepare_for_operator(found.id, holder, &change)?,
-            ))
+            let event = self.holders.activity.external_event(found.id, change.kind(), EventSource::Operator, tx.now)?;
+            tx.effects.event = Some(event);
+            tx.notifications = self.holders.notifier.prepare_for_operator(found.id, holder, &change)?;
+            Ok((ended, keys))
         });
         let (ended, keys) = changed.await?;
         self.holders.index.release_keys(&keys, found.id, now).await;

@@ -11,8 +11,8 @@ use postern_core::assurance::AccountAction;
 use postern_core::engine::{Answer, InternalError, UseCaseError};
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::model::{
-    AppPassword, AppPasswordValue, EventKind, LastUse, Network, Refusal, Secret, Session, SessionHandle, SessionKind,
-    Timestamp, Visit,
+    AppPassword, AppPasswordValue, LastUse, Network, Refusal, Secret, Session, SessionHandle, SessionKind, Timestamp,
+    Visit,
 };
 use postern_core::port::{Count, Expect, SideEffects};
 use postern_core::rules::gate::{Access, HostPattern};
@@ -97,33 +97,22 @@ impl Gate {
         let entropy = &*self.backend.entropy;
         let value = AppPasswordValue::new(visit.session.holder, entropy.id(), entropy.id());
         self.holders
-            .update_and_notify(visit, |holder, now| {
+            .update(visit, |holder, tx| {
                 let level = levels.values().copied().max().unwrap_or_default();
-                self.holders.authorize(AccountAction::CreateAppPassword(level), visit, holder, now)?;
+                self.holders.authorize(AccountAction::CreateAppPassword(level), visit, holder, tx.now)?;
                 let account = holder.account.as_mut().ok_or(Refusal::NoSession)?;
                 let passwords = &mut account.app_passwords;
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
-                    passwords.retain(|password| password.is_live(now));
+                    passwords.retain(|password| password.is_live(tx.now));
                 }
                 if passwords.len() >= limits::MAX_APP_PASSWORDS {
                     return Err(Refusal::TooManyAppPasswords.into());
                 }
-                let mut password = AppPassword::new(&value, name.clone(), now);
+                let mut password = AppPassword::new(&value, name.clone(), tx.now);
                 password.levels.clone_from(&levels);
-                password.expires_at = access.lasts.map(|lasts| now + lasts);
+                password.expires_at = access.lasts.map(|lasts| tx.now + lasts);
                 passwords.push(password);
-                let what = EventKind::AppPasswordCreated;
-                let event = Some(self.holders.activity.event(visit, what, &EMAIL, now)?);
-                Ok((
-                    (),
-                    SideEffects::event(event),
-                    self.holders.notifier.prepare(
-                        holder,
-                        visit,
-                        &AccountChange::AppPasswordCreated(name.clone()),
-                        now,
-                    )?,
-                ))
+                tx.record(holder, visit, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
             })
             .await?;
         log(visit, &EMAIL, AuthEvent::AppPasswordCreated);

@@ -64,7 +64,7 @@ impl ActivityLog {
         Ok(LogEntry { log, value, most: part.capacity(), ends: Some(ends) })
     }
 
-    /// As `Accounts::activity`, for any holder and without checking a session.
+    /// Returns the events of a holder, newest first. Does not check any session.
     pub(crate) async fn list(&self, id: HolderId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
         let logs = ActivityPart::ALL.map(|part| keys::activity(id, part));
         let found = self.backend.store.recent_each(&logs, ActivityPart::MOST, now).await?;
@@ -139,28 +139,23 @@ fn log_outcome(visit: &Visit, factor: &FactorKind, result: &str, problem: Option
     tracing::info!(target: "postern::auth", %holder, %factor, result, problem, %network);
 }
 
-/// Logs the outcome of a use case: `done` if it succeeded, else the refusal. Internal errors are logged where the
+/// Logs the outcome of a use case: `success` if it succeeded, else the refusal. Internal errors are logged where the
 /// request is answered, with a reference. Also counts attempts in the metrics.
-pub(crate) fn logged<T>(visit: &Visit, factor: &FactorKind, done: AuthEvent, outcome: Answer<T>) -> Answer<T> {
-    match &outcome {
-        Ok(_) => log(visit, factor, done),
-        Err(UseCaseError::Refused(refusal)) => {
-            log_outcome(visit, factor, figures::of_refusal(refusal), Some(refusal.code()));
+pub(crate) fn logged<T>(visit: &Visit, factor: &FactorKind, success: AuthEvent, outcome: Answer<T>) -> Answer<T> {
+    let result = match &outcome {
+        Ok(_) => {
+            log(visit, factor, success);
+            figures::PASSED
         }
-        Err(UseCaseError::InternalError(_)) => {}
-    }
-    if done.is_attempt() {
-        figure(factor, &outcome);
-    }
-    outcome
-}
-
-/// Counts an attempt in the metrics, by its result.
-fn figure<T>(factor: &FactorKind, outcome: &Answer<T>) {
-    let result = match outcome {
-        Ok(_) => figures::PASSED,
-        Err(UseCaseError::Refused(refusal)) => figures::of_refusal(refusal),
+        Err(UseCaseError::Refused(refusal)) => {
+            let result = figures::of_refusal(refusal);
+            log_outcome(visit, factor, result, Some(refusal.code()));
+            result
+        }
         Err(UseCaseError::InternalError(_)) => figures::FAULT,
     };
-    figures::count_attempt(factor, result);
+    if success.is_attempt() {
+        figures::count_attempt(factor, result);
+    }
+    outcome
 }

@@ -7,14 +7,14 @@ use std::sync::{Mutex, PoisonError};
 use postern_core::port::Key;
 
 /// How many records are kept at most.
-const PLACES: usize = 1024;
+const SLOTS: usize = 1024;
 
 /// The maximum size of a record that is kept, in bytes.
 const MAX_BYTES: usize = 4096;
 
-/// A cache for opened records of one type. Each key has one place, which it shares with others.
+/// A cache for opened records of one type. Each key has one slot, which it shares with others.
 pub(crate) struct RecordCache<T> {
-    places: Box<[Mutex<Option<Entry<T>>>]>,
+    slots: Box<[Mutex<Option<Entry<T>>>]>,
     hasher: RandomState,
 }
 
@@ -26,15 +26,15 @@ struct Entry<T> {
 
 impl<T> Default for RecordCache<T> {
     fn default() -> Self {
-        Self { places: (0..PLACES).map(|_| Mutex::default()).collect(), hasher: RandomState::new() }
+        Self { slots: (0..SLOTS).map(|_| Mutex::default()).collect(), hasher: RandomState::new() }
     }
 }
 
 impl<T: Clone> RecordCache<T> {
     /// Returns the content of a record, if exactly these bytes were opened at this key before.
     pub fn get(&self, key: &Key, sealed: &[u8]) -> Option<T> {
-        self.with_place(key, |place| {
-            let entry = place.as_ref().filter(|entry| entry.sealed == sealed && entry.key == *key)?;
+        self.with_slot(key, |slot| {
+            let entry = slot.as_ref().filter(|entry| entry.sealed == sealed && entry.key == *key)?;
             Some(entry.content.clone())
         })
     }
@@ -43,19 +43,19 @@ impl<T: Clone> RecordCache<T> {
     pub fn keep(&self, key: &Key, sealed: Vec<u8>, content: &T) {
         if sealed.len() <= MAX_BYTES {
             let entry = Entry { key: key.clone(), sealed, content: content.clone() };
-            self.with_place(key, |place| *place = Some(entry));
+            self.with_slot(key, |slot| *slot = Some(entry));
         }
     }
 
     /// Removes a record from memory.
     pub fn forget(&self, key: &Key) {
-        self.with_place(key, |place| place.take_if(|entry| entry.key == *key).is_some());
+        self.with_slot(key, |slot| slot.take_if(|entry| entry.key == *key).is_some());
     }
 
-    fn with_place<R: Default>(&self, key: &Key, access: impl FnOnce(&mut Option<Entry<T>>) -> R) -> R {
-        let at = self.hasher.hash_one(key) % PLACES as u64;
-        let place = usize::try_from(at).ok().and_then(|at| self.places.get(at));
-        place.map_or_else(R::default, |place| access(&mut place.lock().unwrap_or_else(PoisonError::into_inner)))
+    fn with_slot<R: Default>(&self, key: &Key, access: impl FnOnce(&mut Option<Entry<T>>) -> R) -> R {
+        let at = self.hasher.hash_one(key) % SLOTS as u64;
+        let slot = usize::try_from(at).ok().and_then(|at| self.slots.get(at));
+        slot.map_or_else(R::default, |slot| access(&mut slot.lock().unwrap_or_else(PoisonError::into_inner)))
     }
 }
 
@@ -80,12 +80,12 @@ mod tests {
     #[test]
     fn number_and_size_of_records_are_bounded() {
         let cache = RecordCache::default();
-        let keys: Vec<Key> = (0..2 * PLACES).map(|number| Key::new(number, "holder")).collect();
+        let keys: Vec<Key> = (0..2 * SLOTS).map(|number| Key::new(number, "holder")).collect();
         for key in &keys {
             cache.keep(key, vec![0; MAX_BYTES], &());
         }
-        assert!(cache.get(&keys[2 * PLACES - 1], &[0; MAX_BYTES]).is_some());
-        assert!(keys.iter().filter(|key| cache.get(key, &[0; MAX_BYTES]).is_some()).count() <= PLACES);
+        assert!(cache.get(&keys[2 * SLOTS - 1], &[0; MAX_BYTES]).is_some());
+        assert!(keys.iter().filter(|key| cache.get(key, &[0; MAX_BYTES]).is_some()).count() <= SLOTS);
         cache.keep(&keys[0], vec![0; MAX_BYTES + 1], &());
         assert!(cache.get(&keys[0], &[0; MAX_BYTES + 1]).is_none());
     }

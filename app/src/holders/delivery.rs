@@ -2,11 +2,9 @@
 
 use async_trait::async_trait;
 
-use super::notifier::Notifications;
 use super::service::Holders;
 use postern_core::engine::Answer;
 use postern_core::model::{FactorRecord, FactorState, HolderId, NextTry, Refusal, Timestamp, Visit};
-use postern_core::port::SideEffects;
 
 /// Sends the challenges of a kind of factor at sign-in and step-up.
 #[async_trait]
@@ -44,10 +42,10 @@ impl Recipient<'_> {
         holders: &Holders,
         update: impl Fn(&FactorState, Timestamp) -> Answer<FactorState>,
     ) -> Answer<()> {
-        let updated = holders.update_account(self.account, |holder, now| {
+        let updated = holders.update_account(self.account, |holder, tx| {
             let factor = holder.factors.iter_mut().find(|it| it.id == self.factor.id).ok_or(Refusal::NotEnrolled)?;
-            factor.state = update(&factor.state, now)?;
-            Ok(((), SideEffects::default(), Notifications::new()))
+            factor.state = update(&factor.state, tx.now)?;
+            Ok(())
         });
         updated.await
     }

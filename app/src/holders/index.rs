@@ -16,7 +16,7 @@ use serde::{Deserialize, Serialize};
 
 use super::keys::HOLDER;
 use super::repository::HolderRepository;
-use super::state::{address_of, has_address};
+use super::state::{address_of, former_addresses, has_address};
 use crate::backend::{Backend, WRITES_AT_ONCE};
 use postern_core::engine::{Answer, InternalError};
 use postern_core::factor::{Unreadable, email_code, security_key};
@@ -25,7 +25,7 @@ use postern_core::port::{Expect, Key, Scope, SideEffects, StoredValue};
 use postern_core::{assurance, figures};
 
 /// How long an entry is reserved for a record that is about to be written.
-const RESERVED: Duration = Duration::from_mins(10);
+const RESERVATION_TTL: Duration = Duration::from_mins(10);
 
 /// How much longer than the account an entry is kept. Entries are renewed at each sign-in, but the lifetime of the
 /// account also grows while a session is used, and by the link in a notification.
@@ -33,7 +33,7 @@ const ENTRY_EXTRA_LIFETIME: Duration = Duration::from_hours(4 * 24);
 
 /// The id that is loaded for an address without an account, so that the response time does not reveal whether it has
 /// one.
-const NOBODY: [u8; 16] = [0; 16];
+const DUMMY_ID: [u8; 16] = [0; 16];
 
 #[derive(Serialize, Deserialize)]
 struct Entry {
@@ -66,14 +66,14 @@ impl UniqueKey<'_> {
     }
 
     /// Returns whether the holder's record contains the address or key.
-    fn is_of(self, holder: &Holder) -> Result<bool, Unreadable> {
+    fn belongs_to(self, holder: &Holder) -> Result<bool, Unreadable> {
         match self {
             Self::Address(address) => has_address(holder, address),
             Self::Credential(id) => Ok(credentials(holder)?.iter().any(|own| own == id)),
         }
     }
 
-    const fn taken(self) -> Refusal {
+    const fn conflict(self) -> Refusal {
         match self {
             Self::Address(_) => Refusal::AddressTaken,
             Self::Credential(_) => Refusal::AlreadyEnrolled,
@@ -99,8 +99,8 @@ impl AccountIndex {
         Self { backend, repository }
     }
 
-    fn entry_key(&self, owned: UniqueKey<'_>) -> Key {
-        match owned {
+    fn entry_key(&self, unique: UniqueKey<'_>) -> Key {
+        match unique {
             UniqueKey::Address(address) => {
                 Key::new(self.backend.lookup.name("account", &address.lookup_form()), "account-of-address")
             }
@@ -123,49 +123,49 @@ impl AccountIndex {
     /// not.
     pub(crate) async fn find(
         &self,
-        owned: UniqueKey<'_>,
+        unique: UniqueKey<'_>,
         now: Timestamp,
     ) -> Result<Option<FoundAccount>, InternalError> {
-        let entry = self.backend.records.load::<Entry>(&self.entry_key(owned), now).await?;
-        let id = entry.map_or(HolderId::from(NOBODY), |(entry, _)| entry.holder);
+        let entry = self.backend.records.load::<Entry>(&self.entry_key(unique), now).await?;
+        let id = entry.map_or(HolderId::from(DUMMY_ID), |(entry, _)| entry.holder);
         let Some((holder, _)) = self.repository.load(id, now).await? else { return Ok(None) };
-        let named = holder.account.is_some() && owned.is_of(&holder)?;
-        Ok(named.then_some(FoundAccount { id, holder }))
+        let is_confirmed = holder.account.is_some() && unique.belongs_to(&holder)?;
+        Ok(is_confirmed.then_some(FoundAccount { id, holder }))
     }
 
     /// Reserves an entry for an account whose record is about to contain the address or key. Refuses if another account
     /// has it.
-    pub(crate) async fn reserve(&self, owned: UniqueKey<'_>, id: HolderId, now: Timestamp) -> Answer<()> {
-        let place = self.entry_key(owned);
-        let mut update = self.backend.records.update(&place, now);
+    pub(crate) async fn reserve(&self, unique: UniqueKey<'_>, id: HolderId, now: Timestamp) -> Answer<()> {
+        let key = self.entry_key(unique);
+        let mut update = self.backend.records.update(&key, now);
         loop {
             match update.load::<Entry>().await? {
-                Some(entry) if entry.holder != id => self.check_free(&entry, owned, now).await?,
+                Some(entry) if entry.holder != id => self.check_free(&entry, unique, now).await?,
                 Some(entry) if entry.is_protected => return Ok(()),
                 _ => {}
             }
-            let ends = self.entry_expiry(now);
-            let entry = Entry { holder: id, reserved_at: now, is_permanent: ends.is_none(), is_protected: false };
-            if update.write(&entry, ends, SideEffects::default()).await?.is_some() {
+            let expires_at = self.entry_expiry(now);
+            let entry = Entry { holder: id, reserved_at: now, is_permanent: expires_at.is_none(), is_protected: false };
+            if update.write(&entry, expires_at, SideEffects::default()).await?.is_some() {
                 return Ok(());
             }
         }
     }
 
     /// Checks that the entry of another account may be taken over.
-    async fn check_free(&self, entry: &Entry, owned: UniqueKey<'_>, now: Timestamp) -> Answer<()> {
-        let holder = self.repository.load(entry.holder, now).await?.map(|(holder, _)| holder).unwrap_or_default();
-        if holder.account.is_some() && owned.is_of(&holder)? {
-            return Err(owned.taken().into());
+    async fn check_free(&self, entry: &Entry, unique: UniqueKey<'_>, now: Timestamp) -> Answer<()> {
+        let holder = self.repository.load_or_default(entry.holder, now).await?;
+        if holder.account.is_some() && unique.belongs_to(&holder)? {
+            return Err(unique.conflict().into());
         }
-        if let Some(until) = owned.restorable_until(&holder, now)? {
+        if let Some(until) = unique.restorable_until(&holder, now)? {
             return Err(Refusal::AddressReplaced { until }.into());
         }
         if entry.is_protected {
             return Err(Refusal::AddressReserved.into());
         }
-        if now < entry.reserved_at + RESERVED {
-            return Err(owned.taken().into());
+        if now < entry.reserved_at + RESERVATION_TTL {
+            return Err(unique.conflict().into());
         }
         Ok(())
     }
@@ -173,16 +173,16 @@ impl AccountIndex {
     /// Deletes an entry, if it still belongs to this account and is not protected.
     pub(super) async fn release(
         &self,
-        owned: UniqueKey<'_>,
+        unique: UniqueKey<'_>,
         id: HolderId,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let place = self.entry_key(owned);
-        if let Some((entry, revision)) = self.backend.records.load::<Entry>(&place, now).await?
+        let key = self.entry_key(unique);
+        if let Some((entry, revision)) = self.backend.records.load::<Entry>(&key, now).await?
             && entry.holder == id
             && !entry.is_protected
         {
-            self.backend.store.delete(&place, Expect::Revision(revision), now).await?;
+            self.backend.store.delete(&key, Expect::Revision(revision), now).await?;
         }
         Ok(())
     }
@@ -197,11 +197,7 @@ impl AccountIndex {
         now: Timestamp,
     ) -> Result<(), InternalError> {
         let protect = assurance::requires_second_factor(holder);
-        if let Some(address) = address_of(holder)? {
-            self.renew(UniqueKey::Address(&address), id, protect, now).await?;
-        }
-        for former in holder.account.iter().flat_map(|account| account.former_addresses(now)) {
-            let address = email_code::State::read(&former.record.state)?.address;
+        for address in address_of(holder)?.into_iter().chain(former_addresses(holder, now)?) {
             self.renew(UniqueKey::Address(&address), id, protect, now).await?;
         }
         for credential in credentials(holder)? {
@@ -232,9 +228,9 @@ impl AccountIndex {
         let (address, credentials) = (address_of(&holder)?, credentials(&holder)?);
         let address = address.iter().map(UniqueKey::Address);
         let mut added = 0;
-        for owned in address.chain(credentials.iter().map(|id| UniqueKey::Credential(id))) {
-            if self.backend.records.load::<Entry>(&self.entry_key(owned), now).await?.is_none() {
-                self.reserve(owned, id, now).await?;
+        for unique in address.chain(credentials.iter().map(|id| UniqueKey::Credential(id))) {
+            if self.backend.records.load::<Entry>(&self.entry_key(unique), now).await?.is_none() {
+                self.reserve(unique, id, now).await?;
                 added += 1;
             }
         }
@@ -245,18 +241,18 @@ impl AccountIndex {
     }
 
     fn entry_expiry(&self, now: Timestamp) -> Option<Timestamp> {
-        self.repository.account_expiry(now).map(|ends| ends + ENTRY_EXTRA_LIFETIME)
+        self.repository.account_expiry(now).map(|expires_at| expires_at + ENTRY_EXTRA_LIFETIME)
     }
 
     /// Renews an entry, and protects it if `protect`. One that was released stays released.
     async fn renew(
         &self,
-        owned: UniqueKey<'_>,
+        unique: UniqueKey<'_>,
         id: HolderId,
         protect: bool,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let key = self.entry_key(owned);
+        let key = self.entry_key(unique);
         let expires_at = self.entry_expiry(now).filter(|_| !protect);
         let mut update = self.backend.records.update(&key, now);
         while let Some(entry) = update.load::<Entry>().await?.filter(|entry| entry.holder == id && !entry.is_protected)
@@ -308,17 +304,17 @@ impl AccountIndex {
     /// [`Refusal::AddressNotReserved`] if it is none, and with [`Refusal::AddressReplaced`] if an owner tries while the
     /// change can still be undone.
     pub(crate) async fn free_address(&self, address: &MailAddress, owner: Option<HolderId>) -> Answer<()> {
-        let (owned, now) = (UniqueKey::Address(address), self.backend.now());
-        let key = self.entry_key(owned);
+        let (unique, now) = (UniqueKey::Address(address), self.backend.now());
+        let key = self.entry_key(unique);
         let mut update = self.backend.records.update(&key, now);
         loop {
             let entry = update.load::<Entry>().await?.filter(|entry| owner.is_none_or(|id| id == entry.holder));
             let id = entry.ok_or(Refusal::AddressNotReserved)?.holder;
-            let holder = self.repository.load(id, now).await?.map(|(holder, _)| holder).unwrap_or_default();
-            if owned.is_of(&holder)? {
+            let holder = self.repository.load_or_default(id, now).await?;
+            if unique.belongs_to(&holder)? {
                 return Err(Refusal::AddressNotReserved.into());
             }
-            if let Some(until) = owner.and(owned.restorable_until(&holder, now)?) {
+            if let Some(until) = owner.and(unique.restorable_until(&holder, now)?) {
                 return Err(Refusal::AddressReplaced { until }.into());
             }
             if update.delete().await? {
@@ -343,12 +339,12 @@ impl AccountIndex {
         if dropped.is_empty() {
             return Ok(());
         }
-        let holder = self.repository.load(id, now).await?.map(|(holder, _)| holder).unwrap_or_default();
+        let holder = self.repository.load_or_default(id, now).await?;
         for record in dropped {
             let address = email_code::State::read(&record.state)?.address;
-            let owned = UniqueKey::Address(&address);
-            if !owned.is_of(&holder)? && owned.restorable_until(&holder, now)?.is_none() {
-                self.release(owned, id, now).await?;
+            let unique = UniqueKey::Address(&address);
+            if !unique.belongs_to(&holder)? && unique.restorable_until(&holder, now)?.is_none() {
+                self.release(unique, id, now).await?;
             }
         }
         Ok(())
@@ -360,33 +356,29 @@ impl AccountIndex {
     }
 
     async fn try_release_keys(&self, before: &[Vec<u8>], id: HolderId, now: Timestamp) -> Result<(), InternalError> {
-        let holder = self.repository.load(id, now).await?.map(|(holder, _)| holder).unwrap_or_default();
-        let still = credentials(&holder)?;
-        for gone in before.iter().filter(|credential| !still.contains(credential)) {
-            self.release(UniqueKey::Credential(gone), id, now).await?;
+        let holder = self.repository.load_or_default(id, now).await?;
+        let current = credentials(&holder)?;
+        for removed in before.iter().filter(|credential| !current.contains(credential)) {
+            self.release(UniqueKey::Credential(removed), id, now).await?;
         }
         Ok(())
     }
 
-    /// Returns the id by which the account of an address recognises a browser, if it does. `brought` are the ids in the
+    /// Returns the id by which the account of an address recognises a browser, if it does. `devices` are the ids in the
     /// browser's device cookie.
     pub(crate) async fn known_device(
         &self,
         address: &MailAddress,
-        brought: &[DeviceId],
+        devices: &[DeviceId],
         now: Timestamp,
     ) -> Result<Option<DeviceId>, InternalError> {
         let account = self.find_by_address(address, now).await?.and_then(|found| found.holder.account);
-        Ok(account.and_then(|account| brought.iter().copied().find(|device| account.knows(*device))))
+        Ok(account.and_then(|account| devices.iter().copied().find(|device| account.knows(*device))))
     }
 
     /// Returns the key of an invitation. The record contains the time at which the invitation expires.
     pub(crate) fn invitation_key(&self, address: &MailAddress) -> Key {
         Key::new(self.backend.lookup.name("invitation", &address.lookup_form()), "invitation")
-    }
-
-    async fn is_invited(&self, address: &MailAddress, now: Timestamp) -> Result<bool, InternalError> {
-        Ok(self.invited_until(address, now).await?.is_some())
     }
 
     pub(crate) async fn invited_until(
@@ -411,7 +403,7 @@ impl AccountIndex {
     /// Refuses with [`Refusal::SignUpClosed`] if neither the sign-up policy nor an invitation allows an account for
     /// this address.
     pub(crate) async fn check_sign_up(&self, address: &MailAddress, now: Timestamp) -> Answer<()> {
-        if self.backend.settings.sign_up.allows(address) || self.is_invited(address, now).await? {
+        if self.backend.settings.sign_up.allows(address) || self.invited_until(address, now).await?.is_some() {
             return Ok(());
         }
         Err(Refusal::SignUpClosed.into())

@@ -109,7 +109,6 @@ impl Links {
         id: HolderId,
         origin: &ChangeOrigin,
         what: EventKind,
-        now: Timestamp,
     ) -> Result<Option<String>, InternalError> {
         let (Some(account), Some(email)) = (&holder.account, holder.only(&EMAIL)) else { return Ok(None) };
         let issued = account.changes.latest();
@@ -117,10 +116,10 @@ impl Links {
         let ticket = ReportTicket {
             holder: id,
             what,
-            at: now,
+            at: origin.at,
             source: origin.source.clone(),
             scope: ReportScope { address: email.id, since, issued },
-            expires_at: now + limits::REPORT_LINK_LIFETIME,
+            expires_at: origin.at + limits::REPORT_LINK_LIFETIME,
         };
         self.seal_link("/not-me", &report_ticket_key(), &ticket).map(Some)
     }

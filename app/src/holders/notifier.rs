@@ -3,14 +3,13 @@
 use std::sync::Arc;
 
 use super::links::Links;
-use super::state::address_of;
+use super::state::{address_of, former_addresses};
 use crate::backend::Backend;
 use crate::email::{AccountChange, ChangeOrigin, EmailQueue, Notification};
 use crate::i18n;
 use postern_core::assurance;
 use postern_core::engine::InternalError;
-use postern_core::factor::{email_code, recovery_codes};
-use postern_core::model::{EventKind, EventSource, FactorId, Holder, HolderId, Language, Letter, Timestamp, Visit};
+use postern_core::model::{EventSource, Holder, HolderId, Language, Letter, Timestamp, Visit};
 
 /// Emails to queue after the change that they report was written.
 pub type Notifications = Vec<Notification>;
@@ -70,41 +69,18 @@ impl Notifier {
             AccountChange::KeyApproved(_) => true,
             _ => !is_recovery && origin.source != EventSource::Operator,
         };
-        let link =
-            if is_reportable { self.links.report_link(holder, id, &origin, change.kind(), origin.at)? } else { None };
+        let link = if is_reportable { self.links.report_link(holder, id, &origin, change.kind())? } else { None };
         let support = self.backend.settings.support.as_deref();
         let render = || Notification::new(self.emails.sender(), to, change, origin, link, support);
         Ok(vec![i18n::write_in(language_of(holder), render)])
-    }
-
-    /// Returns the notification for a factor that was passed: for a used recovery code, and for a new factor.
-    pub(crate) fn prepare_for_verification(
-        &self,
-        holder: &Holder,
-        visit: &Visit,
-        what: EventKind,
-        factor: FactorId,
-        name: &str,
-        now: Timestamp,
-    ) -> Result<Notifications, InternalError> {
-        let record = holder.factor(factor).filter(|record| record.kind == recovery_codes::KIND);
-        if let Some(record) = record {
-            let left = recovery_codes::State::read(&record.state)?.remaining();
-            return self.prepare(holder, visit, &AccountChange::RecoveryCodeUsed(left), now);
-        }
-        if what == EventKind::Enrolled {
-            self.prepare(holder, visit, &AccountChange::FactorAdded(name.to_owned()), now)
-        } else {
-            Ok(Notifications::new())
-        }
     }
 
     /// Queues notifications. Failures are logged and not returned, because the change that they report is done.
     pub(crate) async fn send(&self, notifications: Notifications, now: Timestamp) {
         for notification in &notifications {
             let merge_links = |one: &str, other: &str| self.links.merge_report_links(one, other);
-            if let Err(fault) = self.emails.enqueue_notification(notification, merge_links, now).await {
-                tracing::error!(%fault, at = %now, "a notification could not be queued");
+            if let Err(error) = self.emails.enqueue_notification(notification, merge_links, now).await {
+                tracing::error!(%error, at = %now, "failed to queue a notification");
             }
         }
     }
@@ -124,8 +100,7 @@ pub(crate) fn deletion_notifications(
     now: Timestamp,
 ) -> Result<Notifications, InternalError> {
     let Some(notification) = notifications.first().cloned() else { return Ok(notifications) };
-    for former in holder.account.iter().flat_map(|account| account.former_addresses(now)) {
-        let to = email_code::State::read(&former.record.state)?.address;
+    for to in former_addresses(holder, now)? {
         let letter = Letter { to, ..notification.letter.clone() };
         notifications.push(Notification { letter, ..notification.clone() });
     }

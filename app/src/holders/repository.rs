@@ -23,21 +23,26 @@ impl HolderRepository {
 
     /// Returns when an account expires if nobody uses it from now on; `None`: never.
     pub(crate) fn account_expiry(&self, now: Timestamp) -> Option<Timestamp> {
-        self.backend.settings.unused_lasts.map(|lasts| now + lasts)
+        self.backend.settings.unused_lasts.map(|ttl| now + ttl)
+    }
+
+    /// Returns a holder, or an empty one if it has no record.
+    pub(super) async fn load_or_default(&self, id: HolderId, now: Timestamp) -> Result<Holder, InternalError> {
+        Ok(self.load(id, now).await?.map(|(holder, _)| holder).unwrap_or_default())
     }
 
     pub(crate) async fn load(&self, id: HolderId, now: Timestamp) -> Result<Option<(Holder, Revision)>, InternalError> {
-        let place = keys::holder(id);
-        let Some(LoadedRecord { value, revision }) = self.backend.store.load(&place, now).await? else {
+        let key = keys::holder(id);
+        let Some(LoadedRecord { value, revision }) = self.backend.store.load(&key, now).await? else {
             return Ok(None);
         };
-        if let Some(holder) = self.account_cache.get(&place, &value) {
+        if let Some(holder) = self.account_cache.get(&key, &value) {
             return Ok(Some((holder, revision)));
         }
-        let holder: Holder = self.backend.records.open(&place, &value)?;
+        let holder: Holder = self.backend.records.open(&key, &value)?;
         // Visitors are not kept, because anybody can become one.
         if holder.account.is_some() {
-            self.account_cache.keep(&place, value, &holder);
+            self.account_cache.keep(&key, value, &holder);
         }
         Ok(Some((holder, revision)))
     }

@@ -7,14 +7,15 @@ use super::activity::{ActivityLog, AuthEvent, log};
 use super::index::{AccountIndex, UniqueKey, credentials};
 use super::keys::{self, deletions};
 use super::links::Links;
-use super::notifier::{Notifications, Notifier};
+use super::notifier::Notifier;
 use super::repository::HolderRepository;
-use super::state::{Privileges, VisitState, address_of, check_admitted};
+use super::state::{Privileges, VisitState, address_of, check_admitted, former_addresses};
+use super::transaction::Transaction;
 use crate::backend::Backend;
 use crate::email::{AccountChange, EmailQueue};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{Answer, InternalError};
-use postern_core::factor::email_code::{self, KIND as EMAIL};
+use postern_core::factor::email_code::{self};
 use postern_core::factor::{Factor, Factors};
 use postern_core::figures;
 use postern_core::model::typed_text::display_name;
@@ -22,13 +23,13 @@ use postern_core::model::{
     ActivityPart, EventKind, FactorId, FactorKind, FactorRecord, FactorState, Grade, Holder, HolderId, MailAddress,
     Refusal, SessionHandle, Timestamp, Visit,
 };
-use postern_core::port::{Expect, Key, LogEntry, Revision, SideEffects, StoreFault};
+use postern_core::port::{Expect, Key, LogEntry, Revision, SideEffects};
 
 /// The name of the request member with a factor's name, as refusals give it.
 pub const NAME_MEMBER: &str = "name";
 
 /// The maximum length of a factor's name, in characters.
-const NAME_LENGTH: usize = 40;
+const MAX_NAME_CHARS: usize = 40;
 
 /// How long, and for how many accounts, a deletion is remembered, so that an older backup does not bring the account
 /// back.
@@ -61,18 +62,7 @@ impl Holders {
     pub(crate) async fn update<T>(
         &self,
         visit: &Visit,
-        mut change: impl FnMut(&mut Holder, Timestamp) -> Answer<(T, SideEffects)>,
-    ) -> Answer<T> {
-        let quietly =
-            |holder: &mut Holder, now| change(holder, now).map(|(done, effects)| (done, effects, Notifications::new()));
-        self.update_and_notify(visit, quietly).await
-    }
-
-    /// As [`Self::update`], and then notifies the owner.
-    pub(crate) async fn update_and_notify<T>(
-        &self,
-        visit: &Visit,
-        mut change: impl FnMut(&mut Holder, Timestamp) -> Answer<(T, SideEffects, Notifications)>,
+        mut change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Answer<T>,
     ) -> Answer<T> {
         let now = self.backend.now();
         visit.session.check_live(now)?;
@@ -81,10 +71,10 @@ impl Holders {
             Ok(found.unwrap_or_default())
         };
         let (session, mut elevated) = (&visit.session, false);
-        let change = |holder: &mut Holder, now| {
-            let before = Privileges::of(holder, session.handle, now);
-            let result = change(holder, now);
-            elevated = Privileges::of(holder, session.handle, now).exceed(before);
+        let change = |holder: &mut Holder, tx: &mut Transaction<'_>| {
+            let before = Privileges::of(holder, session.handle, tx.now);
+            let result = change(holder, tx);
+            elevated = Privileges::of(holder, session.handle, tx.now).exceed(before);
             result
         };
         let outcome = self.update_record(session.holder, admit, Some(session.ends_at), change).await?;
@@ -97,34 +87,53 @@ impl Holders {
     pub(crate) async fn update_account<T>(
         &self,
         id: HolderId,
-        change: impl FnMut(&mut Holder, Timestamp) -> Answer<(T, SideEffects, Notifications)>,
+        change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Answer<T>,
     ) -> Answer<T> {
         let admit = |found: Option<Holder>| found.filter(|holder| holder.account.is_some()).ok_or(Refusal::NotEnrolled);
         self.update_record(id, admit, None, change).await
     }
 
     /// Loads a holder, changes and writes it, and notifies its owner. Starts again if another request wrote the record
-    /// in the meantime. A holder without an account expires at `visitor_ends`.
+    /// in the meantime. A holder without an account expires at `visitor_expiry`.
     async fn update_record<T>(
         &self,
         id: HolderId,
         admit: impl Fn(Option<Holder>) -> Result<Holder, Refusal>,
-        visitor_ends: Option<Timestamp>,
-        mut change: impl FnMut(&mut Holder, Timestamp) -> Answer<(T, SideEffects, Notifications)>,
+        visitor_expiry: Option<Timestamp>,
+        mut change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Answer<T>,
     ) -> Answer<T> {
         let now = self.backend.now();
-        let place = keys::holder(id);
-        let mut update = self.backend.records.update(&place, now);
+        let key = keys::holder(id);
+        let mut update = self.backend.records.update(&key, now);
         loop {
             let mut holder = admit(update.load().await?)?;
             holder.factors.retain(|factor| !factor.has_lapsed(now));
-            let (outcome, effects, notifications) = change(&mut holder, now)?;
-            let ends = if holder.account.is_some() { self.repository.account_expiry(now) } else { visitor_ends };
-            if update.write(&holder, ends, effects).await?.is_some() {
-                self.notifier.send(notifications, now).await;
+            let mut tx = self.transaction(now);
+            let outcome = change(&mut holder, &mut tx)?;
+            let ends = if holder.account.is_some() { self.repository.account_expiry(now) } else { visitor_expiry };
+            if update.write(&holder, ends, tx.effects).await?.is_some() {
+                self.notifier.send(tx.notifications, now).await;
                 return Ok(outcome);
             }
         }
+    }
+
+    pub(crate) fn transaction(&self, now: Timestamp) -> Transaction<'_> {
+        Transaction::new(&self.activity, &self.notifier, now)
+    }
+
+    /// Logs an event that does not change the holder's record, and notifies the owner of it.
+    pub(crate) async fn record(
+        &self,
+        holder: &Holder,
+        visit: &Visit,
+        factor: &FactorKind,
+        change: &AccountChange,
+    ) -> Result<(), InternalError> {
+        let now = self.backend.now();
+        let logged = self.backend.store.append(self.activity.event(visit, change.kind(), factor, now)?, now).await;
+        self.notifier.send(self.notifier.prepare(holder, visit, change, now)?, now).await;
+        Ok(logged?)
     }
 
     /// Writes the holder of a visit if the record meets `expect`; `None` if it does not.
@@ -136,8 +145,8 @@ impl Holders {
         effects: SideEffects,
         now: Timestamp,
     ) -> Result<Option<Revision>, InternalError> {
-        let place = keys::holder(visit.session.holder);
-        self.backend.records.write(&place, expect, holder, self.expiry(visit, holder, now), effects, now).await
+        let key = keys::holder(visit.session.holder);
+        self.backend.records.write(&key, expect, holder, self.expiry(visit, holder, now), effects, now).await
     }
 
     /// Returns when a holder expires: a visitor's with the visit, an account when nobody has used it for long enough.
@@ -145,7 +154,7 @@ impl Holders {
         if holder.account.is_some() { self.repository.account_expiry(now) } else { Some(visit.session.ends_at) }
     }
 
-    /// Begins the enrolment of a factor of a kind of which a holder may have `most`. `state` returns the data to store.
+    /// Begins the enrolment of a factor of a kind of which a holder may have `limit`. `state` returns the data to store.
     /// Replaces an enrolment that was not confirmed, and refuses with [`Refusal::AlreadyEnrolled`] if as many were. The
     /// first right answer confirms the enrolment.
     ///
@@ -155,24 +164,24 @@ impl Holders {
         &self,
         visit: &Visit,
         kind: &FactorKind,
-        most: usize,
+        limit: usize,
         name: &str,
         state: impl Fn(&Holder) -> Answer<FactorState>,
     ) -> Answer<FactorRecord> {
         let id: FactorId = self.backend.entropy.id();
-        self.update(visit, |holder, now| {
-            self.authorize(AccountAction::AddFactor, visit, holder, now)?;
+        self.update(visit, |holder, tx| {
+            self.authorize(AccountAction::AddFactor, visit, holder, tx.now)?;
             holder.factors.retain(|factor| factor.kind != *kind || factor.confirmed_at.is_some());
-            if holder.factors.iter().filter(|factor| factor.kind == *kind).count() >= most {
+            if holder.factors.iter().filter(|factor| factor.kind == *kind).count() >= limit {
                 return Err(Refusal::AlreadyEnrolled.into());
             }
-            if holder.all_factors().filter(|factor| factor.kind == *kind).count() >= most {
+            if holder.all_factors().filter(|factor| factor.kind == *kind).count() >= limit {
                 return Err(Refusal::Suspended.into());
             }
-            let mut record = FactorRecord::unconfirmed(id, kind.clone(), name.to_owned(), state(holder)?, now);
+            let mut record = FactorRecord::unconfirmed(id, kind.clone(), name.to_owned(), state(holder)?, tx.now);
             record.provenance.begun_by = Some(visit.session.handle);
             holder.factors.push(record.clone());
-            Ok((record, SideEffects::default()))
+            Ok(record)
         })
         .await
     }
@@ -186,7 +195,7 @@ impl Holders {
             let is_own =
                 |factor: &FactorRecord| factor.confirmed_at.is_none() && factor.is_visible_to(visit.session.handle);
             holder.factors.retain(|factor| factor.kind != *kind || !is_own(factor));
-            Ok(((), SideEffects::default()))
+            Ok(())
         })
         .await
     }
@@ -204,17 +213,16 @@ impl Holders {
     /// Also refuses an unknown factor, an invalid name and a session that needs a step-up.
     pub async fn rename_factor(&self, visit: &Visit, id: FactorId, name: &str) -> Answer<String> {
         let name = checked_name(name)?;
-        self.update_and_notify(visit, |holder, now| {
-            self.authorize(AccountAction::Manage, visit, holder, now)?;
+        self.update(visit, |holder, tx| {
+            self.authorize(AccountAction::Manage, visit, holder, tx.now)?;
             let factor = holder.factors.iter_mut().find(|factor| factor.id == id).ok_or(Refusal::NotEnrolled)?;
             if !self.has_own_name(&factor.kind) {
                 return Err(Refusal::FixedName.into());
             }
             factor.name.clone_from(&name);
-            let event = self.activity.event(visit, EventKind::Renamed, &factor.kind, now)?;
-            let notifications =
-                self.notifier.prepare(holder, visit, &AccountChange::FactorRenamed(name.clone()), now)?;
-            Ok((name.clone(), SideEffects::event(Some(event)), notifications))
+            let kind = factor.kind.clone();
+            tx.record(holder, visit, &kind, &AccountChange::FactorRenamed(name.clone()))?;
+            Ok(name.clone())
         })
         .await
     }
@@ -226,40 +234,31 @@ impl Holders {
     /// step-up.
     pub async fn remove_factor(&self, visit: &Visit, id: FactorId) -> Answer<()> {
         let (handle, mut keys, mut unprotected) = (visit.session.handle, Vec::new(), None);
-        let kind = self
-            .update_and_notify(visit, |holder, now| {
-                keys = credentials(holder)?;
-                let FactorRecord { kind, name, confirmed_at, .. } = holder
-                    .any_factor(id)
-                    .filter(|factor| factor.is_visible_to(handle))
-                    .ok_or(Refusal::NotEnrolled)?
-                    .clone();
-                if kind == email_code::KIND && holder.account.is_some() {
-                    // The address is needed to find the account.
-                    return Err(Refusal::AddressOfAccount.into());
+        let removed = self.update(visit, |holder, tx| {
+            keys = credentials(holder)?;
+            let factor = holder.any_factor(id).filter(|factor| factor.is_visible_to(handle));
+            let FactorRecord { kind, name, confirmed_at, .. } = factor.ok_or(Refusal::NotEnrolled)?.clone();
+            if kind == email_code::KIND && holder.account.is_some() {
+                // The address is needed to find the account.
+                return Err(Refusal::AddressOfAccount.into());
+            }
+            if confirmed_at.is_some() && holder.account.is_some() {
+                self.authorize(AccountAction::RemoveFactor(id), visit, holder, tx.now)?;
+                assurance::remove_as_owner(holder, id, handle)?;
+                if self.lacks_second_factor(holder) {
+                    return Err(Refusal::SecondFactorNeeded.into());
                 }
-                if confirmed_at.is_some() && holder.account.is_some() {
-                    self.authorize(AccountAction::RemoveFactor(id), visit, holder, now)?;
-                    assurance::remove_as_owner(holder, id, handle)?;
-                    if self.lacks_second_factor(holder) {
-                        return Err(Refusal::SecondFactorNeeded.into());
-                    }
-                    unprotected = address_of(holder)?.filter(|_| !assurance::requires_second_factor(holder));
-                } else {
-                    holder.remove(id, Some(handle));
-                }
-                let event = self.activity.event(visit, EventKind::Removed, &kind, now)?;
-                // The count of wrong answers is reset with the last factor of a kind.
-                let last = holder.only(&kind).is_none();
-                let reset = last.then(|| keys::attempts(visit.session.holder, &kind));
-                let notifications = if confirmed_at.is_some() {
-                    self.notifier.prepare(holder, visit, &AccountChange::FactorRemoved(name.clone()), now)?
-                } else {
-                    Notifications::new()
-                };
-                Ok((kind, SideEffects { reset, ..SideEffects::event(Some(event)) }, notifications))
-            })
-            .await?;
+                unprotected = address_of(holder)?.filter(|_| !assurance::requires_second_factor(holder));
+                tx.notify(holder, visit, &AccountChange::FactorRemoved(name))?;
+            } else {
+                holder.remove(id, Some(handle));
+            }
+            tx.log(visit, &kind, EventKind::Removed)?;
+            // Failed attempts are counted by kind, so they are reset with the last factor of the kind.
+            tx.effects.reset = holder.only(&kind).is_none().then(|| keys::attempts(visit.session.holder, &kind));
+            Ok(kind)
+        });
+        let kind = removed.await?;
         if visit.is_signed_in() {
             self.index.release_keys(&keys, visit.session.holder, self.backend.now()).await;
         }
@@ -308,9 +307,9 @@ impl Holders {
 
     /// Deletes a holder with its attempt counts and its activity.
     pub(super) async fn purge(&self, holder: HolderId, now: Timestamp) -> Result<(), InternalError> {
-        let place = keys::holder(holder);
-        self.repository.account_cache.forget(&place);
-        self.backend.store.delete(&place, Expect::Anything, now).await?;
+        let key = keys::holder(holder);
+        self.repository.account_cache.forget(&key);
+        self.backend.store.delete(&key, Expect::Anything, now).await?;
         for kind in self.factors.kinds() {
             self.backend.store.reset_attempts(&keys::attempts(holder, &kind)).await?;
         }
@@ -342,42 +341,17 @@ impl Holders {
         address: &MailAddress,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        self.record_deletion(id, now).await?;
+        let ((ttl, most), value) = (DELETIONS, id.to_string().into_bytes());
+        self.backend.store.append(LogEntry { log: deletions(), value, most, ends: Some(now + ttl) }, now).await?;
         self.purge(id, now).await?;
         self.index.release(UniqueKey::Address(address), id, now).await?;
-        for former in holder.account.iter().flat_map(|account| account.former_addresses(now)) {
-            let former = email_code::State::read(&former.record.state)?.address;
+        for former in former_addresses(holder, now)? {
             self.index.release(UniqueKey::Address(&former), id, now).await?;
         }
         self.index.release_keys(&credentials(holder)?, id, now).await;
         let handles: Vec<SessionHandle> = holder.sessions.iter().map(|session| session.handle).collect();
         self.purge_sessions(&handles, now).await;
         Ok(())
-    }
-
-    /// Reports the change that replaced an address, and restores the address. The account forgets the later addresses,
-    /// which voids their links. Returns the notification for the displaced address.
-    pub(crate) fn restore_address(
-        &self,
-        holder: &mut Holder,
-        id: FactorId,
-        visit: &Visit,
-        now: Timestamp,
-    ) -> Answer<Notifications> {
-        let former = holder.account.as_mut().and_then(|account| account.take_former_address(id, now));
-        let former = former.ok_or(Refusal::TicketOver)?;
-        let masked = email_code::State::read(&former.record.state)?.address.masked();
-        let notifications =
-            self.notifier.prepare(holder, visit, &AccountChange::AddressRestored(masked.clone()), now)?;
-        assurance::report(holder, id, former.replaced_by, now);
-        holder.factors.retain(|factor| factor.kind != EMAIL);
-        holder.factors.insert(0, former.record);
-        Ok(notifications)
-    }
-
-    /// Remembers that an account was deleted.
-    async fn record_deletion(&self, id: HolderId, now: Timestamp) -> Result<(), StoreFault> {
-        self.backend.store.append(deletion(&id.to_string(), now), now).await
     }
 }
 
@@ -386,10 +360,5 @@ impl Holders {
 /// # Errors
 /// Refuses any other.
 pub fn checked_name(name: &str) -> Result<String, Refusal> {
-    display_name(name, NAME_LENGTH).map_err(|_| Refusal::BadSetting(NAME_MEMBER.to_owned()))
-}
-
-fn deletion(id: &str, now: Timestamp) -> LogEntry {
-    let (lasts, most) = DELETIONS;
-    LogEntry { log: deletions(), value: id.as_bytes().to_vec(), most, ends: Some(now + lasts) }
+    display_name(name, MAX_NAME_CHARS).map_err(|_| Refusal::BadSetting(NAME_MEMBER.to_owned()))
 }

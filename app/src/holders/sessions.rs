@@ -5,9 +5,9 @@ use std::time::Duration;
 use super::activity::{AuthEvent, log};
 use super::index::FoundAccount;
 use super::keys;
-use super::notifier::Notifications;
 use super::service::Holders;
 use super::state::{VisitState, has_address, is_live};
+use super::transaction::Transaction;
 use crate::email::AccountChange;
 use postern_core::assurance::level;
 use postern_core::engine::{Answer, InternalError};
@@ -22,7 +22,7 @@ use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 
 /// The maximum number of sessions that one network may begin.
-const BEGINNINGS: Window = Window { limit: 120, span: Duration::from_mins(1) };
+const NEW_SESSIONS: Window = Window { limit: 120, span: Duration::from_mins(1) };
 
 /// A session of an account that is about to be opened.
 pub struct NewAccountSession {
@@ -47,8 +47,8 @@ impl NewAccountSession {
 
     /// Returns whether the session may still be opened: the account has all factors that were passed, and pending
     /// sign-ins were not ended.
-    pub fn is_good(&self, holder: &Holder) -> bool {
-        let epoch = holder.account.as_ref().map(|account| account.sign_in_epoch);
+    pub fn is_valid(&self, holder: &Holder) -> bool {
+        let epoch = holder.sign_in_epoch();
         let restored = self.restores.as_ref().map(|former| former.record.id);
         let is_held = |proof: &Proof| holder.factor(proof.factor).is_some() || Some(proof.factor) == restored;
         epoch == Some(self.epoch) && self.entry.proofs.iter().all(is_held)
@@ -73,7 +73,7 @@ impl Holders {
     /// Refuses with [`Refusal::TooManySessions`] if the network has begun too many.
     pub async fn begin_visit(&self, network: Network) -> Answer<Session> {
         let now = self.backend.now();
-        if let Count::Over(until) = self.backend.count_by_network(network, "beginnings", &BEGINNINGS, now).await? {
+        if let Count::Over(until) = self.backend.count_by_network(network, "beginnings", &NEW_SESSIONS, now).await? {
             return Err(Refusal::TooManySessions { until }.into());
         }
         let entropy = &*self.backend.entropy;
@@ -105,24 +105,21 @@ impl Holders {
     /// # Errors
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn end_visit(&self, visit: &Visit) -> Answer<()> {
-        if visit.is_signed_in() { self.sign_out(visit).await } else { self.delete_visitor(visit).await }?;
+        if visit.is_signed_in() {
+            self.sign_out(visit).await?;
+        } else {
+            let now = self.backend.now();
+            self.purge(visit.session.holder, now).await?;
+            self.purge_sessions(&[visit.session.handle], now).await;
+        }
         figures::count_session_end(visit.session.kind);
-        Ok(())
-    }
-
-    /// Ends a visitor's session and deletes everything that was enrolled in it. The caller deletes the session's own
-    /// record.
-    async fn delete_visitor(&self, visit: &Visit) -> Answer<()> {
-        let now = self.backend.now();
-        self.purge(visit.session.holder, now).await?;
-        self.purge_sessions(&[visit.session.handle], now).await;
         Ok(())
     }
 
     /// Deletes the data that ended sessions left under their handles. Failures are logged and not returned.
     pub(crate) async fn purge_sessions(&self, handles: &[SessionHandle], now: Timestamp) {
         for handle in handles {
-            figures::follow_up("rest of a session", self.purge_session(*handle, now).await);
+            figures::follow_up("session cleanup", self.purge_session(*handle, now).await);
         }
     }
 
@@ -175,12 +172,15 @@ impl Holders {
         now: Timestamp,
     ) -> Answer<(Visit, NewAccountSession)> {
         self.index.renew_entries(found.id, &found.holder, now).await?;
-        let inside = account_visit(visit, found.id, now);
-        let entry =
-            SessionEntry { handle: inside.session.handle, proofs: Vec::new(), opened: Some(session_origin(&inside)) };
-        let epoch = found.holder.account.as_ref().map(|account| account.sign_in_epoch).unwrap_or_default();
-        let opening = NewAccountSession::new(entry, epoch, self.new_device(found.id));
-        Ok((inside, NewAccountSession { by_passkey: true, ..opening }))
+        let as_account = account_visit(visit, found.id, now);
+        let entry = SessionEntry {
+            handle: as_account.session.handle,
+            proofs: Vec::new(),
+            opened: Some(session_origin(&as_account)),
+        };
+        let epoch = found.holder.sign_in_epoch().unwrap_or_default();
+        let new_session = NewAccountSession::new(entry, epoch, self.new_device(found.id));
+        Ok((as_account, NewAccountSession { by_passkey: true, ..new_session }))
     }
 
     /// Returns the pending sign-in of this session with its account. `None` if the account does not have the address
@@ -191,62 +191,55 @@ impl Holders {
         now: Timestamp,
     ) -> Result<Option<(&'v PendingSignIn, Holder)>, InternalError> {
         let pending = visit.session.pending.as_ref().filter(|pending| now < pending.ends_at);
-        let Some(waiting) = pending else { return Ok(None) };
-        let Some((holder, _)) = self.repository.load(waiting.holder, now).await? else { return Ok(None) };
-        let epoch = holder.account.as_ref().map(|account| account.sign_in_epoch);
-        let is_own = match waiting.restores {
-            Some(_) => restored_address(waiting, &holder, now).is_some(),
-            None => has_address(&holder, &waiting.address)?,
+        let Some(pending) = pending else { return Ok(None) };
+        let Some((holder, _)) = self.repository.load(pending.holder, now).await? else { return Ok(None) };
+        let epoch = holder.sign_in_epoch();
+        let is_own = match pending.restores {
+            Some(_) => restored_address(pending, &holder, now).is_some(),
+            None => has_address(&holder, &pending.address)?,
         };
-        let still = epoch == Some(waiting.epoch) && is_own;
-        Ok(still.then_some((waiting, holder)))
+        let is_valid = epoch == Some(pending.epoch) && is_own;
+        Ok(is_valid.then_some((pending, holder)))
     }
 
     /// Returns a new id by which an account recognises a browser. Its first four bytes are a keyed hash of the
     /// account's id. Only the portal can tell from them which account it is, so that the new id replaces the account's
     /// earlier one in the browser's cookie.
     pub(crate) fn new_device(&self, account: HolderId) -> DeviceId {
-        let mut bytes: [u8; 16] = [0; 16];
-        self.backend.entropy.fill(&mut bytes);
-        let mark = self.backend.lookup.hash("device", &[account.as_bytes()]);
-        for (byte, marked) in bytes.iter_mut().zip(mark.iter().take(4)) {
-            *byte = *marked;
-        }
+        let mut bytes: [u8; 16] = self.backend.entropy.id();
+        bytes[..4].copy_from_slice(&self.backend.lookup.hash("device", &[account.as_bytes()])[..4]);
         DeviceId::from(bytes)
     }
 
-    /// Adds a session to an account's record and remembers its browser. Returns a notification if the browser is new.
+    /// Adds a session to an account's record and remembers its browser. Notifies the owner if the browser is new.
     pub(crate) fn open_session(
         &self,
         holder: &mut Holder,
-        inside: &Visit,
-        opening: &NewAccountSession,
-        now: Timestamp,
-    ) -> Result<Notifications, InternalError> {
+        as_account: &Visit,
+        new_session: &NewAccountSession,
+        tx: &mut Transaction<'_>,
+    ) -> Answer<()> {
+        let now = tx.now;
         holder.sessions.retain(|session| session.opened.as_ref().is_some_and(|opened| is_live(opened, now)));
-        holder.open(opening.entry.clone());
+        holder.open(new_session.entry.clone());
         let surplus = holder.sessions.len().saturating_sub(limits::MAX_SESSIONS);
         holder.sessions.sort_by_key(|session| session.opened.as_ref().map(|opened| opened.seen_at));
         holder.sessions.drain(..surplus);
-        let Some(account) = &mut holder.account else { return Ok(Notifications::new()) };
+        let Some(account) = &mut holder.account else { return Ok(()) };
         account.last_sign_in = now;
-        account.trusted_browsers.renew(&inside.browser.devices, opening.device, now);
-        if let Some(lasts) = self.backend.settings.browser_trust.filter(|_| opening.trusts_browser) {
+        account.trusted_browsers.renew(&as_account.browser.devices, new_session.device, now);
+        if let Some(ttl) = self.backend.settings.browser_trust.filter(|_| new_session.trusts_browser) {
             account.trusted_browsers.add(TrustedBrowser {
-                session: opening.entry.handle,
-                device: opening.device,
-                browser: inside.browser.name.clone(),
+                session: new_session.entry.handle,
+                device: new_session.device,
+                browser: as_account.browser.name.clone(),
                 since: now,
                 last_used: now,
-                ends: now + lasts,
+                ends: now + ttl,
             });
         }
-        let is_new = account.renew_device(&inside.browser.devices, opening.device);
-        if is_new {
-            self.notifier.prepare(holder, inside, &AccountChange::SignedIn, now)
-        } else {
-            Ok(Notifications::new())
-        }
+        let is_new = account.renew_device(&as_account.browser.devices, new_session.device);
+        if is_new { tx.notify(holder, as_account, &AccountChange::SignedIn) } else { Ok(()) }
     }
 
     /// Deletes the holder that the visitor had before the sign-in. Returns the new session, and the ids for the device
@@ -254,23 +247,23 @@ impl Holders {
     pub(crate) async fn complete_sign_in(
         &self,
         before: &Visit,
-        inside: &Visit,
+        as_account: &Visit,
         device: DeviceId,
         now: Timestamp,
     ) -> SignedIn {
-        if before.session.holder != inside.session.holder && !before.is_signed_in() {
+        if before.session.holder != as_account.session.holder && !before.is_signed_in() {
             // Most visitors have enrolled nothing; only if there was a record is there more to delete.
             let visitor = before.session.holder;
-            let forgotten = match self.backend.store.delete(&keys::holder(visitor), Expect::Anything, now).await {
+            let purged = match self.backend.store.delete(&keys::holder(visitor), Expect::Anything, now).await {
                 Ok(true) => self.purge(visitor, now).await,
                 Ok(false) => Ok(()),
-                Err(fault) => Err(fault.into()),
+                Err(error) => Err(error.into()),
             };
-            figures::follow_up("rest of a visit", forgotten);
+            figures::follow_up("visitor cleanup", purged);
         }
-        let others = inside.browser.devices.iter().filter(|other| !other.is_of_same_account(&device));
+        let others = as_account.browser.devices.iter().filter(|other| !other.is_of_same_account(&device));
         let devices = std::iter::once(device).chain(others.copied()).collect();
-        SignedIn { session: inside.session.clone(), devices, is_new: false }
+        SignedIn { session: as_account.session.clone(), devices, is_new: false }
     }
 
     /// Removes this session from the account. The caller deletes the session's own record.
@@ -279,10 +272,9 @@ impl Holders {
     /// [`Refusal::NoSession`] if the session has ended.
     pub async fn sign_out(&self, visit: &Visit) -> Answer<()> {
         let now = self.backend.now();
-        self.update(visit, |holder, now| {
+        self.update(visit, |holder, tx| {
             holder.sessions.retain(|session| session.handle != visit.session.handle);
-            let event = Some(self.activity.event(visit, EventKind::SignedOut, &EMAIL, now)?);
-            Ok(((), SideEffects::event(event)))
+            tx.log(visit, &EMAIL, EventKind::SignedOut)
         })
         .await?;
         self.purge_sessions(&[visit.session.handle], now).await;
@@ -291,10 +283,10 @@ impl Holders {
     }
 
     pub(crate) fn trusted_browsers<'h>(&self, holder: &'h Holder, now: Timestamp) -> Vec<&'h TrustedBrowser> {
-        let Some((account, lasts)) = holder.account.as_ref().zip(self.backend.settings.browser_trust) else {
+        let Some((account, ttl)) = holder.account.as_ref().zip(self.backend.settings.browser_trust) else {
             return Vec::new();
         };
-        account.trusted_browsers.live(lasts, now).collect()
+        account.trusted_browsers.live(ttl, now).collect()
     }
 }
 
@@ -311,7 +303,8 @@ pub(crate) fn account_visit(visit: &Visit, holder: HolderId, now: Timestamp) -> 
 }
 
 /// Returns what the account's record says about the beginning of a session.
-pub(crate) fn session_origin(inside: &Visit) -> SessionOrigin {
-    let (at, browser, network) = (inside.session.begun_at, inside.browser.name.clone(), inside.network.to_string());
+pub(crate) fn session_origin(as_account: &Visit) -> SessionOrigin {
+    let (at, browser, network) =
+        (as_account.session.begun_at, as_account.browser.name.clone(), as_account.network.to_string());
     SessionOrigin { at, seen_at: at, browser, network, is_remembered: false, is_recovery: false }
 }

@@ -93,8 +93,9 @@ impl VisitState {
 
     /// Returns whether the session has passed this factor and no other, except the email code.
     pub fn is_opened_by(&self, factor: FactorId) -> bool {
-        let mut beside_mail = self.holder.proofs(self.session.handle).iter().filter(|proof| proof.grade > Grade::Mail);
-        beside_mail.all(|proof| proof.factor == factor) && self.proved_at(factor).is_some()
+        let mut second_factors =
+            self.holder.proofs(self.session.handle).iter().filter(|proof| proof.grade > Grade::Mail);
+        second_factors.all(|proof| proof.factor == factor) && self.proved_at(factor).is_some()
     }
 
     /// The live sessions of the account, the most recently used first.
@@ -184,9 +185,15 @@ pub fn set_address(
         record.last_used_at = Some(now);
         return Ok(record.id);
     }
-    if let Some(earlier) = holder.only(&KIND).map(|record| record.id) {
-        holder.remove(earlier, by);
+    if let Some(previous) = holder.only(&KIND).map(|record| record.id) {
+        holder.remove(previous, by);
     }
     holder.factors.insert(0, address_factor(address, fresh, now));
     Ok(fresh)
+}
+
+/// Returns the replaced addresses that an account can still restore.
+pub(super) fn former_addresses(holder: &Holder, now: Timestamp) -> Result<Vec<MailAddress>, Unreadable> {
+    let all = holder.account.iter().flat_map(|account| account.former_addresses(now));
+    all.map(|former| Ok(State::read(&former.record.state)?.address)).collect()
 }

@@ -11,6 +11,7 @@ use super::notifier::Notifications;
 use super::service::Holders;
 use super::sessions::NewAccountSession;
 use super::state::{Privileges, check_admitted};
+use super::transaction::restore_address;
 use crate::email::AccountChange;
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{
@@ -82,8 +83,8 @@ impl<'a> From<&'a Visit> for VerificationRequest<'a> {
 
 impl<'a> VerificationRequest<'a> {
     /// Returns the request of a sign-in, whose right answer opens a session.
-    pub(crate) const fn opening(inside: &'a Visit, opens: &'a NewAccountSession) -> Self {
-        Self { visit: inside, opens: Some(opens) }
+    pub(crate) const fn opening(as_account: &'a Visit, opens: &'a NewAccountSession) -> Self {
+        Self { visit: as_account, opens: Some(opens) }
     }
 
     /// Returns whether the answer opens a session alone, so that the key must verify its user.
@@ -95,7 +96,7 @@ impl<'a> VerificationRequest<'a> {
     fn check(self, holder: &Holder, now: Timestamp) -> Result<(), Refusal> {
         match self.opens {
             None => check_admitted(self.visit, Some(holder), now),
-            Some(opening) if opening.is_good(holder) => Ok(()),
+            Some(opening) if opening.is_valid(holder) => Ok(()),
             Some(_) => Err(Refusal::NoSignIn),
         }
     }
@@ -156,58 +157,42 @@ impl Holders {
                 Ok(passed)
             }
             Err(error) => {
-                self.notify_if_guessed(request, kind, attempt, &error, now).await;
+                if let UseCaseError::Refused(Refusal::Wrong { next, .. }) = error {
+                    figures::follow_up(
+                        "failed attempts notification",
+                        self.notify_of_failures(request.visit, kind, attempt, next).await,
+                    );
+                }
                 Err(error)
             }
         }
     }
 
-    /// Notifies the owner of the wrong answer that begins the waits, and of the one that locks the factor. Whoever gave
-    /// them had already passed the email code.
-    async fn notify_if_guessed(
-        &self,
-        request: VerificationRequest<'_>,
-        kind: &FactorKind,
-        attempt: u32,
-        error: &UseCaseError,
-        now: Timestamp,
-    ) {
-        let what = match error {
-            UseCaseError::Refused(Refusal::Wrong { next: NextTry::At(_), .. })
-                if attempt == limits::FACTOR.free_attempts =>
-            {
-                EventKind::WrongAnswers
-            }
-            UseCaseError::Refused(Refusal::Wrong { next: NextTry::Never, .. }) => EventKind::FactorLocked,
-            _ => return,
-        };
-        // The caller gets the same error, whether or not the notification can be sent.
-        figures::follow_up("warning of guesses", self.notify_of_guesses(request.visit, kind, what, now).await);
-    }
-
-    async fn notify_of_guesses(
+    /// Notifies the owner when failed attempts start to be throttled, and when they lock the factor. Whoever made them
+    /// had already passed the email code.
+    async fn notify_of_failures(
         &self,
         visit: &Visit,
         kind: &FactorKind,
-        what: EventKind,
-        now: Timestamp,
+        attempt: u32,
+        next: NextTry,
     ) -> Result<(), InternalError> {
-        let Some((holder, _)) = self.repository.load(visit.session.holder, now).await? else { return Ok(()) };
+        let (change, event): (fn(String) -> AccountChange, _) = match next {
+            NextTry::At(_) if attempt == limits::FACTOR.free_attempts => {
+                (AccountChange::FactorThrottled, AuthEvent::Throttled)
+            }
+            NextTry::Never => (AccountChange::FactorLocked, AuthEvent::Locked),
+            _ => return Ok(()),
+        };
+        let holder = self.repository.load_or_default(visit.session.holder, self.backend.now()).await?;
         if holder.account.is_none() {
             return Ok(());
         }
         // Attempts are counted by kind, and an account may have several security keys.
         let of_kind = holder.factors.iter().filter(|factor| factor.kind == *kind);
         let name = of_kind.map(|factor| factor.name.as_str()).collect::<Vec<_>>().join(", ");
-        self.backend.store.append(self.activity.event(visit, what, kind, now)?, now).await?;
-        let (change, event) = if what == EventKind::FactorLocked {
-            (AccountChange::FactorLocked(name), AuthEvent::Locked)
-        } else {
-            (AccountChange::FactorThrottled(name), AuthEvent::Throttled)
-        };
-        self.notifier.send(self.notifier.prepare(&holder, visit, &change, now)?, now).await;
         log(visit, kind, event);
-        Ok(())
+        self.record(&holder, visit, kind, &change(name)).await
     }
 
     /// Returns when the next attempt at a factor of the session's holder is allowed, without counting one.
@@ -225,16 +210,16 @@ impl Holders {
         kind: &FactorKind,
         now: Timestamp,
     ) -> Result<NextTry, InternalError> {
-        let standing =
+        let throttle =
             limits::FACTOR.bounded(self.backend.store.throttle_state(&keys::attempts(id, kind), now).await?, now);
-        Ok(if standing.failures >= limits::FACTOR.blocked_at {
-            let holder = self.repository.load(id, now).await?.map(|(holder, _)| holder).unwrap_or_default();
-            let opens = passed_another_since(&holder, kind, standing);
+        Ok(if throttle.failures >= limits::FACTOR.blocked_at {
+            let holder = self.repository.load_or_default(id, now).await?;
+            let opens = passed_another_since(&holder, kind, throttle);
             if opens { NextTry::Left(limits::FACTOR.free_attempts) } else { NextTry::Never }
-        } else if now < standing.not_before {
-            NextTry::At(standing.not_before)
+        } else if now < throttle.not_before {
+            NextTry::At(throttle.not_before)
         } else {
-            NextTry::Left(limits::FACTOR.free_attempts.saturating_sub(standing.failures).max(1))
+            NextTry::Left(limits::FACTOR.free_attempts.saturating_sub(throttle.failures).max(1))
         })
     }
 }
@@ -282,11 +267,11 @@ impl VerificationContext for HolderVerification<'_> {
             return Ok(false);
         };
         let count = engine::tries(&self.place, kind);
-        let standing = limits::FACTOR.bounded(self.records().store.throttle_state(&count, now).await?, now);
-        if standing.failures < limits::FACTOR.blocked_at {
+        let throttle = limits::FACTOR.bounded(self.records().store.throttle_state(&count, now).await?, now);
+        if throttle.failures < limits::FACTOR.blocked_at {
             return Ok(true);
         }
-        if !passed_another_since(&holder, kind, standing) {
+        if !passed_another_since(&holder, kind, throttle) {
             return Ok(false);
         }
         let effects = SideEffects { reset: Some(count), ..SideEffects::default() };
@@ -310,14 +295,8 @@ impl VerificationContext for HolderVerification<'_> {
         }
     }
 
-    async fn cloned(&self, holder: &Holder, kind: &FactorKind, name: &str, now: Timestamp) -> Answer<()> {
-        let Self { holders, request: VerificationRequest { visit, .. }, .. } = self;
-        holders.backend.store.append(holders.activity.event(visit, EventKind::Cloned, kind, now)?, now).await?;
-        holders
-            .notifier
-            .send(holders.notifier.prepare(holder, visit, &AccountChange::KeyCloned(name.to_owned()), now)?, now)
-            .await;
-        Ok(())
+    async fn cloned(&self, holder: &Holder, kind: &FactorKind, name: &str, _: Timestamp) -> Answer<()> {
+        Ok(self.holders.record(holder, self.request.visit, kind, &AccountChange::KeyCloned(name.to_owned())).await?)
     }
 
     /// Records the notice in the activity log, and notifies the owner if the key may be synced from now on. The answer
@@ -331,19 +310,14 @@ impl VerificationContext for HolderVerification<'_> {
     ) -> Result<(), InternalError> {
         let Self { holders, request: VerificationRequest { visit, .. }, .. } = self;
         let Verified { kind, name, .. } = verified;
-        let what = match notice {
-            Notice::BecameSynced => EventKind::BecameSynced,
-            Notice::CountNotRisen => EventKind::CountNotRisen,
-        };
         log(visit, kind, AuthEvent::KeyNotice(notice));
-        holders.backend.store.append(holders.activity.event(visit, what, kind, now)?, now).await?;
-        if what == EventKind::BecameSynced {
-            holders
-                .notifier
-                .send(holders.notifier.prepare(holder, visit, &AccountChange::KeySynced(name.to_owned()), now)?, now)
-                .await;
+        match notice {
+            Notice::BecameSynced => holders.record(holder, visit, kind, &AccountChange::KeySynced(name.clone())).await,
+            Notice::CountNotRisen => {
+                let event = holders.activity.event(visit, EventKind::CountNotRisen, kind, now)?;
+                Ok(holders.backend.store.append(event, now).await?)
+            }
         }
-        Ok(())
     }
 
     fn accept(
@@ -356,7 +330,7 @@ impl VerificationContext for HolderVerification<'_> {
         let Self { holders, request: VerificationRequest { visit, opens }, .. } = self;
         let Verified { id, name, kind, confirmed_now, .. } = verified;
         let handle = visit.session.handle;
-        let what = match opens {
+        let event = match opens {
             Some(opening) if opening.restores.is_some() => EventKind::AddressRestored,
             Some(_) => EventKind::SignedIn,
             None if *confirmed_now => EventKind::Enrolled,
@@ -369,12 +343,13 @@ impl VerificationContext for HolderVerification<'_> {
         } else {
             assurance::grade(factor)
         };
-        let mut notifications = Notifications::new();
+        let mut tx = holders.transaction(now);
+        tx.log(visit, kind, event)?;
         if let Some(opening) = opens {
             if let Some(former) = &opening.restores {
-                notifications = holders.restore_address(holder, former.record.id, visit, now)?;
+                restore_address(holder, former.record.id, visit, &mut tx)?;
             }
-            notifications.extend(holders.open_session(holder, visit, opening, now)?);
+            holders.open_session(holder, visit, opening, &mut tx)?;
         }
         if *kind == recovery_codes::KIND
             && let Some(account) = &mut holder.account
@@ -385,18 +360,23 @@ impl VerificationContext for HolderVerification<'_> {
         let proof = Proof { stands_alone: self.request.is_by_passkey(), ..Proof::new(*id, grade, now) };
         holder.record_proof(handle, proof);
         assurance::record_user_verification(holder, *id, handle)?;
-        notifications.extend(holders.notifier.prepare_for_verification(holder, visit, what, *id, name, now)?);
+        if let Some(codes) = holder.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
+            let left = recovery_codes::State::read(&codes.state)?.remaining();
+            tx.notify(holder, visit, &AccountChange::RecoveryCodeUsed(left))?;
+        } else if event == EventKind::Enrolled {
+            tx.notify(holder, visit, &AccountChange::FactorAdded(name.clone()))?;
+        }
         let after = Privileges::of(holder, handle, now);
         let passed =
             Passed { factor: *id, confirmed_now: *confirmed_now, level: after.level, rose: after.exceed(before) };
-        Ok(Committed { passed: (passed, notifications), event: Some(holders.activity.event(visit, what, kind, now)?) })
+        Ok(Committed { passed: (passed, tx.notifications), event: tx.effects.event })
     }
 }
 
 /// Returns whether the holder has passed a factor of another kind since the last wrong answer to this one. An
 /// account's email code does not count, because whoever guesses has passed it already.
-fn passed_another_since(holder: &Holder, kind: &FactorKind, standing: ThrottleState) -> bool {
-    let last_failure = standing.not_before - limits::FACTOR.wait_after(standing.failures);
+fn passed_another_since(holder: &Holder, kind: &FactorKind, throttle: ThrottleState) -> bool {
+    let last_failure = throttle.not_before - limits::FACTOR.wait_after(throttle.failures);
     let other = |proof: &Proof| holder.factor(proof.factor).is_some_and(|factor| factor.kind != *kind);
     let mut proofs = holder.sessions.iter().flat_map(|session| &session.proofs);
     proofs

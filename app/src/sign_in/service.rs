@@ -19,7 +19,7 @@ use postern_core::model::{
     Account, Code, EventKind, FactorKind, FactorRecord, Grade, Holder, HolderId, MailAddress, PendingSignIn, Proof,
     Refusal, Session, SessionEntry, SessionOrigin, Timestamp, Visit,
 };
-use postern_core::port::{Expect, SideEffects};
+use postern_core::port::Expect;
 use postern_core::rules::limits;
 use postern_core::rules::sign_up::SignUp;
 
@@ -119,7 +119,7 @@ impl SignIn {
             return self.sign_up(visit, address, now).await.map(SignInOutcome::In);
         };
         self.holders.index.renew_entries(found.id, &found.holder, now).await?;
-        let epoch = found.holder.account.as_ref().map(|account| account.sign_in_epoch).unwrap_or_default();
+        let epoch = found.holder.sign_in_epoch().unwrap_or_default();
         let link = self.presented_recovery_link(visit, &found).await?;
         if assurance::requires_second_factor(&found.holder)
             && link.is_none()
@@ -132,31 +132,27 @@ impl SignIn {
         }
         let as_account = account_visit(visit, found.id, now);
         let device = self.holders.new_device(found.id);
-        let opened = self.holders.update_account(found.id, |holder, now| {
-            let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(holder, now));
+        let opened = self.holders.update_account(found.id, |holder, tx| {
+            let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(holder, tx.now));
             let is_remembered = assurance::requires_second_factor(holder) && !is_recovery;
             let opened = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&as_account) });
-            let entry = SessionEntry { opened, ..session_entry(&as_account, holder.only(&EMAIL), now)? };
+            let entry = SessionEntry { opened, ..session_entry(&as_account, holder.only(&EMAIL), tx.now)? };
             let new_session = NewAccountSession::new(entry, epoch, device);
             // In the meantime the account may have got a second factor or another address.
-            let may_enter = !is_remembered || self.trusts_browser(holder, visit, now);
-            if !may_enter || !has_address(holder, &address)? || !new_session.is_good(holder) {
+            let may_enter = !is_remembered || self.trusts_browser(holder, visit, tx.now);
+            if !may_enter || !has_address(holder, &address)? || !new_session.is_valid(holder) {
                 return Err(Refusal::NoSignIn.into());
             }
             if is_recovery {
-                assurance::redeem_recovery_link(holder, now);
+                assurance::redeem_recovery_link(holder, tx.now);
             }
-            let mut notifications = self.holders.open_session(holder, &as_account, &new_session, now)?;
-            let what = if is_recovery { EventKind::RecoveryLinkRedeemed } else { EventKind::SignedIn };
+            self.holders.open_session(holder, &as_account, &new_session, tx)?;
             if is_recovery {
-                notifications =
-                    self.holders.notifier.prepare(holder, &as_account, &AccountChange::RecoveryLinkRedeemed, now)?;
+                // Replaces the notification of a new browser.
+                tx.notifications.clear();
+                return tx.record(holder, &as_account, &EMAIL, &AccountChange::RecoveryLinkRedeemed);
             }
-            Ok((
-                (),
-                SideEffects::event(Some(self.holders.activity.event(&as_account, what, &EMAIL, now)?)),
-                notifications,
-            ))
+            tx.log(&as_account, &EMAIL, EventKind::SignedIn)
         });
         opened.await?;
         Ok(SignInOutcome::In(self.holders.complete_sign_in(visit, &as_account, device, now).await))
@@ -175,15 +171,14 @@ impl SignIn {
         let mut holder = Holder { account: Some(Account::new(visit.browser.language, now)), ..Holder::default() };
         holder.factors.push(address_factor(&address, self.backend.entropy.id(), now));
         let new_session = NewAccountSession::new(session_entry(&as_account, holder.only(&EMAIL), now)?, 0, device);
-        self.holders.open_session(&mut holder, &as_account, &new_session, now)?;
-        let event = Some(self.holders.activity.event(&as_account, EventKind::AccountMade, &EMAIL, now)?);
-        let notifications = self.holders.notifier.prepare(&holder, &as_account, &AccountChange::Created, now)?;
-        let effects = SideEffects::event(event);
-        self.holders
-            .write(&as_account, &holder, Expect::Absent, effects, now)
-            .await?
-            .ok_or(InternalError::Contended)?;
-        self.holders.notifier.send(notifications, now).await;
+        let mut tx = self.holders.transaction(now);
+        self.holders.open_session(&mut holder, &as_account, &new_session, &mut tx)?;
+        // The first browser is not reported as new.
+        tx.notifications.clear();
+        tx.record(&holder, &as_account, &EMAIL, &AccountChange::Created)?;
+        let written = self.holders.write(&as_account, &holder, Expect::Absent, tx.effects, now).await?;
+        written.ok_or(InternalError::Contended)?;
+        self.holders.notifier.send(tx.notifications, now).await;
         self.holders.index.accept_invitation(&address, now).await;
         let signed_in = self.holders.complete_sign_in(visit, &as_account, device, now).await;
         Ok(SignedIn { is_new: true, ..signed_in })

@@ -9,8 +9,8 @@ use std::time::Duration;
 use super::*;
 use crate::factor::Submission;
 use crate::factor::security_key::KIND as KEY;
-use crate::model::{FactorId, FactorKind, FactorRecord, Holder, NextTry, Refusal, Timestamp};
-use crate::port::{Expect, Key, SideEffects, Store};
+use crate::model::{NextTry, Refusal};
+use crate::port::Store;
 use crate::rules::limits::ENROLMENT_LIFETIME;
 use fixture::*;
 

@@ -196,12 +196,13 @@ impl Holder {
 mod tests {
     use super::*;
 
-    /// During a rolling upgrade, instances read records that a newer version has written.
+    /// Tests the rules of "How records evolve" in `docs/architecture.md`.
     #[test]
-    fn unknown_fields_are_ignored() {
+    fn unknown_and_missing_optional_fields_are_accepted() {
         let now = Timestamp::from_secs(1_000);
         let holder = Holder { account: Some(Account::new(crate::model::Language::English, now)), ..Holder::default() };
         let mut record = serde_json::to_value(&holder).expect("JSON");
+        record.as_object_mut().expect("a record").remove("subject");
         record["field_of_a_newer_version"] = 1.into();
 
         let stored = rmp_serde::to_vec_named(&record).expect("MessagePack");

@@ -70,6 +70,9 @@ impl PasswordHash {
     }
 
     /// Hashes a password at the current cost and returns the PHC string.
+    ///
+    /// # Errors
+    /// Fails if Argon2 rejects the password or the salt.
     pub fn make(password: &[u8], salt: [u8; 16]) -> Result<String, HashingError> {
         let StretchCost { memory_kib, passes, lanes } = StretchCost::PRESENT;
         let params = Params::new(memory_kib, passes, lanes, None).map_err(|error| HashingError(error.into()))?;

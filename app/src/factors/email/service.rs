@@ -200,18 +200,18 @@ impl EmailCodes {
     async fn prove_address(&self, visit: &Visit, address: MailAddress) -> Answer<Passed> {
         let (handle, new_id) = (visit.session.handle, self.backend.entropy.id::<FactorId>());
         self.holders
-            .update(visit, |holder, now| {
-                let before = Privileges::of(holder, handle, now);
+            .update(visit, |holder, tx| {
+                let before = Privileges::of(holder, handle, tx.now);
                 if holder.account.is_some() && !has_address(holder, &address)? {
                     return Err(Refusal::AddressOfAccount.into());
                 }
-                let factor = set_address(holder, &address, Some(handle), new_id, now)?;
-                holder.record_proof(handle, Proof::new(factor, GRADE, now));
-                let after = Privileges::of(holder, handle, now);
+                let factor = set_address(holder, &address, Some(handle), new_id, tx.now)?;
+                holder.record_proof(handle, Proof::new(factor, GRADE, tx.now));
+                let after = Privileges::of(holder, handle, tx.now);
                 let confirmed_now = factor == new_id;
                 let what = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
-                let effects = SideEffects::event(Some(self.holders.activity.event(visit, what, &KIND, now)?));
-                Ok((Passed { factor, confirmed_now, level: after.level, rose: after.exceed(before) }, effects))
+                tx.log(visit, &KIND, what)?;
+                Ok(Passed { factor, confirmed_now, level: after.level, rose: after.exceed(before) })
             })
             .await
     }

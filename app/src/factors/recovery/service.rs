@@ -4,13 +4,13 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use crate::email::AccountChange;
-use crate::holders::{AuthEvent, Holders, Notifications, Passed, VerificationRequest, keys, log, logged};
+use crate::holders::{AuthEvent, Holders, Passed, VerificationRequest, keys, log, logged};
 use postern_core::assurance::{self, AccountAction};
 use postern_core::engine::{self, Answer};
 use postern_core::factor::recovery_codes::{KIND, NextSet, RecoveryCode, State, draw};
 use postern_core::factor::{self, Submission};
-use postern_core::model::{EventKind, FactorId, FactorRecord, Refusal, Secret, Timestamp, Visit};
-use postern_core::port::{Count, SideEffects, Window, WorkOrder, WorkPriority};
+use postern_core::model::{FactorId, FactorRecord, Refusal, Secret, Timestamp, Visit};
+use postern_core::port::{Count, Window, WorkOrder, WorkPriority};
 use postern_core::rules::limits;
 use postern_core::seal::stretch;
 
@@ -61,8 +61,8 @@ impl RecoveryCodeService {
         let (codes, state): (Vec<_>, State) =
             self.holders.backend.heavy.answer(work_order(visit, WorkPriority::Creation), work).await??;
         let set_id: FactorId = self.holders.backend.entropy.id();
-        let pending_set = self.holders.update_and_notify(visit, |holder, now| {
-            let grade = self.holders.authorize(AccountAction::Manage, visit, holder, now)?;
+        let pending_set = self.holders.update(visit, |holder, tx| {
+            let grade = self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
             if holder.suspended().any(|factor| factor.kind == KIND) {
                 return Err(Refusal::Suspended.into());
             }
@@ -74,15 +74,11 @@ impl RecoveryCodeService {
                 let next = NextSet { id: set_id, shown_to: visit.session.handle, set: state.clone() };
                 current.next = Some(Box::new(next));
                 record.state = current.write();
-                return Ok((Some(set_id), SideEffects::default(), Notifications::new()));
+                return Ok(Some(set_id));
             }
-            assurance::add_factor(holder, record(set_id, &state, now), grade, visit.session.handle, now);
-            let event = Some(self.holders.activity.event(visit, EventKind::CodesRenewed, &KIND, now)?);
-            Ok((
-                None,
-                SideEffects::event(event),
-                self.holders.notifier.prepare(holder, visit, &AccountChange::CodesRenewed, now)?,
-            ))
+            assurance::add_factor(holder, record(set_id, &state, tx.now), grade, visit.session.handle, tx.now);
+            tx.record(holder, visit, &KIND, &AccountChange::CodesRenewed)?;
+            Ok(None)
         });
         let pending_set = pending_set.await?;
         log(visit, &KIND, if pending_set.is_some() { AuthEvent::CodesGenerated } else { AuthEvent::CodesRenewed });
@@ -96,23 +92,18 @@ impl RecoveryCodeService {
     /// [`Refusal::NotConfirmed`] if the set has expired or was shown to another session.
     pub async fn activate(&self, visit: &Visit, set: FactorId) -> Answer<()> {
         self.holders
-            .update_and_notify(visit, |holder, now| {
+            .update(visit, |holder, tx| {
                 let current = holder.only(&KIND).ok_or(Refusal::NotConfirmed)?;
                 let next = State::read(&current.state)?.next.filter(|next| {
                     let matches = next.id == set && next.shown_to == visit.session.handle;
-                    matches && now < next.set.made_at + limits::UNSAVED_CODES_LIFETIME
+                    matches && tx.now < next.set.made_at + limits::UNSAVED_CODES_LIFETIME
                 });
                 let next = next.ok_or(Refusal::NotConfirmed)?;
                 // The record keeps its id, so that a session that was opened with an old code stays valid.
-                let renewed = record(current.id, &next.set, now);
-                let grade = self.holders.authorize(AccountAction::Manage, visit, holder, now)?;
-                assurance::add_factor(holder, renewed, grade, visit.session.handle, now);
-                let event = Some(self.holders.activity.event(visit, EventKind::CodesRenewed, &KIND, now)?);
-                Ok((
-                    (),
-                    SideEffects::event(event),
-                    self.holders.notifier.prepare(holder, visit, &AccountChange::CodesRenewed, now)?,
-                ))
+                let renewed = record(current.id, &next.set, tx.now);
+                let grade = self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
+                assurance::add_factor(holder, renewed, grade, visit.session.handle, tx.now);
+                tx.record(holder, visit, &KIND, &AccountChange::CodesRenewed)
             })
             .await?;
         log(visit, &KIND, AuthEvent::CodesRenewed);

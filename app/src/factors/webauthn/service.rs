@@ -19,10 +19,7 @@ use postern_core::factor::security_key::{
     self, AssertionAnswer, AuthenticationCeremony, CreationChallengeResponse, KIND, KeyForm, RegistrationAnswer,
     RegistrationCeremony, RelyingParty, RequestChallengeResponse, State, UserEntity, WrappedVaultId, all_keys_of,
 };
-use postern_core::model::{
-    EventKind, FactorId, FactorRecord, Holder, HolderId, KeyFlaw, Proof, Refusal, Timestamp, Visit,
-};
-use postern_core::port::SideEffects;
+use postern_core::model::{FactorId, FactorRecord, Holder, HolderId, KeyFlaw, Proof, Refusal, Timestamp, Visit};
 use postern_core::rules::limits;
 
 /// A security key of a holder, with its decoded state.
@@ -132,21 +129,19 @@ impl SecurityKeys {
             self.holders.index.reserve(UniqueKey::Credential(&state.credential_id), visit.session.holder, now).await?;
         }
         let (id, name) = (self.backend.entropy.id::<FactorId>(), name.or(initial_name));
-        let added = self.holders.update_and_notify(visit, |holder, now| {
-            let authorized_by = self.holders.authorize(AccountAction::AddFactor, visit, holder, now)?;
+        let added = self.holders.update(visit, |holder, tx| {
+            let authorized_by = self.holders.authorize(AccountAction::AddFactor, visit, holder, tx.now)?;
             let name = check_new_key(holder, &state, name.as_deref())?;
             let handle = visit.session.handle;
-            let before = Privileges::of(holder, handle, now);
-            let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), now);
-            let grade = assurance::add_factor(holder, key, authorized_by, handle, now);
+            let before = Privileges::of(holder, handle, tx.now);
+            let key = FactorRecord::confirmed(id, KIND, name.clone(), state.write(), tx.now);
+            let grade = assurance::add_factor(holder, key, authorized_by, handle, tx.now);
             if holder.account.is_some() {
-                holder.record_proof(handle, Proof::new(id, grade, now));
+                holder.record_proof(handle, Proof::new(id, grade, tx.now));
             }
-            let rose = Privileges::of(holder, handle, now).exceed(before);
-            let event = Some(self.holders.activity.event(visit, EventKind::Enrolled, &KIND, now)?);
-            let notifications =
-                self.holders.notifier.prepare(holder, visit, &AccountChange::FactorAdded(name.clone()), now)?;
-            Ok((KeyAdded { id, name, rose }, SideEffects::event(event), notifications))
+            let rose = Privileges::of(holder, handle, tx.now).exceed(before);
+            tx.record(holder, visit, &KIND, &AccountChange::FactorAdded(name.clone()))?;
+            Ok(KeyAdded { id, name, rose })
         });
         let added = added.await?;
         self.holders.index.protect_addresses(visit).await;
@@ -299,7 +294,7 @@ impl SecurityKeys {
                     let state = State::read(&factor.state)?;
                     if state.credential_id == credential_id {
                         factor.state = State { wrapped_vault_id: Some(wrapped), ..state }.write();
-                        return Ok(((), SideEffects::default()));
+                        return Ok(());
                     }
                 }
                 Err(Refusal::NotEnrolled.into())

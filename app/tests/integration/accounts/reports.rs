@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use postern_app::account::RestoreRequirement;
-use postern_app::holders::ReportEffects;
+use postern_app::email::ReportEffects;
 use postern_core::engine::Answer;
 use postern_core::factor::{self, security_key};
 use postern_core::model::{EventKind, Refusal};
