@@ -73,6 +73,11 @@ impl FactorModule for Email {
         Some(page::HERE)
     }
 
+    /// An account has exactly one address.
+    fn has_room(&self, _count: usize) -> bool {
+        false
+    }
+
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
         cards::challenge_form(request)
     }
