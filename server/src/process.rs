@@ -13,7 +13,7 @@ use nix::unistd::{Uid, User};
 const MAX_DESCRIPTORS: u64 = 1 << 20;
 
 /// File descriptors reserved for other uses than connections: store, listener, mail and log.
-pub const RESERVED: usize = 128;
+pub const RESERVED_DESCRIPTORS: usize = 128;
 
 /// Returns the maximum number of open file descriptors.
 pub(crate) fn descriptor_limit() -> io::Result<usize> {

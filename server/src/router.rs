@@ -20,18 +20,19 @@ use postern_app::vault::{self, Vaults};
 use postern_app::{Services, account, admin, clients, reference, sign_in, walkthrough};
 use serde_json::json;
 use tower::ServiceBuilder;
+use tower_http::CompressionLevel;
 use tower_http::catch_panic::CatchPanicLayer;
+use tower_http::compression::CompressionLayer;
 
 use crate::config::{Config, FrontPage};
-use crate::middleware::body::{self, BodyLimit};
+use crate::middleware::body::{self, BodyLimit, LargeBodyLimiter};
 use crate::middleware::guard::{self, Guard};
 use crate::middleware::headers::{self, Https};
-use crate::middleware::large::{self, LargeBodyLimiter};
 use crate::middleware::network::{self, Proxies};
 use crate::middleware::session::{self, Visits};
 use crate::middleware::shared::shared;
 use crate::middleware::submission::{self, Submissions};
-use crate::middleware::{arrival, compression, language, outcome, run_to_completion, slash, unread};
+use crate::middleware::{drain, language, outcome, proxy_report, run_to_completion, trailing_slash};
 use crate::{assets, health};
 
 /// The maximum size of a request body, in bytes.
@@ -89,27 +90,27 @@ pub fn router(wiring: RouterConfig<'_>) -> Router {
 
     // One service for all layers: each call of `Router::layer` would box what is below it for every request.
     let middleware = ServiceBuilder::new()
-        .layer(shared(from_fn(unread::layer)))
+        .layer(shared(from_fn(drain::layer)))
         .layer(shared(from_fn_with_state(Https(site.is_https()), headers::layer)))
         .layer(shared(from_fn_with_state(proxies.clone(), network::layer)))
         .layer(shared(from_fn(run_to_completion::layer)))
         .layer(shared(from_fn_with_state(site.clone(), language::layer)))
         .layer(shared(from_fn_with_state(site.clone(), outcome::layer)))
-        .layer(shared(CatchPanicLayer::custom(outcome::panicked)))
+        .layer(shared(CatchPanicLayer::custom(outcome::handle_panic)))
         .layer(shared(from_fn_with_state(guard, guard::layer)));
-    let body_limit = shared(from_fn_with_state(BodyLimit(MAX_BODY as u64), body::layer));
+    let body_limit = shared(from_fn_with_state(BodyLimit(MAX_BODY), body::layer));
 
     // The vault API has its own body limit.
-    let limiter = LargeBodyLimiter::new(BodyLimit(MAX_VAULT_BODY as u64), BodyLimit(MAX_BODY as u64));
+    let limiter = LargeBodyLimiter::new(BodyLimit(MAX_VAULT_BODY), BodyLimit(MAX_BODY));
     let vault_api = openapi
         .of(vault::api::routes().with_state(vaults))
         .layer(DefaultBodyLimit::max(MAX_VAULT_BODY))
-        .layer(shared(from_fn_with_state(limiter, large::layer)));
+        .layer(shared(from_fn_with_state(limiter, body::large_layer)));
 
     // Forward auth admits most requests before the other middleware runs.
     let forward_auth = Arc::new(ForwardAuth { gate, site: site.clone(), proxies: Box::new(proxies.clone()) });
     let fast_path = ServiceBuilder::new()
-        .layer(shared(CatchPanicLayer::custom(outcome::panicked)))
+        .layer(shared(CatchPanicLayer::custom(outcome::handle_panic)))
         .layer(shared(from_fn_with_state(Arc::clone(&forward_auth), gate::api::fast_path)));
     let gate_api = openapi
         .of(gate::api::routes().with_state(forward_auth))
@@ -123,10 +124,13 @@ pub fn router(wiring: RouterConfig<'_>) -> Router {
         .merge(asset_routes)
         .merge(well_known(&site.origin))
         .route("/robots.txt", get(async || ROBOTS))
-        .route(arrival::PATH, get(arrival::answer).with_state((services.maintenance.clone(), proxies.trusted())))
-        // Last, because it describes all other routes.
-        .merge(reference::routes(openapi).layer(compression::without_secrets()))
-        .fallback(slash::redirect)
+        .route(
+            proxy_report::PATH,
+            get(proxy_report::handler).with_state((services.maintenance.clone(), proxies.trusted())),
+        )
+        // Last, because it describes all other routes. It contains no secrets, so compression is safe (BREACH).
+        .merge(reference::routes(openapi).layer(CompressionLayer::new().quality(CompressionLevel::Fastest)))
+        .fallback(trailing_slash::redirect)
         .layer(DefaultBodyLimit::max(MAX_BODY))
         .layer(body_limit)
         .merge(vault_api)

@@ -182,9 +182,9 @@ async fn set_log_filter(
     State(Operators(state)): State<Operators>,
     Json(Logging { level }): Json<Logging>,
 ) -> Result<Json<Logging>, Problem> {
-    let invalid = |hint: &str| Problem::new(problem_kind::BAD_SETTING, format!("level is no log filter. {hint}."));
+    let invalid = |hint: &str| Problem::new(problem_kind::BAD_SETTING, format!("Invalid level: {hint}."));
     if level.len() > MAX_FILTER_BYTES {
-        return Err(invalid("It is too long"));
+        return Err(invalid("too long"));
     }
     let level = state.process.set_log_filter(&level).map_err(|hint| invalid(&hint))?;
     tracing::warn!(filter = level, "an operator changed the log filter");

@@ -16,8 +16,8 @@ use serde_json::{Value, json};
 
 use super::{check, health};
 use crate::config::{CertificateFiles, Config, MasterKeys, PublicOrigin, VERSION};
-use crate::listener::{Certificate, read_hop};
-use crate::middleware::arrival::{Arrival, PATH, PROOF};
+use crate::listener::{Certificate, parse_hop};
+use crate::middleware::proxy_report::{PATH, PROOF_HEADER, ProxyReport};
 use crate::platform::{SystemClock, SystemEntropy};
 use crate::telemetry::with_causes;
 use crate::{backup, store};
@@ -175,7 +175,8 @@ async fn check_proxy(config: &Config) -> Result<Finding> {
     let origin = &config.public_origin;
     let proof = seal_canary(&config.known_master_keys()?.unwrap_or_default(), &SystemEntropy).unwrap_or_default();
     let client = reqwest::Client::builder().redirect(Policy::none()).timeout(REQUEST_TIMEOUT).build()?;
-    let response = client.get(format!("{origin}{PATH}")).header(PROOF, BASE64URL_NOPAD.encode(&proof)).send().await?;
+    let response =
+        client.get(format!("{origin}{PATH}")).header(PROOF_HEADER, BASE64URL_NOPAD.encode(&proof)).send().await?;
     let (status, host) = (response.status(), origin.authority());
     ensure!(status != StatusCode::MISDIRECTED_REQUEST, "Host is not {host}, so all pages return 421; preserve Host");
     let Ok(report) = response.json().await else {
@@ -185,10 +186,13 @@ async fn check_proxy(config: &Config) -> Result<Finding> {
     Ok(check_forwarding(&report, origin))
 }
 
-fn check_forwarding(Arrival { peer, is_trusted, client, forwarded_for }: &Arrival, origin: &PublicOrigin) -> Finding {
+fn check_forwarding(
+    ProxyReport { peer, is_trusted, client, forwarded_for }: &ProxyReport,
+    origin: &PublicOrigin,
+) -> Finding {
     // The request was sent without the header, so the first entry is this machine as the outermost proxy sees it.
     let sender = forwarded_for.first().and_then(|line| line.split(',').next()).map(str::trim);
-    let is_client = |hop: &str| read_hop(hop.as_bytes()).is_some_and(|ip| Network::from(ip).to_string() == *client);
+    let is_client = |hop: &str| parse_hop(hop.as_bytes()).is_some_and(|ip| Network::from(ip).to_string() == *client);
     let problem = |cause: String| (Problem, cause + ", so all clients behind it share one rate limit");
     match (is_trusted, sender) {
         (false, None) if origin.is_https() => {
@@ -212,20 +216,20 @@ mod tests {
     #[test]
     fn each_mistake_of_a_proxy_is_named() {
         let origin = PublicOrigin::parse("https://mfa.example.org").expect("an origin");
-        let right = Arrival {
+        let right = ProxyReport {
             peer: [10, 0, 0, 5].into(),
             is_trusted: true,
             client: "192.0.2.7".to_owned(),
             forwarded_for: vec!["192.0.2.7".to_owned()],
         };
-        let severity = |arrival: &Arrival| check_forwarding(arrival, &origin).0;
+        let severity = |report: &ProxyReport| check_forwarding(report, &origin).0;
         assert_eq!(severity(&right), Good);
-        assert_eq!(severity(&Arrival { is_trusted: false, ..right.clone() }), Problem);
-        assert_eq!(severity(&Arrival { forwarded_for: Vec::new(), ..right.clone() }), Problem);
+        assert_eq!(severity(&ProxyReport { is_trusted: false, ..right.clone() }), Problem);
+        assert_eq!(severity(&ProxyReport { forwarded_for: Vec::new(), ..right.clone() }), Problem);
         let chain = vec!["192.0.2.7, 198.51.100.1".to_owned()];
-        let of_outer_proxy = Arrival { client: "198.51.100.1".to_owned(), forwarded_for: chain, ..right.clone() };
+        let of_outer_proxy = ProxyReport { client: "198.51.100.1".to_owned(), forwarded_for: chain, ..right.clone() };
         assert_eq!(severity(&of_outer_proxy), Problem);
-        let unnamed = Arrival { is_trusted: false, forwarded_for: Vec::new(), ..right };
+        let unnamed = ProxyReport { is_trusted: false, forwarded_for: Vec::new(), ..right };
         assert_eq!(severity(&unnamed), Advice, "something must terminate TLS");
     }
 }

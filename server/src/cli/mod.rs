@@ -146,7 +146,7 @@ fn run(Invocation { command, sources }: Invocation) -> Result<()> {
             clap_mangen::generate_to(definition(), folder)?;
         }
         Command::Completions { shell } => {
-            clap_complete::generate(shell, &mut definition(), "postern", &mut io::stdout())
+            clap_complete::generate(shell, &mut definition(), "postern", &mut io::stdout());
         }
         command => {
             let config = Config::load(&sources)?;

@@ -38,7 +38,7 @@ impl Bounds {
     /// Returns the limits for `wanted` connections, or for fewer if the process cannot open enough file descriptors.
     pub fn within_descriptors(wanted: usize) -> Self {
         let descriptors = process::descriptor_limit().unwrap_or(usize::MAX);
-        let possible = descriptors.saturating_sub(process::RESERVED).max(1);
+        let possible = descriptors.saturating_sub(process::RESERVED_DESCRIPTORS).max(1);
         if possible < wanted {
             tracing::warn!(
                 descriptors,

@@ -12,5 +12,5 @@ mod tls;
 pub(crate) use accept::{Listener, bind};
 pub(crate) use activity::Activity;
 pub(crate) use limits::Bounds;
-pub use proxies::{Client, FORWARDED_FOR, OF_PROXIES, TrustedProxies, read_hop};
+pub(crate) use proxies::{Client, FORWARD_AUTH_PATHS, FORWARDED_FOR, TrustedProxies, parse_hop};
 pub(crate) use tls::{Certificate, CertificateResolver, TlsAcceptor};

@@ -15,7 +15,7 @@ use postern_core::model::Network;
 pub const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
 /// The forward auth routes. They accept any `Host`, but only from trusted proxies.
-pub const OF_PROXIES: [&str; 2] = [FORWARD_AUTH, AUTH_REQUEST];
+pub const FORWARD_AUTH_PATHS: [&str; 2] = [FORWARD_AUTH, AUTH_REQUEST];
 
 /// Addresses and networks of trusted proxies.
 #[derive(Clone, Debug)]
@@ -71,7 +71,7 @@ impl TrustedProxies {
         }
         let mut proxy = peer;
         for hop in hops.iter().rev() {
-            let Some(address) = read_hop(hop) else {
+            let Some(address) = parse_hop(hop) else {
                 return Client { address: proxy, unknown: Some(Unknown::Unreadable) };
             };
             proxy = address;
@@ -88,13 +88,13 @@ impl TrustedProxies {
     pub(super) fn limited_network<B: Body>(&self, peer: IpAddr, request: &Request<B>) -> Option<Network> {
         let Client { address, .. } = self.client(peer, request.headers());
         let is_forward_auth =
-            self.contains(peer) && OF_PROXIES.contains(&request.uri().path()) && request.body().is_end_stream();
+            self.contains(peer) && FORWARD_AUTH_PATHS.contains(&request.uri().path()) && request.body().is_end_stream();
         (!is_forward_auth && !self.contains(address)).then(|| address.into())
     }
 }
 
 /// Parses an entry of `X-Forwarded-For`: an address, alone, in brackets or quotes, with a port or a zone.
-pub fn read_hop(hop: &[u8]) -> Option<IpAddr> {
+pub fn parse_hop(hop: &[u8]) -> Option<IpAddr> {
     let hop = std::str::from_utf8(hop).ok()?.trim().trim_matches('"');
     if let Ok(address) = hop.parse::<IpAddr>() {
         return Some(address);
@@ -206,7 +206,7 @@ mod tests {
         for its_own in [None, Some("unknown"), Some("192.0.2.2")] {
             assert_eq!(limited("192.0.2.1", its_own), None, "{its_own:?}");
         }
-        for path in OF_PROXIES {
+        for path in FORWARD_AUTH_PATHS {
             assert_eq!(limited_at(path, "", "192.0.2.1", Some("203.0.113.9")), None);
             assert!(limited_at(path, "", "203.0.113.9", None).is_some(), "a stranger asks");
             assert!(limited_at(path, "a", "192.0.2.1", Some("203.0.113.9")).is_some(), "a client can send it slowly");

@@ -126,7 +126,7 @@ impl CertificateResolver {
             Ok(certificate) => self.update(certificate),
             // One file may have been replaced before the other.
             Err(error) => {
-                tracing::error!(error = format!("{error:#}"), "cannot reload certificate; keeping the old one")
+                tracing::error!(error = format!("{error:#}"), "cannot reload certificate; keeping the old one");
             }
         }
     }

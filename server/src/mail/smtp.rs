@@ -143,7 +143,7 @@ impl Mailer for Smtp {
     async fn deliver(&self, email: &Letter, id: &str) -> Result<(), DeliveryError> {
         let message = compose(email, &self.settings.from, id)
             .map_err(|error| DeliveryError::Permanent(format!("cannot build the message: {error}")))?;
-        self.run(self.send(message)).await
+        self.run(Box::pin(self.send(message))).await
     }
 }
 

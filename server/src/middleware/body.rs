@@ -1,53 +1,233 @@
-//! Reads whole request bodies before any other work, with limits of size and time, so that a slow sender occupies only
-//! its own connection.
+//! Buffers request bodies before any other work, within limits of size and time, so that a slow sender occupies only its
+//! own connection.
+//!
+//! Requests and responses with a whole vault also count against memory quotas: a request with the bytes received so
+//! far, a response until it has been sent.
 
-use axum::body::{Body, BodyDataStream, HttpBody};
+use std::sync::Arc;
+
+use axum::Extension;
+use axum::body::{Body, Bytes, HttpBody as _, to_bytes};
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use futures::StreamExt as _;
-use http::StatusCode;
+use http::{Method, StatusCode};
+use postern_app::api::{Problem, problem_kind};
+use postern_core::model::Network;
+use postern_core::rules::quota::{Permit, Quota};
+use tokio::sync::Semaphore;
 
 use crate::config::ConnectionLimits;
 
+/// Total and per network, in bytes. A network can send two vaults of the maximum size, and receive ten.
+const REQUEST_QUOTA: (usize, usize) = (32 << 20, 9 << 20);
+const RESPONSE_QUOTA: (usize, usize) = (128 << 20, 48 << 20);
+/// Each may produce a whole vault. Further requests wait, usually for milliseconds.
+const MAX_LARGE_REQUESTS: usize = 8;
+
 /// The maximum size of a body, in bytes.
 #[derive(Clone, Copy, Debug)]
-pub struct BodyLimit(pub u64);
+pub struct BodyLimit(pub usize);
 
-pub async fn layer(State(BodyLimit(most)): State<BodyLimit>, request: Request, next: Next) -> Response {
+pub async fn layer(State(limit): State<BodyLimit>, request: Request, next: Next) -> Result<Response, Response> {
+    Ok(next.run(buffer(request, limit, |_| true).await?).await)
+}
+
+/// Reads the body into memory, whatever length it declares. `reserve` is called with the new length before each chunk is
+/// stored, and can reject it.
+async fn buffer(
+    request: Request,
+    BodyLimit(limit): BodyLimit,
+    mut reserve: impl FnMut(usize) -> bool,
+) -> Result<Request, Response> {
+    if request.body().is_end_stream() {
+        return Ok(request);
+    }
     let (parts, body) = request.into_parts();
-    if body.is_end_stream() {
-        return next.run(Request::from_parts(parts, body)).await;
+    if body.size_hint().lower() > limit as u64 {
+        return Err(StatusCode::PAYLOAD_TOO_LARGE.into_response());
     }
-    if body.size_hint().lower() > most {
-        return StatusCode::PAYLOAD_TOO_LARGE.into_response();
+    let timeout = parts.extensions.get::<ConnectionLimits>().copied().unwrap_or_default().body;
+    let read = async {
+        let (mut stream, mut bytes) = (body.into_data_stream(), Vec::new());
+        while let Some(chunk) = stream.next().await {
+            let chunk = chunk.map_err(|_| StatusCode::BAD_REQUEST.into_response())?;
+            let length = bytes.len() + chunk.len();
+            if length > limit {
+                return Err(StatusCode::PAYLOAD_TOO_LARGE.into_response());
+            }
+            if !reserve(length) {
+                return Err(busy());
+            }
+            bytes.extend_from_slice(&chunk);
+        }
+        Ok(Request::from_parts(parts, Body::from(bytes)))
+    };
+    tokio::time::timeout(timeout, read).await.map_err(|_| StatusCode::REQUEST_TIMEOUT.into_response())?
+}
+
+#[derive(Clone, Debug)]
+pub struct LargeBodyLimiter {
+    /// For requests that add or delete entries. No response is larger.
+    large: BodyLimit,
+    /// For other requests. Bodies up to this size do not count against the quotas.
+    small: BodyLimit,
+    requests: Quota,
+    responses: Quota,
+    in_flight: Arc<Semaphore>,
+}
+
+impl LargeBodyLimiter {
+    pub fn new(large: BodyLimit, small: BodyLimit) -> Self {
+        let [requests, responses] = [REQUEST_QUOTA, RESPONSE_QUOTA].map(|(total, each)| Quota::new(total, each));
+        Self { large, small, requests, responses, in_flight: Arc::new(Semaphore::new(MAX_LARGE_REQUESTS)) }
     }
-    let ConnectionLimits { body: patience, .. } = parts.extensions.get().copied().unwrap_or_default();
-    match tokio::time::timeout(patience, collect(body.into_data_stream(), most, |_| true)).await {
-        Ok(Ok(body)) => next.run(Request::from_parts(parts, body)).await,
-        Ok(Err(refused)) => refused.into_response(),
-        Err(_) => StatusCode::REQUEST_TIMEOUT.into_response(),
+
+    fn cost(&self, length: usize) -> usize {
+        if length > self.small.0 { length } else { 0 }
     }
 }
 
-/// Reads a body of up to `most` bytes, whatever length it declares. Before each part is stored, `may_hold` is called
-/// with the size that the body would then have; if it returns `false`, fails with [`StatusCode::TOO_MANY_REQUESTS`].
-pub(super) async fn collect(
-    mut stream: BodyDataStream,
-    most: u64,
-    mut may_hold: impl FnMut(usize) -> bool,
-) -> Result<Body, StatusCode> {
-    let mut bytes = Vec::new();
-    while let Some(chunk) = stream.next().await {
-        let chunk = chunk.map_err(|_| StatusCode::BAD_REQUEST)?;
-        let length = bytes.len() + chunk.len();
-        if length as u64 > most {
-            return Err(StatusCode::PAYLOAD_TOO_LARGE);
-        }
-        if !may_hold(length) {
-            return Err(StatusCode::TOO_MANY_REQUESTS);
-        }
-        bytes.extend_from_slice(&chunk);
+/// Replaces [`layer`] for the vault API.
+pub async fn large_layer(
+    State(limiter): State<LargeBodyLimiter>,
+    Extension(network): Extension<Network>,
+    request: Request,
+    next: Next,
+) -> Result<Response, Response> {
+    let limit = if matches!(*request.method(), Method::POST | Method::DELETE) { limiter.large } else { limiter.small };
+    let mut request_permit = limiter.requests.permit(network);
+    let request = buffer(request, limit, |length| request_permit.resize(limiter.cost(length)).is_ok()).await?;
+    let _slot = limiter.in_flight.acquire().await;
+    let mut permit = limiter.responses.permit(network);
+    // `POST` returns the whole vault. Its quota is reserved in advance, because a committed change must not be rejected.
+    if request.method() == Method::POST {
+        permit.resize(limiter.large.0).map_err(|_| busy())?;
     }
-    Ok(Body::from(bytes))
+    let (parts, body) = next.run(request).await.into_parts();
+    let bytes = to_bytes(body, usize::MAX).await.map_err(|_| StatusCode::INTERNAL_SERVER_ERROR.into_response())?;
+    permit.resize(limiter.cost(bytes.len())).map_err(|_| busy())?;
+    Ok(Response::from_parts(parts, Bytes::from_owner(CountedBytes { bytes, _permit: permit }).into()))
+}
+
+fn busy() -> Response {
+    let detail = "Other large bodies are being read or sent. Try again in a moment.";
+    Problem::new(problem_kind::BUSY, detail).after(1).into_response()
+}
+
+/// Holds its quota until the last byte has been written to the socket.
+struct CountedBytes {
+    bytes: Bytes,
+    _permit: Permit,
+}
+
+impl AsRef<[u8]> for CountedBytes {
+    fn as_ref(&self) -> &[u8] {
+        &self.bytes
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::atomic::{AtomicUsize, Ordering};
+    use std::time::Duration;
+
+    use axum::Router;
+    use axum::middleware::from_fn_with_state;
+    use axum::routing::post;
+    use futures::future::join_all;
+    use futures::stream;
+    use tower::ServiceExt as _;
+
+    use super::*;
+
+    /// Limits of one request at a time, two of the largest bodies and two of the largest responses for each network.
+    fn small() -> LargeBodyLimiter {
+        LargeBodyLimiter {
+            large: BodyLimit(10),
+            small: BodyLimit(5),
+            requests: Quota::new(40, 20),
+            responses: Quota::new(40, 20),
+            in_flight: Arc::new(Semaphore::new(1)),
+        }
+    }
+
+    fn network(last: u8) -> Network {
+        Network::from(std::net::IpAddr::from([192, 0, 2, last]))
+    }
+
+    async fn answer(router: &Router, last: u8, body: Body) -> Response {
+        let limits = ConnectionLimits { body: Duration::from_millis(10), ..ConnectionLimits::default() };
+        let request = Request::post("/").extension(network(last)).extension(limits).body(body).expect("a request");
+        router.clone().oneshot(request).await.expect("an answer")
+    }
+
+    async fn status(router: &Router, last: u8, body: Body) -> StatusCode {
+        answer(router, last, body).await.status()
+    }
+
+    fn of(length: usize) -> Body {
+        Body::from(vec![b'a'; length])
+    }
+
+    /// A body that sends `begun` and then stalls.
+    fn slow(begun: &'static [u8]) -> Body {
+        let begun = stream::once(async move { Ok::<_, std::io::Error>(Bytes::from_static(begun)) });
+        Body::from_stream(begun.chain(stream::pending()))
+    }
+
+    #[tokio::test]
+    async fn slow_body_is_refused_in_time_and_holds_nothing_afterwards() {
+        let read = post(async |body: Bytes| body.len().to_string());
+        let large = small();
+        let router = Router::new().route("/", read).layer(from_fn_with_state(large.clone(), large_layer));
+        assert_eq!(status(&router, 1, slow(b"aaaaaaaa")).await, StatusCode::REQUEST_TIMEOUT);
+        for (length, expected) in [(5, 200), (10, 200), (11, 413)] {
+            assert_eq!(status(&router, 1, of(length)).await, expected, "{length}");
+        }
+        assert!(large.requests.permit(network(1)).resize(20).is_ok(), "all of it is free");
+    }
+
+    #[tokio::test]
+    async fn bodies_count_by_what_has_arrived_and_one_network_cannot_hold_all() {
+        let read = post(async |body: Bytes| body.len().to_string());
+        let large = small();
+        let router = Router::new().route("/", read).layer(from_fn_with_state(large.clone(), large_layer));
+        let mut held = large.requests.permit(network(1));
+        assert!(held.resize(11).is_ok());
+        assert_eq!(status(&router, 1, of(10)).await, StatusCode::TOO_MANY_REQUESTS);
+        assert_eq!(status(&router, 1, of(5)).await, StatusCode::OK, "a small one counts nothing");
+        assert_eq!(status(&router, 1, slow(b"a")).await, StatusCode::REQUEST_TIMEOUT, "nor does a beginning");
+        assert_eq!(status(&router, 2, of(10)).await, StatusCode::OK, "another network has its own");
+    }
+
+    #[tokio::test]
+    async fn an_answer_holds_its_share_until_it_is_dropped_and_a_small_one_none() {
+        let grow = post(async |body: Bytes| vec![b'b'; if body.len() > 1 { 10 } else { 5 }]);
+        let large = small();
+        let router = Router::new().route("/", grow).layer(from_fn_with_state(large.clone(), large_layer));
+        let mut unread = vec![answer(&router, 1, of(1)).await, answer(&router, 1, of(1)).await];
+        unread.extend([answer(&router, 1, of(2)).await, answer(&router, 1, of(2)).await]);
+        assert!(unread.iter().all(|answer| answer.status() == StatusCode::OK));
+        assert_eq!(status(&router, 1, of(2)).await, StatusCode::TOO_MANY_REQUESTS);
+        assert_eq!(status(&router, 2, of(2)).await, StatusCode::OK);
+        drop(unread);
+        let read = to_bytes(answer(&router, 1, of(2)).await.into_body(), 100).await.expect("a body");
+        assert_eq!(read.len(), 10);
+    }
+
+    #[tokio::test]
+    async fn requests_above_the_parallel_limit_wait_and_succeed() {
+        static NOW: AtomicUsize = AtomicUsize::new(0);
+        let work = post(async || {
+            let others = NOW.fetch_add(1, Ordering::SeqCst);
+            tokio::task::yield_now().await;
+            NOW.fetch_sub(1, Ordering::SeqCst);
+            if others == 0 { StatusCode::OK } else { StatusCode::CONFLICT }
+        });
+        let router = Router::new().route("/", work).layer(from_fn_with_state(small(), large_layer));
+        let statuses = join_all((0..20).map(|_| status(&router, 1, of(1)))).await;
+        assert_eq!(statuses, [StatusCode::OK; 20]);
+    }
 }

@@ -1,57 +1,190 @@
-//! Refuses requests that neither a page of ours nor a program would send: with a target that is too long, for another
-//! host, or from another site.
+//! Rejects requests with an overlong target (414), an unknown `Host` (421) or a cross-site origin (403).
 
 use std::sync::Arc;
 
 use axum::Extension;
 use axum::extract::{Request, State};
 use axum::middleware::Next;
-use axum::response::{IntoResponse, Response};
-use http::{StatusCode, Uri};
+use axum::response::{IntoResponse, Redirect, Response};
+use http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode, header};
 
-use super::audience::Audience;
-use super::host::Host;
-use super::origin;
+use super::outcome::ErrorFormat;
 use crate::config::PublicOrigin;
+use crate::listener::FORWARD_AUTH_PATHS;
+use crate::telemetry::RateLimit;
+use crate::{assets, health};
 
-/// The maximum length of path and query, in bytes (RFC 9110 §4.1 recommends to support 8,000).
-const LONGEST: usize = 8_000;
+/// For path and query, as RFC 9110 §4.1 recommends.
+const MAX_TARGET_BYTES: usize = 8_000;
+const MAX_LOGGED_HOST_BYTES: usize = 100;
+/// The APIs that are also served under `clients.hosts`.
+const SERVICE_APIS: [&str; 3] = ["/api/v1/mfa", "/api/v1/vault", "/api/v1/quorum"];
+const FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
 #[derive(Clone, Debug)]
 pub struct Guard {
     origin: Arc<PublicOrigin>,
-    host: Host,
-}
-
-impl Guard {
-    pub fn new(origin: Arc<PublicOrigin>, internal_hosts: Arc<[String]>) -> Self {
-        Self { host: Host::new(Arc::clone(&origin), internal_hosts), origin }
-    }
-
-    /// Returns the response to a request that is refused.
-    fn refusal(&self, request: &Request, audience: Audience) -> Option<Response> {
-        if length(request.uri()) > LONGEST {
-            return Some(StatusCode::URI_TOO_LONG.into_response());
-        }
-        self.host.refusal(request).or_else(|| {
-            let is_accepted = origin::is_accepted(request, &self.origin, audience);
-            (!is_accepted).then(|| StatusCode::FORBIDDEN.into_response())
-        })
-    }
+    internal_hosts: Arc<[String]>,
+    log_limit: Arc<RateLimit>,
 }
 
 pub async fn layer(
     State(guard): State<Guard>,
-    Extension(audience): Extension<Audience>,
+    Extension(format): Extension<ErrorFormat>,
     request: Request,
     next: Next,
 ) -> Response {
-    match guard.refusal(&request, audience) {
-        Some(refusal) => refusal,
-        None => next.run(request).await,
+    let target = request.uri().path_and_query().map_or("/", |target| target.as_str());
+    if target.len() > MAX_TARGET_BYTES {
+        return StatusCode::URI_TOO_LONG.into_response();
+    }
+    let host = requested_host(&request);
+    if !guard.allows_host(host, request.uri().path()) {
+        return guard.misdirected(host, request.method(), target);
+    }
+    if !request.method().is_safe() && !is_same_origin(request.headers(), &guard.origin, format == ErrorFormat::Problem)
+    {
+        return StatusCode::FORBIDDEN.into_response();
+    }
+    next.run(request).await
+}
+
+impl Guard {
+    pub fn new(origin: Arc<PublicOrigin>, internal_hosts: Arc<[String]>) -> Self {
+        Self { origin, internal_hosts, log_limit: Arc::default() }
+    }
+
+    fn allows_host(&self, host: Option<&str>, path: &str) -> bool {
+        if health::PATHS.contains(&path) || FORWARD_AUTH_PATHS.contains(&path) || path.starts_with(assets::PREFIX) {
+            return true;
+        }
+        let Some(host) = host else { return false };
+        let is_internal = self.is_local_address(host)
+            || self.internal_hosts.iter().any(|name| name.eq_ignore_ascii_case(without_port(host)));
+        let is_below = |prefix| path.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'));
+        matches_origin(host, &self.origin) || (is_internal && SERVICE_APIS.into_iter().any(is_below))
+    }
+
+    /// Returns whether `host` is the IP address of a portal on localhost.
+    fn is_local_address(&self, host: &str) -> bool {
+        self.origin.is_loopback() && matches!(without_port(host), "127.0.0.1" | "[::1]")
+    }
+
+    fn misdirected(&self, host: Option<&str>, method: &Method, target: &str) -> Response {
+        // An IP address cannot be a relying party, so browsers are sent to `localhost`.
+        if matches!(*method, Method::GET | Method::HEAD) && host.is_some_and(|host| self.is_local_address(host)) {
+            return Redirect::temporary(&format!("{}{target}", self.origin)).into_response();
+        }
+        if let Some(suppressed) = self.log_limit.permit() {
+            let host = host.map_or("missing or repeated", |host| host.get(..MAX_LOGGED_HOST_BYTES).unwrap_or(host));
+            tracing::warn!(host, expected = self.origin.authority(), suppressed, "unexpected Host header (421)");
+        }
+        StatusCode::MISDIRECTED_REQUEST.into_response()
     }
 }
 
-fn length(uri: &Uri) -> usize {
-    uri.path_and_query().map_or(0, |path| path.as_str().len())
+/// Returns the requested host; `None` where there is none or more than one (RFC 9112 §3.2).
+fn requested_host(request: &Request) -> Option<&str> {
+    let mut hosts = request.headers().get_all(header::HOST).iter();
+    let header = hosts.next().and_then(|host| host.to_str().ok());
+    if hosts.next().is_some() {
+        return None;
+    }
+    request.uri().authority().map(http::uri::Authority::as_str).or(header)
+}
+
+/// Compares `host[:port]` with the origin, ignoring case, a trailing dot (RFC 1034 §3.1) and the default port.
+fn matches_origin(host: &str, origin: &PublicOrigin) -> bool {
+    let (name, port) = host.rsplit_once(':').unwrap_or((host, ""));
+    let default_port = if origin.is_https() { "443" } else { "80" };
+    let port = if port == default_port { "" } else { port };
+    let expected_port = origin.authority().split_once(':').map_or("", |(_, port)| port);
+    name.strip_suffix('.').unwrap_or(name).eq_ignore_ascii_case(origin.host()) && port == expected_port
+}
+
+fn without_port(host: &str) -> &str {
+    host.rsplit_once(':').map_or(host, |(name, port)| if port.ends_with(']') { host } else { name })
+}
+
+/// The CSRF check. `Sec-Fetch-Site` decides if present, otherwise `Origin`. A request with neither is not from a current
+/// browser, and is accepted only by the API.
+fn is_same_origin(headers: &HeaderMap, origin: &PublicOrigin, is_api: bool) -> bool {
+    if let Some(site) = headers.get(FETCH_SITE) {
+        return site == "same-origin" || site == "none";
+    }
+    let is_same = |sender: &HeaderValue| {
+        let sender = sender.to_str().ok().and_then(|sender| sender.split_once("://"));
+        sender.is_some_and(|(scheme, host)| scheme == origin.scheme() && matches_origin(host, origin))
+    };
+    headers.get(header::ORIGIN).map_or(is_api, is_same)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn ours(host: &str, origin: &str) -> bool {
+        matches_origin(host, &PublicOrigin::parse(origin).expect("an origin"))
+    }
+
+    #[test]
+    fn host_is_compared_without_capitals_trailing_dot_and_default_port() {
+        for host in
+            ["mfa.example.org", "MFA.Example.ORG", "mfa.example.org.", "mfa.example.org:443", "mfa.example.org.:443"]
+        {
+            assert!(ours(host, "https://mfa.example.org"), "{host}");
+        }
+        for host in ["localhost:3000", "LOCALHOST:3000", "localhost.:3000"] {
+            assert!(ours(host, "http://localhost:3000"), "{host}");
+        }
+        assert!(ours("localhost:80", "http://localhost") && ours("localhost", "http://localhost"));
+    }
+
+    #[test]
+    fn every_other_host_is_not_ours() {
+        for host in [
+            "mfa.example.org:80",
+            "mfa.example.org:8443",
+            "mfa.example.org..",
+            "mfa.example.org:443.",
+            "example.org",
+            "mfa.example.org@evil.example",
+            "x.mfa.example.org",
+            "[::1]:443",
+            "",
+            ".",
+            ":443",
+        ] {
+            assert!(!ours(host, "https://mfa.example.org"), "{host}");
+        }
+        assert!(!ours("localhost:3000.", "http://localhost:3000"));
+        assert!(!ours("localhost", "http://localhost:3000") && !ours("localhost:443", "http://localhost"));
+    }
+
+    fn accepts(site: Option<&'static str>, origin: Option<&'static str>, program: bool) -> bool {
+        let mut headers = HeaderMap::new();
+        for (name, value) in [(FETCH_SITE, site), (header::ORIGIN, origin)] {
+            headers.extend(value.map(|value| (name, value.parse().expect("a value"))));
+        }
+        let origin = PublicOrigin::parse("https://door.example.org").expect("an origin");
+        is_same_origin(&headers, &origin, program)
+    }
+
+    #[test]
+    fn a_request_from_elsewhere_is_refused_whatever_else_it_says() {
+        assert!(accepts(Some("same-origin"), None, false));
+        assert!(accepts(Some("none"), None, false));
+        assert!(accepts(None, Some("https://door.example.org"), false));
+        // The trailing dot comes from the browser's address bar.
+        assert!(accepts(None, Some("https://door.example.org."), false));
+        assert!(accepts(None, None, true));
+        assert!(!accepts(None, None, false));
+        for program in [false, true] {
+            assert!(!accepts(Some("cross-site"), Some("https://door.example.org"), program));
+            assert!(!accepts(Some("same-site"), None, program));
+            assert!(!accepts(None, Some("https://evil.example"), program));
+            assert!(!accepts(None, Some("null"), program));
+            assert!(!accepts(None, Some("https://door.example.org:8443"), program));
+        }
+    }
 }

@@ -7,28 +7,28 @@ use http::{HeaderMap, HeaderName, HeaderValue, header};
 use postern_app::ui::path::API_REFERENCE;
 use postern_app::ui::path::{DELETE_ACCOUNT, Page, SIGN_OUT, VAULT_OFFLINE, VAULT_WORKER};
 
-use crate::connections::OF_PROXIES;
+use crate::listener::FORWARD_AUTH_PATHS;
 
-const POLICY: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+const DEFAULT_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
                       form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
 
 /// The policy of pages with scripts that send requests to this portal.
-const POLICY_WITH_CONNECTIONS: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+const FETCH_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
                       connect-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
 
 /// The policy of the vault, which can be installed and used without a network.
-const POLICY_OF_VAULT: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
+const VAULT_CSP: &str = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; \
                       connect-src 'self'; manifest-src 'self'; worker-src 'self'; form-action 'self'; \
                       frame-ancestors 'none'; base-uri 'none'";
 
-/// The pages and the worker with [`POLICY_WITH_CONNECTIONS`].
-const CONNECTED: [&str; 5] =
+/// The pages and the worker with [`FETCH_CSP`].
+const FETCH_PATHS: [&str; 5] =
     [Page::SecurityKeys.path(), Page::SignIn.path(), Page::StepUp.path(), VAULT_WORKER, API_REFERENCE];
 
-/// The path prefix of quorum sessions, whose pages update themselves and have [`POLICY_WITH_CONNECTIONS`] too.
-const BELOW_QUORUM: &str = "/quorum/";
+/// The path prefix of quorum sessions, whose pages update themselves and have [`FETCH_CSP`] too.
+const QUORUM_PREFIX: &str = "/quorum/";
 
-/// Denies all that pages do not use. `$camera` is who may use the camera.
+/// A `Permissions-Policy` that denies every unused feature. `$camera` is the allowlist of the camera.
 macro_rules! permissions {
     ($camera:literal) => {
         concat!(
@@ -43,10 +43,10 @@ macro_rules! permissions {
 
 const PERMISSIONS: &str = permissions!("()");
 /// The vault reads QR codes with the camera.
-const PERMISSIONS_OF_VAULT: &str = permissions!("(self)");
+const VAULT_PERMISSIONS: &str = permissions!("(self)");
 
 /// Two years, in seconds. The preload lists of browsers require at least one year.
-const ALWAYS_HTTPS: &str = "max-age=63072000";
+const HSTS: &str = "max-age=63072000";
 
 /// Deletes the encrypted copies of vaults, and everything else that pages stored in the browser.
 const CLEAR_STORAGE: (HeaderName, HeaderValue) =
@@ -58,48 +58,48 @@ pub struct Https(pub bool);
 
 pub async fn layer(State(Https(https)): State<Https>, request: Request, next: Next) -> Response {
     let path = request.uri().path();
-    let (policy, may_sign_out) = (policy_of(path), [SIGN_OUT, DELETE_ACCOUNT].contains(&path));
+    let (policy, may_sign_out) = (csp_for(path), [SIGN_OUT, DELETE_ACCOUNT].contains(&path));
     // Proxies pass the responses of the gate on to clients of other hosts, which have policies of their own.
-    let https = https && !OF_PROXIES.contains(&path);
+    let https = https && !FORWARD_AUTH_PATHS.contains(&path);
     let mut response = next.run(request).await;
     add_common(response.headers_mut(), https, policy);
-    // After a refusal, these forms lead elsewhere.
+    // These forms redirect to the sign-in page only if they succeed.
     if may_sign_out && response.headers().get(header::LOCATION).is_some_and(|next| next == Page::SignIn.path()) {
         response.headers_mut().extend([CLEAR_STORAGE]);
     }
     response
 }
 
-fn policy_of(path: &str) -> &'static str {
+fn csp_for(path: &str) -> &'static str {
     if [Page::Vault.path(), VAULT_OFFLINE].contains(&path) {
-        POLICY_OF_VAULT
-    } else if CONNECTED.contains(&path) || path.starts_with(BELOW_QUORUM) {
-        POLICY_WITH_CONNECTIONS
+        VAULT_CSP
+    } else if FETCH_PATHS.contains(&path) || path.starts_with(QUORUM_PREFIX) {
+        FETCH_CSP
     } else {
-        POLICY
+        DEFAULT_CSP
     }
 }
 
 /// Returns the headers that the listener adds to its own responses.
 pub fn common(https: bool) -> HeaderMap {
     let mut headers = HeaderMap::new();
-    add_common(&mut headers, https, POLICY);
+    add_common(&mut headers, https, DEFAULT_CSP);
     headers
 }
 
 /// Sets the headers that every response has.
 fn add_common(headers: &mut HeaderMap, https: bool, policy: &'static str) {
-    let mut always = |name: HeaderName, value: &'static str| {
+    let mut set = |name: HeaderName, value: &'static str| {
         headers.insert(name, HeaderValue::from_static(value));
     };
-    always(header::X_CONTENT_TYPE_OPTIONS, "nosniff");
-    always(header::REFERRER_POLICY, "same-origin");
-    always(HeaderName::from_static("cross-origin-opener-policy"), "same-origin");
-    always(HeaderName::from_static("cross-origin-resource-policy"), "same-origin");
-    let permissions = if policy == POLICY_OF_VAULT { PERMISSIONS_OF_VAULT } else { PERMISSIONS };
-    always(HeaderName::from_static("permissions-policy"), permissions);
+    set(header::X_CONTENT_TYPE_OPTIONS, "nosniff");
+    set(header::REFERRER_POLICY, "same-origin");
+    set(HeaderName::from_static("cross-origin-opener-policy"), "same-origin");
+    set(HeaderName::from_static("cross-origin-resource-policy"), "same-origin");
+    let permissions = if policy == VAULT_CSP { VAULT_PERMISSIONS } else { PERMISSIONS };
+    set(HeaderName::from_static("permissions-policy"), permissions);
     if https {
-        always(header::STRICT_TRANSPORT_SECURITY, ALWAYS_HTTPS);
+        set(header::STRICT_TRANSPORT_SECURITY, HSTS);
     }
     headers.entry(header::CONTENT_SECURITY_POLICY).or_insert(HeaderValue::from_static(policy));
     // Only responses that never change set their own `Cache-Control`.

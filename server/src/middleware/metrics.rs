@@ -14,7 +14,7 @@ use crate::telemetry::metrics::{REQUEST_DURATION, REQUESTS};
 const NO_ROUTE: &str = "none";
 
 pub async fn layer(request: Request, next: Next) -> Response {
-    let (start, method, route) = (Instant::now(), known(request.method()), route_of(&request));
+    let (start, method, route) = (Instant::now(), method_label(request.method()), route_label(&request));
     let response = next.run(request).await;
     let status = response.status().as_str().to_owned();
     counter!(REQUESTS, "method" => method, "route" => route.clone(), "status" => status).increment(1);
@@ -23,12 +23,12 @@ pub async fn layer(request: Request, next: Next) -> Response {
 }
 
 /// Returns the template of the route that matches the request.
-pub fn route_of(request: &Request) -> String {
+pub fn route_label(request: &Request) -> String {
     request.extensions().get::<MatchedPath>().map_or(NO_ROUTE, MatchedPath::as_str).to_owned()
 }
 
 /// Returns the name of a standard method, and `other` for the rest, which clients can invent.
-pub fn known(method: &Method) -> &'static str {
+pub fn method_label(method: &Method) -> &'static str {
     let known = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
     known.into_iter().find(|name| *name == method.as_str()).unwrap_or("other")
 }

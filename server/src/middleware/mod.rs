@@ -1,40 +1,32 @@
-//! Middleware, in the order in which a request passes it. A layer needs another one if it reads what that one put into
-//! the request.
+//! Middleware, in the order in which a request passes through it.
 //!
-//! | layer | does | needs |
+//! | Layer | Purpose | Reads extensions of |
 //! |---|---|---|
-//! | `metrics` | counts and times it, where somebody wants to know | |
-//! | `unread` | reads what is left of a body, or says that the connection ends | |
-//! | `headers` | what every answer carries | |
-//! | `network` | who asks, by address | |
-//! | `run_to_completion` | works on a change even if its client hangs up | |
-//! | `language` | chooses the language of pages | `network` |
-//! | `outcome` | one line a request in the log; errors become pages or problems; panics too | `network`, `language` |
-//! | `guard` | refuses long targets, other hosts and unsafe requests from other sites | `outcome` |
-//! | `body` | refuses bodies that are too large | |
-//! | `large` | lets whole vaults in and out, within a memory quota | `network` |
-//! | `submission` | runs a form with a submission token once | `network` |
-//! | `session` | loads the session, and saves or rotates it afterwards | `network`, `outcome` |
+//! | `metrics` | Counts and times requests, if metrics are enabled | |
+//! | `drain` | Drains unread request bodies | |
+//! | `headers` | Sets the security headers | |
+//! | `network` | Determines the client's network | |
+//! | `run_to_completion` | Finishes unsafe requests even if the client disconnects | |
+//! | `language` | Negotiates the language | |
+//! | `outcome` | Writes the access log; renders errors as pages or problem documents | `network` |
+//! | `guard` | Checks the target length, `Host` and the origin (CSRF) | `outcome` |
+//! | `body` | Buffers request bodies within limits | `network` |
+//! | `submission` | Makes form submissions idempotent | `network` |
+//! | `session` | Loads the session, and saves or rotates it afterwards | `network`, `outcome` |
 //!
-//! Each of them stands in [`shared::shared`], so that a request does not copy the others. `compression` and `arrival` are
-//! not in the list, as they are for single routes.
+//! Each is wrapped in `shared`, so that it does not clone the layers below it for every request.
 
-pub mod arrival;
-pub mod audience;
-pub mod body;
-pub mod compression;
-pub mod guard;
-pub mod headers;
-pub mod host;
-pub mod language;
-pub mod large;
-pub mod metrics;
-pub mod network;
-pub mod origin;
-pub mod outcome;
-pub mod run_to_completion;
-pub mod session;
-pub mod shared;
-pub mod slash;
-pub mod submission;
-pub mod unread;
+pub(crate) mod body;
+pub(crate) mod drain;
+pub(crate) mod guard;
+pub(crate) mod headers;
+pub(crate) mod language;
+pub(crate) mod metrics;
+pub(crate) mod network;
+pub(crate) mod outcome;
+pub mod proxy_report;
+pub(crate) mod run_to_completion;
+pub(crate) mod session;
+pub(crate) mod shared;
+pub(crate) mod submission;
+pub(crate) mod trailing_slash;

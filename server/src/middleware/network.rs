@@ -14,8 +14,8 @@ use metrics::counter;
 use postern_app::gate::api::ProxyTrust;
 use postern_core::model::Network;
 
-use crate::connections::{Client, FORWARDED_FOR, TrustedProxies};
 use crate::health;
+use crate::listener::{Client, FORWARDED_FOR, TrustedProxies};
 use crate::telemetry::RateLimit;
 use crate::telemetry::metrics::UNKNOWN_CLIENTS;
 
@@ -25,11 +25,11 @@ const REAL_IP: HeaderName = HeaderName::from_static("x-real-ip");
 #[derive(Clone, Debug)]
 pub struct Proxies {
     trusted: TrustedProxies,
-    logs: Arc<Logs>,
+    logs: Arc<LogLimits>,
 }
 
 #[derive(Debug, Default)]
-struct Logs {
+struct LogLimits {
     untrusted: RateLimit,
     unknown: RateLimit,
     gate_untrusted: RateLimit,
@@ -37,15 +37,15 @@ struct Logs {
 }
 
 impl Proxies {
-    pub fn new(ours: &[IpNet]) -> Self {
-        Self { trusted: TrustedProxies::new(ours), logs: Arc::default() }
+    pub fn new(networks: &[IpNet]) -> Self {
+        Self { trusted: TrustedProxies::new(networks), logs: Arc::default() }
     }
 
     pub fn trusted(&self) -> TrustedProxies {
         self.trusted.clone()
     }
 
-    /// Logs and counts proxies that are misconfigured.
+    /// LogLimits and counts proxies that are misconfigured.
     fn report(&self, peer: IpAddr, client: Client, request: &Request) {
         let headers = request.headers();
         if !self.trusted.contains(peer)

@@ -10,14 +10,12 @@ use http::{Method, StatusCode, header};
 use postern_app::api::Problem;
 use postern_app::api::ToProblem as _;
 use postern_app::session::{CurrentSession, SessionStatus, Sessions, cookies};
-use postern_app::ui::ErrorPage;
 use postern_app::ui::path::{Page, RECOVER, REPORT_CHANGE, RESTORE_ADDRESS};
-use postern_app::ui::{LoadedState, Site};
+use postern_app::ui::{ErrorPage, LoadedState, Site, error_reply};
 use postern_core::engine::{Answer, UseCaseError};
 use postern_core::model::Network;
 
-use super::audience::Audience;
-use super::outcome;
+use super::outcome::ErrorFormat;
 use postern_app::i18n;
 use postern_app::i18n::Locale;
 
@@ -36,7 +34,7 @@ pub struct Visits {
 pub async fn layer(
     State((app, sessions)): State<(Site, Arc<Sessions>)>,
     Extension(network): Extension<Network>,
-    Extension(audience): Extension<Audience>,
+    Extension(format): Extension<ErrorFormat>,
     mut request: Request,
     next: Next,
 ) -> Response {
@@ -52,30 +50,30 @@ pub async fn layer(
         }
         Answer::Ok(response)
     };
-    response.await.unwrap_or_else(|error| error_response(audience, &error, &app, uri.path()))
+    response.await.unwrap_or_else(|error| error_response(format, &error, &app, uri.path()))
 }
 
 /// Provides the `Visit` of a valid session to handlers. Without one, it begins a session or responds with 401.
 pub async fn require(
     State(Visits { app, begins }): State<Visits>,
-    Extension(audience): Extension<Audience>,
+    Extension(format): Extension<ErrorFormat>,
     session: CurrentSession,
     mut request: Request,
     next: Next,
 ) -> Response {
     let (begins, path) = (begins(request.method()), request.uri().path());
-    let replaces = audience == Audience::Person && (begins && !needs_account(path) || LINK_FORMS.contains(&path));
+    let replaces = format == ErrorFormat::Page && (begins && !needs_account(path) || LINK_FORMS.contains(&path));
     let begins = replaces || begins && !cookies::contains(request.headers(), cookies::session_name(app.is_https()));
     let resumed = match session.resume().await {
         Ok(SessionStatus::Active(visit, state)) => Ok((visit, state)),
         Ok(_) if begins => session.begin().await.map(|visit| (visit, None)),
-        Ok(SessionStatus::SignedOut) => return ended(audience, ErrorPage::SignedOut),
-        Ok(SessionStatus::Missing) => return ended(audience, ErrorPage::SessionExpired),
+        Ok(SessionStatus::SignedOut) => return ended(format, ErrorPage::SignedOut),
+        Ok(SessionStatus::Missing) => return ended(format, ErrorPage::SessionExpired),
         Err(error) => Err(error),
     };
     let (visit, state) = match resumed {
         Ok(resumed) => resumed,
-        Err(error) => return error_response(audience, &error, &app, path),
+        Err(error) => return error_response(format, &error, &app, path),
     };
     request.extensions_mut().insert(visit);
     let language = state.as_ref().and_then(|state| state.account()).map(|account| account.language);
@@ -94,15 +92,15 @@ fn needs_account(path: &str) -> bool {
     path.starts_with(Page::Account.path()) || path == Page::StepUp.path()
 }
 
-fn error_response(audience: Audience, error: &UseCaseError, app: &Site, path: &str) -> Response {
-    match audience {
-        Audience::Program => error.to_problem().into_response(),
-        Audience::Person => outcome::error_page(error, app, path),
+fn error_response(format: ErrorFormat, error: &UseCaseError, app: &Site, path: &str) -> Response {
+    match format {
+        ErrorFormat::Problem => error.to_problem().into_response(),
+        ErrorFormat::Page => error_reply(error, app, path).into_response(),
     }
 }
 
-fn ended(audience: Audience, message: ErrorPage) -> Response {
-    if audience == Audience::Program {
+fn ended(format: ErrorFormat, message: ErrorPage) -> Response {
+    if format == ErrorFormat::Problem {
         return Problem::no_session().into_response();
     }
     let mut response = StatusCode::UNAUTHORIZED.into_response();

@@ -4,7 +4,7 @@ use std::fmt::Display;
 
 use postern_core::port::{Key, StoreFault};
 
-use crate::telemetry::metrics::DAMAGED_VALUES;
+use crate::telemetry::metrics::CORRUPT_VALUES;
 
 pub(super) type Result<T, E = StoreFault> = std::result::Result<T, E>;
 
@@ -18,7 +18,7 @@ pub(super) fn store_error(error: impl Display) -> StoreFault {
 }
 
 pub(super) fn report_quarantined_job(job: impl Display) {
-    metrics::counter!(DAMAGED_VALUES, "kind" => "job").increment(1);
+    metrics::counter!(CORRUPT_VALUES, "kind" => "job").increment(1);
     tracing::error!(%job, "corrupt job quarantined");
 }
 

@@ -35,7 +35,7 @@ declare_metrics! {
         DROPPED_LOG_LINES = "postern_log_lines_dropped_total", "Log lines dropped because the output was blocked";
         STORE_ERRORS = "postern_store_errors_total", "Failed store operations";
         LOST_WRITES = "postern_store_lost_writes_total", "Acknowledged writes lost in a failover and replayed";
-        DAMAGED_VALUES = "postern_store_corrupt_values_total", "Unreadable values that were quarantined, by kind";
+        CORRUPT_VALUES = "postern_store_corrupt_values_total", "Unreadable values that were quarantined, by kind";
         JOBS_REJECTED = "postern_worker_jobs_rejected_total", "CPU-intensive jobs rejected by the worker pool";
     }
     describe_histogram {

@@ -21,19 +21,19 @@ pub struct Bounds {
 
 /// The number of consecutive verifications after which one waiting creation is processed, so that creation never
 /// starves.
-const IN_A_ROW: u32 = 8;
+const MAX_CONSECUTIVE_VERIFICATIONS: u32 = 8;
 
-/// Waiting work and reserved places.
+/// Queued work and reserved slots.
 pub struct FairQueue<T> {
     bounds: Bounds,
     total: usize,
     creation: usize,
     networks: Counter<Network>,
     subjects: Counter<String>,
-    verifications: Turns<T>,
-    creations: Turns<T>,
+    verifications: RoundRobin<T>,
+    creations: RoundRobin<T>,
     /// The number of verifications processed since the last creation.
-    in_a_row: u32,
+    consecutive_verifications: u32,
     next_ticket: u64,
 }
 
@@ -49,15 +49,15 @@ impl<T> FairQueue<T> {
             creation: 0,
             networks: Counter::default(),
             subjects: Counter::default(),
-            verifications: Turns::default(),
-            creations: Turns::default(),
-            in_a_row: 0,
+            verifications: RoundRobin::default(),
+            creations: RoundRobin::default(),
+            consecutive_verifications: 0,
             next_ticket: 0,
         }
     }
 
-    /// Reserves a place, which must be returned with [`release`](Self::release). Fails with
-    /// [`WorkError::ShareExceeded`] if the network or the subject has too many places, and with
+    /// Reserves a slot, which must be returned with [`release`](Self::release). Fails with
+    /// [`WorkError::ShareExceeded`] if the network or the subject has too many slots, and with
     /// [`WorkError::QueueFull`] if the queue is full.
     pub fn reserve(&mut self, order: &WorkOrder) -> Result<(), WorkError> {
         let of_network = self.networks.get(&order.network);
@@ -78,7 +78,7 @@ impl<T> FairQueue<T> {
         Ok(())
     }
 
-    /// Returns a place after its work was completed or cancelled.
+    /// Returns a slot after its work was completed or cancelled.
     pub fn release(&mut self, order: &WorkOrder) {
         self.total = self.total.saturating_sub(1);
         self.creation = self.creation.saturating_sub(usize::from(order.priority == WorkPriority::Creation));
@@ -88,38 +88,38 @@ impl<T> FairQueue<T> {
         }
     }
 
-    /// Adds work whose place was reserved.
+    /// Adds work whose slot was reserved.
     pub fn push(&mut self, order: WorkOrder, item: T) -> Ticket {
         let ticket = Ticket(self.next_ticket);
         self.next_ticket += 1;
-        self.turns(order.priority).push(Waiting { ticket, order, item });
+        self.lane(order.priority).push(Entry { ticket, order, item });
         ticket
     }
 
     /// Removes and returns the work that has to be processed next.
     pub fn pop(&mut self) -> Option<(WorkOrder, T)> {
-        let creation_is_due = self.in_a_row >= IN_A_ROW;
+        let creation_is_due = self.consecutive_verifications >= MAX_CONSECUTIVE_VERIFICATIONS;
         let first = if creation_is_due { WorkPriority::Creation } else { WorkPriority::Verification };
         let second = if creation_is_due { WorkPriority::Verification } else { WorkPriority::Creation };
-        let waiting = match self.turns(first).pop() {
+        let waiting = match self.lane(first).pop() {
             Some(waiting) => waiting,
-            None => self.turns(second).pop()?,
+            None => self.lane(second).pop()?,
         };
-        self.in_a_row = match waiting.order.priority {
-            WorkPriority::Verification => self.in_a_row.saturating_add(1),
+        self.consecutive_verifications = match waiting.order.priority {
+            WorkPriority::Verification => self.consecutive_verifications.saturating_add(1),
             WorkPriority::Creation => 0,
         };
         Some((waiting.order, waiting.item))
     }
 
-    /// Cancels work that has not begun, and returns its place.
+    /// Cancels work that has not begun, and returns its slot.
     pub fn cancel(&mut self, ticket: Ticket) -> Option<T> {
         let waiting = self.verifications.remove(ticket).or_else(|| self.creations.remove(ticket))?;
         self.release(&waiting.order);
         Some(waiting.item)
     }
 
-    fn turns(&mut self, priority: WorkPriority) -> &mut Turns<T> {
+    fn lane(&mut self, priority: WorkPriority) -> &mut RoundRobin<T> {
         match priority {
             WorkPriority::Verification => &mut self.verifications,
             WorkPriority::Creation => &mut self.creations,
@@ -127,35 +127,35 @@ impl<T> FairQueue<T> {
     }
 }
 
-struct Waiting<T> {
+struct Entry<T> {
     ticket: Ticket,
     order: WorkOrder,
     item: T,
 }
 
 /// Work of one priority. The next item is that of the first network's first subject.
-struct Turns<T>(VecDeque<NetworkQueue<T>>);
+struct RoundRobin<T>(VecDeque<NetworkQueue<T>>);
 
 struct NetworkQueue<T> {
     network: Network,
-    subjects: VecDeque<VecDeque<Waiting<T>>>,
+    subjects: VecDeque<VecDeque<Entry<T>>>,
 }
 
-impl<T> Default for Turns<T> {
+impl<T> Default for RoundRobin<T> {
     fn default() -> Self {
         Self(VecDeque::new())
     }
 }
 
-impl<T> Turns<T> {
-    fn push(&mut self, waiting: Waiting<T>) {
+impl<T> RoundRobin<T> {
+    fn push(&mut self, waiting: Entry<T>) {
         let network = waiting.order.network;
         let at = self.0.iter().position(|known| known.network == network).unwrap_or_else(|| {
             self.0.push_back(NetworkQueue { network, subjects: VecDeque::new() });
             self.0.len() - 1
         });
         let subjects = &mut self.0[at].subjects;
-        let is_same = |queue: &VecDeque<Waiting<T>>| {
+        let is_same = |queue: &VecDeque<Entry<T>>| {
             queue.front().is_some_and(|first| first.order.subject == waiting.order.subject)
         };
         match subjects.iter().position(is_same) {
@@ -164,7 +164,7 @@ impl<T> Turns<T> {
         }
     }
 
-    fn pop(&mut self) -> Option<Waiting<T>> {
+    fn pop(&mut self) -> Option<Entry<T>> {
         let mut network = self.0.pop_front()?;
         let mut subject = network.subjects.pop_front()?;
         let waiting = subject.pop_front();
@@ -177,7 +177,7 @@ impl<T> Turns<T> {
         waiting
     }
 
-    fn remove(&mut self, ticket: Ticket) -> Option<Waiting<T>> {
+    fn remove(&mut self, ticket: Ticket) -> Option<Entry<T>> {
         let mut removed = None;
         for network in &mut self.0 {
             for subject in &mut network.subjects {
@@ -207,7 +207,7 @@ mod tests {
     }
 
     fn add(queue: &mut FairQueue<&'static str>, order: WorkOrder, item: &'static str) -> Ticket {
-        queue.reserve(&order).expect("a place");
+        queue.reserve(&order).expect("a slot");
         queue.push(order, item)
     }
 
@@ -281,11 +281,11 @@ mod tests {
     fn creation_leaves_room_for_verification_and_the_whole_is_bounded() {
         let mut queue = FairQueue::<()>::new(Bounds { total: 4, creation: 2, ..WIDE });
         for network in 0..2 {
-            queue.reserve(&order(Creation, network, "")).expect("a place");
+            queue.reserve(&order(Creation, network, "")).expect("a slot");
         }
         assert_eq!(queue.reserve(&order(Creation, 3, "")), Err(WorkError::QueueFull));
         for network in 0..2 {
-            queue.reserve(&order(Verification, network, "")).expect("a place");
+            queue.reserve(&order(Verification, network, "")).expect("a slot");
         }
         assert_eq!(queue.reserve(&order(Verification, 3, "")), Err(WorkError::QueueFull));
         queue.release(&order(Creation, 0, ""));

@@ -80,8 +80,8 @@ fn escape_glob(text: &str) -> String {
 /// Escapes a slot as a hash tag. A brace would end the tag early, so that two slots could collide. With an empty tag
 /// Redis would hash the whole key, so that keys of one slot would end up on different nodes.
 fn hash_tag(slot: &str) -> Cow<'_, str> {
-    const RESERVED: &AsciiSet = &CONTROLS.add(b'{').add(b'}').add(b'%');
-    if slot.is_empty() { "%".into() } else { utf8_percent_encode(slot, RESERVED).into() }
+    const RESERVED_DESCRIPTORS: &AsciiSet = &CONTROLS.add(b'{').add(b'}').add(b'%');
+    if slot.is_empty() { "%".into() } else { utf8_percent_encode(slot, RESERVED_DESCRIPTORS).into() }
 }
 
 /// Returns the slot of a hash tag.

@@ -4,7 +4,7 @@
 use std::io;
 use std::sync::{Arc, Mutex, Once, PoisonError};
 
-use postern::http::arrival;
+use postern::middleware::proxy_report;
 use reqwest::Method;
 use serde_json::json;
 use testkit::browser::{Answer, Browser};
@@ -155,7 +155,7 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         "/vault/offline",
         "/vault-worker.js",
         "/vault.webmanifest",
-        arrival::PATH,
+        proxy_report::PATH,
     ];
     let stateless = |path: &str| {
         path.starts_with("/assets/") || of_nobody.contains(&path) || path.trim_end_matches('/') == "/api/v1/vault"

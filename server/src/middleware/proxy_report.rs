@@ -1,5 +1,5 @@
-//! Tells `postern doctor --from-proxy` how its request arrived here, after all proxies. For anybody without the master key
-//! there is nothing at its path.
+//! Reports to `postern doctor --from-proxy` how its request arrived through the proxies. Returns 404 without proof of
+//! the master key.
 
 use std::net::{IpAddr, SocketAddr};
 
@@ -11,38 +11,37 @@ use postern_app::maintenance::Maintenance;
 use postern_core::model::Network;
 use serde::{Deserialize, Serialize};
 
-use crate::connections::{FORWARDED_FOR, TrustedProxies};
+use crate::listener::{FORWARDED_FOR, TrustedProxies};
 
 pub const PATH: &str = "/.well-known/postern-doctor";
 
 /// The header with the proof that its sender has the master key, in base64url.
-pub const PROOF: HeaderName = HeaderName::from_static("x-postern-doctor");
+pub const PROOF_HEADER: HeaderName = HeaderName::from_static("x-postern-doctor");
 
-/// How a request arrived.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Arrival {
+pub struct ProxyReport {
     /// The address that the connection came from.
     pub peer: IpAddr,
     /// Whether `peer` is in `trusted_proxies`.
     pub is_trusted: bool,
-    /// The network whose limits the request counts for.
+    /// The network that rate limits apply to.
     pub client: String,
     /// The lines of `X-Forwarded-For`.
     pub forwarded_for: Vec<String>,
 }
 
-pub async fn answer(
+pub(crate) async fn handler(
     State((maintenance, trusted)): State<(Maintenance, TrustedProxies)>,
     ConnectInfo(peer): ConnectInfo<SocketAddr>,
     Extension(client): Extension<Network>,
     headers: HeaderMap,
-) -> Result<Json<Arrival>, StatusCode> {
-    let proof = headers.get(PROOF).and_then(|proof| BASE64URL_NOPAD.decode(proof.as_bytes()).ok());
+) -> Result<Json<ProxyReport>, StatusCode> {
+    let proof = headers.get(PROOF_HEADER).and_then(|proof| BASE64URL_NOPAD.decode(proof.as_bytes()).ok());
     if !proof.is_some_and(|proof| maintenance.opens_canary(&proof)) {
         return Err(StatusCode::NOT_FOUND);
     }
     let lines = headers.get_all(FORWARDED_FOR).iter();
-    Ok(Json(Arrival {
+    Ok(Json(ProxyReport {
         peer: peer.ip().to_canonical(),
         is_trusted: trusted.contains(peer.ip()),
         client: client.to_string(),

@@ -16,16 +16,16 @@ pub async fn redirect(uri: Uri) -> Response {
 /// for another host (`//host`, `/\host`) or for a parent folder (`..`).
 fn without_slash(uri: &Uri) -> Option<HeaderValue> {
     let path = uri.path();
-    let bare = path.trim_end_matches('/');
+    let trimmed = path.trim_end_matches('/');
     let is_plain = |name: &str| {
-        let is_of_name = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
-        !name.trim_matches('.').is_empty() && name.bytes().all(is_of_name)
+        let is_unreserved = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~".contains(&byte);
+        !name.trim_matches('.').is_empty() && name.bytes().all(is_unreserved)
     };
-    let is_ours = bare.strip_prefix('/').is_some_and(|names| names.split('/').all(is_plain));
-    if bare.len() == path.len() || !is_ours {
+    let is_local = trimmed.strip_prefix('/').is_some_and(|names| names.split('/').all(is_plain));
+    if trimmed.len() == path.len() || !is_local {
         return None;
     }
-    let location = uri.query().map_or_else(|| bare.to_owned(), |query| format!("{bare}?{query}"));
+    let location = uri.query().map_or_else(|| trimmed.to_owned(), |query| format!("{trimmed}?{query}"));
     HeaderValue::from_str(&location).ok()
 }
 
@@ -35,7 +35,7 @@ mod tests {
 
     #[test]
     fn slashes_at_the_end_are_dropped_and_no_other_host_is_led_to() {
-        for (asked, led_to) in [
+        for (requested, location) in [
             ("/totp/", Some("/totp")),
             ("/totp///?a=b/", Some("/totp?a=b/")),
             ("/api/v1/otp/", Some("/api/v1/otp")),
@@ -49,8 +49,8 @@ mod tests {
             ("/%2e%2e/", None),
             ("/a//b/", None),
         ] {
-            let uri: Uri = asked.parse().expect(asked);
-            assert_eq!(without_slash(&uri).as_ref().and_then(|to| to.to_str().ok()), led_to, "{asked}");
+            let uri: Uri = requested.parse().expect(requested);
+            assert_eq!(without_slash(&uri).as_ref().and_then(|to| to.to_str().ok()), location, "{requested}");
         }
     }
 }
