@@ -14,11 +14,12 @@ use postern_app::Services;
 use postern_app::admin::api::{AdminState, Operators, Process, StoreStatus};
 use postern_app::admin::{AdminAuthenticator, AdminService};
 use postern_app::backend::{Adapters, Settings};
-use postern_app::factors::{FactorModule, FactorModules};
+use postern_app::factors::{self, FactorModule};
 use postern_app::gate::Gate;
 use postern_app::maintenance::{self, OpenError, StoreState};
 use postern_app::quorum::Streams;
 use postern_app::session::Sessions;
+use postern_app::ui::factor::FactorCatalog;
 use postern_app::vault::{Vaults, sweep_vaults};
 use postern_core::model::Timestamp;
 use postern_core::port::{Clock, Entropy};
@@ -354,8 +355,8 @@ pub(crate) async fn portal_on(config: &Config, store: &OpenStore, keys: &[Master
     open_services(config, store, &Platform::default(), keys, Arc::default()).await
 }
 
-fn factor_modules(config: &Config, platform: &Platform) -> FactorModules {
-    FactorModules::built_in(config.totp_skew.into()).with(platform.more_factors.iter().cloned())
+fn factor_modules(config: &Config, platform: &Platform) -> FactorCatalog {
+    factors::built_in(config.totp_skew.into()).with(platform.more_factors.iter().cloned())
 }
 
 /// Applies log filters that an operator sets on other instances after `since`.

@@ -15,7 +15,7 @@ pub mod webauthn;
 use std::sync::Arc;
 
 use crate::ui::factor::FactorCatalog;
-pub use crate::ui::factor::{FactorCatalog as FactorModules, FactorModule};
+pub use crate::ui::factor::FactorModule;
 use postern_core::factor::{
     email_code::Email, hotp::Hotp, recovery_codes::RecoveryCodes, security_key::SecurityKey, totp::Totp,
 };
@@ -30,15 +30,4 @@ pub fn built_in(totp_skew: u64) -> FactorCatalog {
         Arc::new(SecurityKey),
         Arc::new(RecoveryCodes),
     ])
-}
-
-impl FactorCatalog {
-    pub fn built_in(totp_skew: u64) -> Self {
-        built_in(totp_skew)
-    }
-
-    #[must_use]
-    pub fn catalog(&self) -> Self {
-        self.clone()
-    }
 }

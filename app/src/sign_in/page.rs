@@ -4,7 +4,7 @@ use super::api::KEY_OPTIONS;
 use super::challenge::{Challenge, Flow, SCRIPTS, answer_routes, read_answer};
 use super::service::{SignIn, SignInOutcome};
 use crate::email::CodeForm;
-use crate::factors::email::cards::{Actions, AddressForm, AskCard, Sent, SentCard};
+use crate::factors::email::cards::{AddressForm, AskCard, Sent, SentCard};
 use crate::factors::webauthn::{SecurityKeys, passkey_form};
 use crate::holders::SignedIn;
 use crate::i18n::{Message, support_contact};
@@ -185,13 +185,11 @@ pub fn address_step(
 }
 
 pub fn code_step(sent: Sent) -> AnyView {
-    let actions =
-        Actions { send: SendCode::PATH, check: VerifyCode::PATH, resend: ResendCode::PATH, another: Cancel::PATH };
     view! {
         {steps(None)}
         <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
         {sent.note.clone().map(|note| view! { <Note note /> })}
-        <SentCard sent actions />
+        <SentCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=Cancel::PATH />
     }
     .into_any()
 }

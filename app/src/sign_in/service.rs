@@ -273,7 +273,7 @@ impl SignIn {
         kind: FactorKind,
         now: Timestamp,
     ) -> Answer<Option<Choice>> {
-        let (method, factors) = (self.method(&kind)?, Vec::from_iter(confirmed(holder, &kind)));
+        let (method, factors) = (self.method(&kind)?, confirmed(holder, &kind).collect::<Vec<_>>());
         let [factor, others @ ..] = factors.as_slice() else { return Ok(None) };
         let name = (others.is_empty() && method.has_own_name()).then(|| factor.name.clone());
         let digits = method.code_digits(&factor.state)?;

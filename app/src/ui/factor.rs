@@ -14,8 +14,6 @@ use super::routes::Routes;
 use crate::holders::{Choice, FactorMethod, Holders};
 use postern_core::model::{FactorKind, NextTry, Refusal, Timestamp};
 
-pub use FactorModule as FactorDisplay;
-
 /// A kind of factor with its texts, challenge form and routes.
 pub trait FactorModule: FactorMethod {
     fn label(&self) -> FactorLabel;
@@ -34,9 +32,7 @@ pub trait FactorModule: FactorMethod {
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm;
 
     /// Returns the pages, forms and API routes of this kind.
-    fn routes(&self, _holders: &Holders) -> Routes {
-        Routes::new()
-    }
+    fn routes(&self, holders: &Holders) -> Routes;
 }
 
 /// What a kind of factor needs to know to build its form.

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Result, anyhow, bail, ensure};
 use clap::Args;
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_app::maintenance::{RestorePlan, RestoreReport, Restorer, Snapshot, undo_move};
 use postern_app::vault::Vaults;
 use postern_core::model::Timestamp;
@@ -62,7 +62,7 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
         return Ok(());
     };
     let masters = config.known_master_keys()?.ok_or_else(|| config.no_master_keys())?;
-    let methods = FactorModules::built_in(config.totp_skew.into()).methods();
+    let methods = factors::built_in(config.totp_skew.into()).methods();
     let restorer = Restorer::new(&masters, platform.entropy, &methods, Vaults::page_keys, now)
         .ok_or_else(|| config.no_master_keys())?;
     let command = Restore { config, args: &args, masters, restorer, now };

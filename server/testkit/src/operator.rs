@@ -11,7 +11,7 @@ use postern::platform::{SystemClock, SystemEntropy};
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::email::CodeForm;
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::totp::{Setting, State};
 use postern_core::model::{Browser, BrowserName, Code, Network, Secret, Timestamp, Visit};
@@ -67,7 +67,7 @@ impl Postern {
             on_email_queued: Arc::new(|| {}),
         };
         let portal =
-            Services::open(outside, &[Secret::new(MASTER)], Settings::default(), FactorModules::built_in(1).methods())
+            Services::open(outside, &[Secret::new(MASTER)], Settings::default(), factors::built_in(1).methods())
                 .await
                 .expect("it opens");
         (portal, store)

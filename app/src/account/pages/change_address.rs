@@ -4,7 +4,7 @@ use super::flash::{AccountOutcome, redirect_if_factor_missing};
 use crate::account::service::Accounts;
 use crate::email::CodeForm;
 use crate::factors::email::EmailCode;
-use crate::factors::email::cards::{Actions, AddressForm, AskCard, Sent, SentCard};
+use crate::factors::email::cards::{AddressForm, AskCard, Sent, SentCard};
 use crate::i18n::Message;
 use crate::ui::prelude::*;
 use postern_core::factor::email_code::Purpose;
@@ -66,14 +66,12 @@ pub(super) fn ChangeAddressPage(
     flash: FlashMessage,
     now: Timestamp,
 ) -> impl IntoView {
-    let actions =
-        Actions { send: SendCode::PATH, check: VerifyCode::PATH, resend: ResendCode::PATH, another: CancelCode::PATH };
     let content = if let Some(code) = pending.filter(|_| flash.typed(field!(SendCode.address)).is_none()) {
         let sent = Sent::new(&code, Some(&flash), now);
         view! {
             <Heading title=t!("change-address-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
             {sent.note.clone().map(|note| view! { <Note note /> })}
-            <SentCard sent actions />
+            <SentCard sent verify=VerifyCode::PATH resend=ResendCode::PATH another=CancelCode::PATH />
         }
         .into_any()
     } else {
@@ -81,7 +79,7 @@ pub(super) fn ChangeAddressPage(
         view! {
             <Heading title=t!("change-address-heading") lede=t!("change-address-intro", current = current) />
             {form.note.clone().map(|note| view! { <Note note /> })}
-            <AskCard send=actions.send form label=t!("change-address-address") hint=t!("change-address-hint") />
+            <AskCard send=SendCode::PATH form label=t!("change-address-address") hint=t!("change-address-hint") />
         }
         .into_any()
     };

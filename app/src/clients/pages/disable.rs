@@ -11,8 +11,8 @@ use super::shared::{
 use crate::clients::error::{ClientRefusal, UseCaseError};
 use crate::clients::service::Clients;
 use crate::email::CodeForm;
-use crate::factors::email::cards::{Sent, SentActions, SentCard};
-use crate::factors::email::{EmailCodes, code_forms};
+use crate::factors::email::cards::{Sent, SentCard};
+use crate::factors::email::{self, EmailCodes, code_forms};
 use crate::i18n::SLOT;
 use crate::session::Notes;
 use crate::ui::prelude::*;
@@ -22,11 +22,11 @@ const HERE: Page = Page::DisableClient;
 /// The note with the id of the client to disable, while the address is verified again.
 const SELECTED: &str = "/clients/disable/which";
 
-const CODE_ACTIONS: SentActions =
-    SentActions { check: "/forms/clients/disable/check", resend: "/forms/clients/disable/resend", another: None };
+/// The path of the email code forms below `/forms`.
+const SCOPE: &str = "clients/disable";
 
 pub fn routes() -> Routes {
-    code_forms("clients/disable", HERE, CodeForm::DisableApiKey)
+    code_forms(SCOPE, HERE, CodeForm::DisableApiKey)
         .page(HERE, load)
         .form::<Disable>(HERE, &[field!(Disable.client)])
         .form::<SendCode>(HERE, &[field!(SendCode.client)])
@@ -129,7 +129,11 @@ pub fn DisablePage(client: Client, step: Step, flash: FlashMessage, now: Timesta
             view! {
                 <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
                 {note.map(|note| view! { <Note note /> })}
-                <SentCard sent actions=CODE_ACTIONS />
+                <SentCard
+                    sent
+                    verify={action::<email::VerifyCode>(SCOPE)}
+                    resend={action::<email::ResendCode>(SCOPE)}
+                />
                 <p class="way-out"><a href=Page::Clients.path()>{t!("clients-back")}</a></p>
             }
             .into_any()

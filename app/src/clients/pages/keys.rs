@@ -9,22 +9,18 @@ use super::shared::{
 };
 use crate::clients::service::{Clients, OwnedClient};
 use crate::email::CodeForm;
-use crate::factors::email::cards::{Actions, AddressForm, AddressWording, AskCard, Sent, SentCard};
+use crate::factors::email::cards::{AddressForm, AddressWording, AskCard, Sent, SentCard};
 use crate::factors::email::{self, EmailCodes};
 use crate::i18n::{Message, SLOT};
 use crate::ui::prelude::*;
 
 const HERE: Page = Page::Clients;
 
-const CODE_ACTIONS: Actions = Actions {
-    send: "/forms/clients/send",
-    check: "/forms/clients/check",
-    resend: "/forms/clients/resend",
-    another: "/forms/clients/another",
-};
+/// The path of the email code forms below `/forms`.
+const SCOPE: &str = "clients";
 
 pub fn routes() -> Routes {
-    email::forms("clients", HERE, CodeForm::ApiKeys)
+    email::forms(SCOPE, HERE, CodeForm::ApiKeys)
         .page(HERE, load)
         .form::<SignIn>(HERE, &[])
         .form::<RequestKey>(HERE, &[])
@@ -119,11 +115,20 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
     let (head, content) = match stage {
         Stage::EnterAddress(form) => (
             head(t!("clients-title"), t!("clients-verify-first"), form.note.clone()),
-            view! { <AskCard send=CODE_ACTIONS.send form hint=t!("clients-address-hint") /> }.into_any(),
+            view! { <AskCard send={action::<email::SendCode>(SCOPE)} form hint=t!("clients-address-hint") /> }
+                .into_any(),
         ),
         Stage::EnterCode(sent) => (
             head(t!("email-code-sent-heading"), t!("email-code-sent-to", address = &sent.address), sent.note.clone()),
-            view! { <SentCard sent actions=CODE_ACTIONS /> }.into_any(),
+            view! {
+                <SentCard
+                    sent
+                    verify={action::<email::VerifyCode>(SCOPE)}
+                    resend={action::<email::ResendCode>(SCOPE)}
+                    another={action::<email::UseAnotherAddress>(SCOPE)}
+                />
+            }
+            .into_any(),
         ),
         Stage::SignIn(address) => (
             head(t!("clients-has-account-heading"), t!("clients-has-account", address = address.to_string()), None),
@@ -158,7 +163,7 @@ pub fn KeysPage(stage: Stage, flash: FlashMessage, now: Timestamp) -> impl IntoV
 
 #[component]
 fn OtherAddress() -> impl IntoView {
-    view! { <OneButton action=CODE_ACTIONS.another label=t!("clients-another") kind=Kind::Quiet /> }
+    view! { <OneButton action={action::<email::UseAnotherAddress>(SCOPE)} label=t!("clients-another") kind=Kind::Quiet /> }
 }
 
 fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &FlashMessage, now: Timestamp) -> AnyView {

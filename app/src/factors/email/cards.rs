@@ -8,31 +8,6 @@ use crate::ui::factor::{ChallengeForm, ChallengeRequest};
 use crate::ui::prelude::*;
 use postern_core::model::{Hint, NextTry, Refusal, Timestamp};
 
-/// The targets of the forms. Fields: `address` (send), `code` (check); the others have none.
-#[derive(Clone, Copy, Debug)]
-pub struct Actions {
-    pub send: &'static str,
-    pub check: &'static str,
-    pub resend: &'static str,
-    /// Discards the code that was sent and asks for another address.
-    pub another: &'static str,
-}
-
-/// The targets of the forms after a code was sent.
-#[derive(Clone, Copy, Debug)]
-pub struct SentActions {
-    pub check: &'static str,
-    pub resend: &'static str,
-    /// `None` if the user cannot choose another address.
-    pub another: Option<&'static str>,
-}
-
-impl From<Actions> for SentActions {
-    fn from(Actions { check, resend, another, .. }: Actions) -> Self {
-        Self { check, resend, another: Some(another) }
-    }
-}
-
 /// The form that asks for an address.
 #[derive(Clone, Debug, Default)]
 pub struct AddressForm {
@@ -101,7 +76,7 @@ impl Sent {
 /// The field for the address, with its button.
 #[component]
 pub fn AskCard(
-    send: &'static str,
+    #[prop(into)] send: String,
     form: AddressForm,
     #[prop(default = t!("email-code-address"))] label: String,
     #[prop(into)] hint: String,
@@ -128,12 +103,6 @@ pub fn AskCard(
     }
 }
 
-/// The field for the code or, if the code is void, the button that sends a new one.
-#[component]
-pub fn SentCard(sent: Sent, #[prop(into)] actions: SentActions) -> impl IntoView {
-    code_card(sent, actions.check.to_owned(), actions.resend.to_owned(), actions.another.map(str::to_owned))
-}
-
 /// Returns the step-up form of an account without a second factor.
 pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     let send = request.send_action();
@@ -141,7 +110,7 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
         Some(Delivery::Sent(code)) => {
             let sent = Sent::new(code, request.flash, request.now);
             let intro = view! { <p class="quiet">{t!("email-code-sent-to", address = &sent.address)}</p> };
-            (sent.note.clone(), (intro, code_card(sent, request.action, send, None)).into_any())
+            (sent.note.clone(), view! { {intro}<SentCard sent verify=request.action resend=send /> }.into_any())
         }
         Some(Delivery::NotSent { to }) => {
             let (intro, label) = (t!("challenge-email-goes-to", address = to), t!("challenge-email-send"));
@@ -153,7 +122,16 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     ChallengeForm { above: note.map(|note| view! { <Note note /> }).into_any(), form }
 }
 
-fn code_card(sent: Sent, verify: String, resend: String, another: Option<String>) -> AnyView {
+/// The field for the code or, if the code is void, the button that sends a new one.
+#[component]
+pub fn SentCard(
+    sent: Sent,
+    #[prop(into)] verify: String,
+    #[prop(into)] resend: String,
+    /// The form that discards the code, if the user may choose another address.
+    #[prop(optional, into)]
+    another: Option<String>,
+) -> impl IntoView {
     // The button is filled only if a new code is needed and can be sent immediately.
     let kind = if sent.is_void && sent.resend_in_secs == 0 { Kind::Filled } else { Kind::Outlined };
     let countdown = view! { <Countdown text=countdown!("email-code-resend-in") secs=sent.resend_in_secs /> };

@@ -24,7 +24,7 @@ pub fn code_forms(scope: &str, page: Page, form: CodeForm) -> Routes {
 }
 
 #[server(prefix = "/forms", endpoint = "{scope}/send")]
-async fn send_code(address: Input) -> UiResult {
+pub async fn send_code(address: Input) -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
     let Target(page, form) = expect_context();
     codes.send(&context.visit, form, address.required()?).await?;
@@ -32,7 +32,7 @@ async fn send_code(address: Input) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "{scope}/resend")]
-async fn resend_code() -> UiResult {
+pub async fn resend_code() -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
     let Target(page, form) = expect_context();
     codes.resend(&context.visit, form).await?;
@@ -40,7 +40,7 @@ async fn resend_code() -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "{scope}/check")]
-async fn verify_code(code: Input) -> UiResult {
+pub async fn verify_code(code: Input) -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
     let Target(page, _) = expect_context();
     codes.verify(&context.visit, &code.code()?).await?;
@@ -48,7 +48,7 @@ async fn verify_code(code: Input) -> UiResult {
 }
 
 #[server(prefix = "/forms", endpoint = "{scope}/another")]
-async fn use_another_address() -> UiResult {
+pub async fn use_another_address() -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
     let Target(page, form) = expect_context();
     codes.cancel(&context.visit, form.purpose()).await?;

@@ -18,7 +18,7 @@ use postern_core::engine::Answer;
 use postern_core::factor::email_code::{Email, Purpose, State};
 use postern_core::model::Refusal;
 
-pub use forms::{code_forms, forms};
+pub(crate) use forms::{ResendCode, SendCode, UseAnotherAddress, VerifyCode, code_forms, forms};
 #[cfg(test)]
 pub(crate) use page::samples;
 pub use service::{EmailCode, EmailCodes, Sent};

@@ -1,7 +1,7 @@
 //! `/email-code`: asks for an address, then for the code, then shows the verified address.
 
-use super::cards::{Actions, AddressForm, AddressWording, AskCard, Sent, SentCard};
-use super::forms::forms;
+use super::cards::{AddressForm, AddressWording, AskCard, Sent, SentCard};
+use super::forms::{ResendCode, SendCode, UseAnotherAddress, VerifyCode, forms};
 use super::service::{EmailCode, EmailCodes};
 use crate::email::CodeForm;
 use crate::ui::prelude::*;
@@ -12,12 +12,6 @@ use postern_core::model::{MailAddress, Refusal, Timestamp};
 pub(super) const HERE: Page = Page::EmailCode;
 const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "submit-code.js"];
 const SCOPE: &str = "email-code";
-const ACTIONS: Actions = Actions {
-    send: "/forms/email-code/send",
-    check: "/forms/email-code/check",
-    resend: "/forms/email-code/resend",
-    another: "/forms/email-code/another",
-};
 
 pub(super) fn routes() -> Routes {
     forms(SCOPE, HERE, CodeForm::ConfirmAddress).page(HERE, load)
@@ -49,7 +43,12 @@ fn EmailCodePage(
             view! {
                 <Heading title=t!("email-code-sent-heading") lede=t!("email-code-sent-to", address = &sent.address) />
                 {sent.note.clone().map(|note| view! { <Note note /> })}
-                <SentCard sent actions=ACTIONS />
+                <SentCard
+                    sent
+                    verify={action::<VerifyCode>(SCOPE)}
+                    resend={action::<ResendCode>(SCOPE)}
+                    another={action::<UseAnotherAddress>(SCOPE)}
+                />
             }
             .into_any()
         }
@@ -66,7 +65,7 @@ fn EmailCodePage(
             view! {
                 <Heading title=t!("email-code-ask-heading") lede=t!("email-code-ask-intro") />
                 {form.note.clone().map(|note| view! { <Note note /> })}
-                <AskCard send=ACTIONS.send form hint=t!("email-code-address-hint") />
+                <AskCard send={action::<SendCode>(SCOPE)} form hint=t!("email-code-address-hint") />
             }
             .into_any()
         }
@@ -88,8 +87,8 @@ fn verified_address(address: String, at: Timestamp, note: Option<NoteView>, next
             </Facts>
             <div class="actions">
                 {next.map(|next| view! { <ButtonLink label=next.label href=next.path /> })}
-                <OneButton once=true action=ACTIONS.resend label=t!("email-code-again") kind=Kind::Outlined />
-                <OneButton action=ACTIONS.another label=t!("email-code-another") kind=Kind::Quiet />
+                <OneButton once=true action={action::<ResendCode>(SCOPE)} label=t!("email-code-again") kind=Kind::Outlined />
+                <OneButton action={action::<UseAnotherAddress>(SCOPE)} label=t!("email-code-another") kind=Kind::Quiet />
             </div>
         </Card>
     }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_app::sign_in::SignInOutcome;
 use postern_core::engine::InternalError;
 use postern_core::factor::{hotp as token, recovery_codes, totp as app};
@@ -205,7 +205,7 @@ async fn with_queue(app: &TestApp, heavy: Arc<BusyQueue>) -> Services {
         heavy,
         on_email_queued: Arc::new(|| {}),
     };
-    Services::open(outside, &masters(&[1]), Settings::default(), FactorModules::built_in(1).methods())
+    Services::open(outside, &masters(&[1]), Settings::default(), factors::built_in(1).methods())
         .await
         .expect("a portal")
 }

@@ -9,7 +9,7 @@ use postern_app::clients::{
     Answer, Caller, CeremonyParams, ClientRefusal, Clients, CredentialId, Pair, Preference, Rotation, TotpEnrolment,
     UseCaseError,
 };
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_core::factor::security_key::{AssertionAnswer, RegistrationAnswer, RelyingParty};
 use postern_core::factor::totp::Setting;
 use postern_core::model::{KeyFlaw, Network, Refusal, Secret, SubjectId, Timestamp};
@@ -70,7 +70,7 @@ impl TestApp {
             heavy: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
-        let portal = Services::open(outside, &[master()], Settings::default(), FactorModules::built_in(1).methods())
+        let portal = Services::open(outside, &[master()], Settings::default(), factors::built_in(1).methods())
             .await
             .expect("a house that opens");
         let portal = Arc::new(portal);

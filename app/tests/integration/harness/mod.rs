@@ -15,7 +15,7 @@ use std::time::Duration;
 
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_app::maintenance::OpenError;
 use postern_core::model::{Letter, Secret, Timestamp};
 use postern_core::port::{Clock, Lane, Store};
@@ -95,7 +95,7 @@ impl TestApp {
             on_email_queued: Arc::new(|| {}),
         };
         let settings = Settings { origin: ORIGIN.to_owned(), ..settings };
-        let methods = FactorModules::built_in(totp_skew).methods();
+        let methods = factors::built_in(totp_skew).methods();
         let portal = Arc::new(Services::open(outside, &masters(keys), settings.clone(), methods).await?);
         Ok(Self { store, clock, portal, settings, entropy, letters: Arc::default(), networks: Arc::default() })
     }

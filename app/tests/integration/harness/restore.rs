@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use futures::TryStreamExt as _;
 use postern_app::Services;
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_app::maintenance::{RestoreReport, Restorer, Snapshot};
 use postern_app::vault::Vaults;
 use postern_core::model::{Secret, Timestamp};
@@ -25,7 +25,7 @@ pub async fn back_up(portal: &Services, now: Timestamp) -> Snapshot {
 /// Restores a backup over a store, which may be empty, as `postern restore --replace` does on Redis. The master key is
 /// `[1; 32]`. `Services::complete_restore` then repairs the indexes and queues the emails.
 pub async fn restore_over(store: &dyn Store, backup: &Snapshot, now: Timestamp) -> Result<RestoreReport, StoreFault> {
-    let (masters, methods) = ([Secret::new([1; 32])], FactorModules::built_in(1).methods());
+    let (masters, methods) = ([Secret::new([1; 32])], factors::built_in(1).methods());
     let restorer = Restorer::new(&masters, Arc::new(SeededEntropy::new(9)), &methods, Vaults::page_keys, now)
         .expect("a master key");
     let exists = !store.is_vacant(&[], now).await?;

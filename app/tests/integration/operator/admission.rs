@@ -9,7 +9,7 @@ use async_trait::async_trait;
 use postern_app::Services;
 use postern_app::admin::{Admin, AdminAuthenticator, Login};
 use postern_app::backend::{Adapters, Settings};
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_core::model::{Network, Refusal, Secret};
 use postern_core::port::{BlockingPool, Clock as _, Work, WorkError, WorkOrder, WorkSlot};
 use postern_core::seal::PasswordHash;
@@ -57,7 +57,7 @@ impl Gate {
             on_email_queued: Arc::new(|| {}),
         };
         let portal =
-            Services::open(outside, &[Secret::new([1; 32])], Settings::default(), FactorModules::built_in(1).methods())
+            Services::open(outside, &[Secret::new([1; 32])], Settings::default(), factors::built_in(1).methods())
                 .await
                 .expect("it opens");
         let hash = PasswordHash::make(PASSWORD.as_bytes(), [7; 16]).expect("a hash");

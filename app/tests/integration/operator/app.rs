@@ -8,7 +8,7 @@ use postern_app::Services;
 use postern_app::admin::Reason;
 use postern_app::backend::{Adapters, Settings};
 use postern_app::email::CodeForm;
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_app::holders::SignedIn;
 use postern_app::maintenance::OpenError;
 use postern_app::sign_in::SignInOutcome;
@@ -85,7 +85,7 @@ impl TestApp {
             on_email_queued: Arc::new(|| {}),
         };
         let masters: Vec<_> = masters.iter().map(|byte| Secret::new([*byte; 32])).collect();
-        let portal = Services::open(outside, &masters, settings, FactorModules::built_in(1).methods()).await?;
+        let portal = Services::open(outside, &masters, settings, factors::built_in(1).methods()).await?;
         Ok(Self { store, clock, portal })
     }
 

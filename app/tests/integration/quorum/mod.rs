@@ -9,7 +9,7 @@ use std::time::Duration;
 
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_app::quorum::{
     Deal, Dealt, NewSession, Quorum, QuorumRefusal, SessionId, SessionRequest, ShareStatus, SharedSecret,
     SubmittedShare, UseCaseError,
@@ -53,8 +53,7 @@ impl TestApp {
             on_email_queued: Arc::new(|| {}),
         };
         let portal =
-            Services::open(outside, &[Secret::new([1; 32])], Settings::default(), FactorModules::built_in(1).methods())
-                .await;
+            Services::open(outside, &[Secret::new([1; 32])], Settings::default(), factors::built_in(1).methods()).await;
         let portal = Arc::new(portal.expect("a house that opens"));
         Self { quorum: Quorum::new(portal.backend.clone()), clock, store, portal, work }
     }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_app::factors::webauthn::{Key, KeyAdded};
 use postern_app::holders::Passed;
 use postern_core::engine::{Answer, UseCaseError};
@@ -43,7 +43,7 @@ impl TestApp {
             on_email_queued: Arc::new(|| {}),
         };
         let settings = Settings { origin: ORIGIN.to_owned(), ..Settings::default() };
-        let portal = Services::open(outside, &[Secret::new([1; 32])], settings, FactorModules::built_in(1).methods())
+        let portal = Services::open(outside, &[Secret::new([1; 32])], settings, factors::built_in(1).methods())
             .await
             .expect("a house that opens");
         Self { portal: Arc::new(portal), clock, store }

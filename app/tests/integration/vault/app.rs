@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_app::vault::{Added, EncSecret, Entry, Name, Replacement, UseCaseError, UserHash, VaultRefusal, Vaults};
 use postern_core::model::{Network, Secret, Timestamp};
 use postern_core::port::Clock as _;
@@ -72,7 +72,7 @@ impl TestApp {
             heavy: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
-        let portal = Services::open(outside, &[master()], Settings::default(), FactorModules::built_in(1).methods())
+        let portal = Services::open(outside, &[master()], Settings::default(), factors::built_in(1).methods())
             .await
             .expect("a house that opens");
         Self { vaults: Vaults::new(portal.backend.clone()), store, clock }

@@ -13,7 +13,7 @@ use postern::platform::SystemEntropy;
 use postern::router::{self, RouterConfig};
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_app::gate::{Gate, GateSettings};
 use postern_app::quorum::Streams;
 use postern_app::session::{EncryptedSessionStore, Sessions};
@@ -53,7 +53,7 @@ impl Wired {
         };
         let origin = config.public_origin.as_str();
         let settings = Settings { origin: origin.to_owned(), ..Settings::default() };
-        let factors = FactorModules::built_in(1);
+        let factors = factors::built_in(1);
         let portal = Services::open(outside, &[Secret::new([7; 32])], settings, factors.methods()).await;
         let portal = Arc::new(portal.expect("it opens"));
         let sessions =

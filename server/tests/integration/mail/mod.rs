@@ -12,7 +12,7 @@ use postern::config::{Config, ConfigSources, Mail};
 use postern::mail::{self, Outbox, Smtp, Transport};
 use postern_app::Services;
 use postern_app::backend::{Adapters, Settings};
-use postern_app::factors::FactorModules;
+use postern_app::factors;
 use postern_core::model::{
     Browser, HolderId, Language, Letter, MailAddress, Network, Secret, Session, SessionHandle, SessionKind, Visit,
 };
@@ -239,7 +239,7 @@ async fn the_demos_outbox_shows_a_session_its_own_letters_newest_first_for_an_ho
         on_email_queued: Arc::new(|| {}),
     };
     let settings = Settings::default();
-    let portal = Services::open(outside, &[Secret::new([7; 32])], settings, FactorModules::built_in(1).methods())
+    let portal = Services::open(outside, &[Secret::new([7; 32])], settings, factors::built_in(1).methods())
         .await
         .expect("an empty store");
     let portal = Arc::new(portal);
