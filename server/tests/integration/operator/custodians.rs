@@ -168,7 +168,7 @@ fn a_share_is_sent_only_to_the_portal_that_was_named() {
     let id = "p9Qmdm3yT0mXcJ9mUuVZ1g";
     for (args, said) in [
         (format!("join https://mfa.example.com/quorum/{id}"), "another portal than http://localhost:3000"),
-        (format!("join {id} --portal http://mfa.example.org"), "without encryption"),
+        (format!("join {id} --portal http://mfa.example.org"), "expected https://mfa.example.org"),
         (format!("join {id} --portal https://localhost:1"), "the portal at https://localhost:1 "),
         (format!("join {id} --address https://localhost:1"), "the portal at https://localhost:1 "),
         (format!("join {id} --public-origin https://localhost:1"), "the portal at https://localhost:1 "),
