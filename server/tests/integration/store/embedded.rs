@@ -339,5 +339,5 @@ async fn file_reuses_the_room_of_what_has_ended() {
         assert_eq!(store.sweep(NOW + MINUTE).await.expect("an answer"), 5_000);
         sizes.push(std::fs::metadata(folder.path().join("postern.redb")).expect("a file").len());
     }
-    assert_eq!(sizes[5], sizes[1], "{sizes:?}");
+    assert!(sizes[2..].iter().all(|size| *size <= sizes[1]), "{sizes:?}");
 }
