@@ -13,5 +13,4 @@ pub use log_filter::LogFilter;
 pub use service::AdminService;
 pub use views::{
     AccountSummary, AccountView, Diagnosis, EventView, FactorView, Invitation, IssuedRecoveryLink, Reason, SessionView,
-    ShownAddress,
 };

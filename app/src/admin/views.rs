@@ -2,23 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use postern_core::model::{GroupName, MailAddress, Secret, SendLimit};
-
-/// An address together with its ASCII form. A domain with other letters can look like a different domain; its A-labels
-/// (RFC 5890 2.3.2.1) cannot.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ShownAddress {
-    /// The address as it was typed.
-    pub address: String,
-    /// The address with its domain in A-labels.
-    pub ascii_address: String,
-}
-
-impl From<&MailAddress> for ShownAddress {
-    fn from(address: &MailAddress) -> Self {
-        Self { address: address.to_string(), ascii_address: address.wire_form() }
-    }
-}
+use postern_core::model::{GroupName, Secret, SendLimit, ShownAddress};
 
 /// The summary of an account.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

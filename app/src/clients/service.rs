@@ -12,7 +12,7 @@ use postern_core::engine::{InternalError, TRIES};
 use postern_core::factor::email_code;
 use postern_core::model::{
     Activation, ApiKey, ApiSecret, Client, ClientId, ClientOptions, MailAddress, Network, Refusal, Secret,
-    SessionHandle, Timestamp, Usage, Visit,
+    SessionHandle, ShownAddress, Timestamp, Usage, Visit,
 };
 use postern_core::port::{Count, Expect, Key, Lane, Revision, Scope, SideEffects, Window};
 use postern_core::rules::limits::{API_KEY_ACTIVATION_PERIOD, MAX_API_KEYS};
@@ -23,7 +23,6 @@ use subtle::ConstantTimeEq as _;
 use super::error::{Answer, ClientRefusal, UseCaseError};
 use super::records::{CLIENT, Caller, ClientSlot, DerivedKeys, UserKind, credential_index, delete_all, verifier};
 use super::rotation::{self, Rotation};
-use crate::admin::ShownAddress;
 use crate::backend::Backend;
 use crate::email::{self, EmailQueue, Envelope};
 use crate::holders::{Holders, VisitState};

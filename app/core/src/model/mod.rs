@@ -25,7 +25,7 @@ pub mod typed_text;
 mod visit;
 
 pub use account::{ADDRESS_RESTORE_PERIOD, Account, FormerAddress, RecoveryLink};
-pub use address::{AddressError, MailAddress};
+pub use address::{AddressError, MailAddress, ShownAddress};
 pub use app_password::{AppPassword, AppPasswordValue, LastUse};
 pub use changes::{ChangeHistory, ChangeNumber, ReportScope};
 pub use client::{

@@ -2,13 +2,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use postern_app::admin::{
-    AccountSummary, AccountView, Diagnosis, FactorView, Invitation, IssuedRecoveryLink, Reason, ShownAddress,
-};
+use postern_app::admin::{AccountSummary, AccountView, Diagnosis, FactorView, Invitation, IssuedRecoveryLink, Reason};
 use postern_app::clients::ClientLine;
 use postern_app::maintenance::{OLD_KEY_GRACE_PERIOD, RotationCounts};
 use postern_core::model::typed_text::is_invisible;
-use postern_core::model::{GroupName, SendLimit};
+use postern_core::model::{GroupName, SendLimit, ShownAddress};
 use serde::Serialize;
 
 pub fn json_line(value: &impl Serialize) -> String {
