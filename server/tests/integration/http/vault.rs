@@ -189,7 +189,7 @@ on_each_store! {
     }
 
     async fn all_vaults_together_have_so_much_room_and_no_more(backend: Backend) {
-        let app = TestApp::with(backend, &[("POSTERN_VAULT_MOST_BYTES", "1024")]).await;
+        let app = TestApp::with(backend, &[("POSTERN_VAULT_MAX_BYTES", "1024")]).await;
         let mut ada = Keeper::of(&app, HASH);
         ada.add(json!([entry("A"), entry("B"), entry("C")])).await.problem(507, "vaults-full");
         ada.list().await.problem(404, "no-vault");

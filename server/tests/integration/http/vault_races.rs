@@ -8,7 +8,7 @@ use crate::http::vault::{HASH, Keeper};
 
 /// Two processes, and somebody's program at each.
 async fn at_two() -> (TestApp, [Keeper; 2]) {
-    let mut app = TestApp::with(Backend::redis(), &[("POSTERN_VAULT_MOST_BYTES", "5120")]).await;
+    let mut app = TestApp::with(Backend::redis(), &[("POSTERN_VAULT_MAX_BYTES", "5120")]).await;
     let second = app.spawn_process();
     let ada = Keeper::of(&app, HASH);
     let both = [ada.clone(), ada.at(second)];
