@@ -218,7 +218,8 @@ async fn an_operator_sends_a_test_email_in_either_language() {
     }
     let received = server.received();
     let subjects: Vec<_> = received.iter().map(|email| email.subject.as_str()).collect();
-    assert_eq!(subjects, ["Postern: Test email", "Postern: Test-E-Mail"]);
+    assert_eq!(subjects.len(), Language::ALL.len());
+    assert_eq!(subjects[..2], ["Postern: Test email", "Postern: Test-E-Mail"]);
     assert!(received[0].text.contains("http://localhost:3000"));
 
     let demo = Config::load(&ConfigSources::default()).expect("the defaults");
