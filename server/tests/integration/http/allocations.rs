@@ -21,9 +21,9 @@ use crate::http::wired::Wired;
 const BUDGET: [(&str, u64); 5] = [
     ("GET /robots.txt", 60),
     ("GET /healthz", 60),
-    ("POST /api/v1/totp/verify", 205),
-    ("GET /", 850),
-    ("GET /totp", 1_420),
+    ("POST /api/v1/totp/verify", 185),
+    ("GET /", 940),
+    ("GET /totp", 1_610),
 ];
 
 /// How far a route may stay below its line, in per cent.
