@@ -6,6 +6,7 @@ use crate::i18n::{Message, support_contact};
 use crate::ui::factor::{ChallengeForm, ChallengeRequest, FactorCatalog};
 use crate::ui::prelude::*;
 use postern_core::engine::UseCaseError;
+use postern_core::factor::Factor;
 use postern_core::model::{FactorKind, Grade, NextTry, Refusal, Timestamp};
 
 /// The scripts of a page with a challenge.
@@ -90,7 +91,7 @@ impl<'a> Challenge<'a> {
 
     /// Returns the kind of factor that the flash message is about.
     fn answered_kind(&self) -> Option<String> {
-        let mut kinds = self.factors.iter().map(|factor| factor.kind());
+        let mut kinds = self.factors.iter().map(Factor::kind);
         let posted = kinds.find(|kind| self.flash.is_from(&(self.flow.action)(kind.clone())));
         posted.map(|kind| kind.to_string()).or_else(|| self.flash.typed(WITH).map(str::to_owned))
     }
