@@ -10,7 +10,7 @@ use std::sync::Arc;
 use axum::body::Bytes;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse, Redirect, Response};
-use axum::routing::{MethodRouter, get, post};
+use axum::routing::{MethodRouter, get};
 use futures::future::BoxFuture;
 use futures::{FutureExt as _, StreamExt as _, stream};
 use http::request::Parts;
@@ -273,14 +273,13 @@ impl Endpoint<FormHandler> {
     /// Browsers show the URL of a form that responds with a page. Opening that URL leads to the form's page, or else to
     /// the parent path.
     fn into_route(self, has_page: bool) -> MethodRouter<Site> {
-        let (page, policy, form) = (self.handler.page, self.policy, Arc::new(self));
-        let route =
-            post(move |State(site): State<Site>, parts: Parts, body: Bytes| isolated(form.submit(site, parts, body)));
-        match page {
-            Some(page) => route.get(async move || Redirect::to(page.path())),
-            None if has_page || policy != SessionPolicy::Anonymous => route,
-            None => route.get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(up, _)| up))),
-        }
+        let route = match self.handler.page {
+            Some(page) => get(async move || Redirect::to(page.path())),
+            None if has_page || self.policy != SessionPolicy::Anonymous => MethodRouter::new(),
+            None => get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(up, _)| up))),
+        };
+        let form = Arc::new(self);
+        route.post(move |State(site): State<Site>, parts: Parts, body: Bytes| isolated(form.submit(site, parts, body)))
     }
 
     async fn submit(self: Arc<Self>, site: Site, parts: Parts, body: Bytes) -> Response {
