@@ -14,44 +14,44 @@ use flate2::write::GzEncoder;
 /// Entries of `public/` that browsers never request.
 const NOT_SERVED: [&str; 2] = ["package.json", "tests"];
 
-/// The highest. Building takes two seconds longer than at 9, and all assets together weigh 8% less.
+/// The maximum. Compared with 9, the build takes two seconds longer and the assets are 8% smaller.
 const BROTLI_QUALITY: i32 = 11;
 
 fn main() {
-    let root = Path::new(&variable("CARGO_MANIFEST_DIR")).join("..").canonicalize().expect("server/ is in a workspace");
-    let mut files = vec![("postern.css".to_owned(), stylesheet(&watched(&root, "style")))];
-    let public = watched(&root, "public");
+    let root = Path::new(&env_var("CARGO_MANIFEST_DIR")).join("..").canonicalize().expect("server/ is in a workspace");
+    let mut files = vec![("postern.css".to_owned(), stylesheet(&watch_path(&root, "style")))];
+    let public = watch_path(&root, "public");
     collect(&public, &public, &mut files);
     files.sort();
     write_table(&files);
-    println!("cargo::rustc-env=REDB_VERSION={}", redb_version(&watched(&root, "Cargo.lock")));
+    println!("cargo::rustc-env=REDB_VERSION={}", redb_version(&watch_path(&root, "Cargo.lock")));
     // Names that begin with POSTERN_ would be taken for settings by a program that cargo runs.
-    let [commit, committed] = commit(&root).unwrap_or_default();
+    let [commit, commit_time] = commit(&root).unwrap_or_default();
     println!("cargo::rustc-env=BUILD_COMMIT={commit}");
-    println!("cargo::rustc-env=BUILD_COMMITTED={committed}");
+    println!("cargo::rustc-env=BUILD_COMMITTED={commit_time}");
 }
 
-/// Returns the commit of a release and its Unix time. Other builds have none, so that a commit does not build them again.
+/// Returns the commit of a release and its Unix time. Other builds have none, so that a commit triggers no rebuild.
 fn commit(root: &Path) -> Option<[String; 2]> {
-    if variable("PROFILE") != "release" {
+    if env_var("PROFILE") != "release" {
         return None;
     }
     let git = |args: &[&str]| {
         let git = Command::new("git").args(args).current_dir(root).output().ok().filter(|git| git.status.success())?;
-        String::from_utf8(git.stdout).ok().map(|said| said.trim().to_owned())
+        String::from_utf8(git.stdout).ok().map(|stdout| stdout.trim().to_owned())
     };
     println!("cargo::rerun-if-changed={}", root.join(git(&["rev-parse", "--git-path", "logs/HEAD"])?).display());
     let commit = git(&["log", "-1", "--format=%h %ct"])?;
-    let (commit, committed) = commit.split_once(' ')?;
-    Some([format!(" ({commit})"), committed.to_owned()])
+    let (commit, commit_time) = commit.split_once(' ')?;
+    Some([format!(" ({commit})"), commit_time.to_owned()])
 }
 
-fn variable(name: &str) -> String {
+fn env_var(name: &str) -> String {
     env::var(name).unwrap_or_else(|_| panic!("cargo sets {name}"))
 }
 
 /// Returns a path of the repository. Changes there run this script again.
-fn watched(root: &Path, name: &str) -> PathBuf {
+fn watch_path(root: &Path, name: &str) -> PathBuf {
     let path = root.join(name);
     println!("cargo::rerun-if-changed={}", path.display());
     path
@@ -61,7 +61,7 @@ fn watched(root: &Path, name: &str) -> PathBuf {
 fn stylesheet(folder: &Path) -> Vec<u8> {
     let order = fs::read_to_string(folder.join("order")).expect("style/order can be read");
     let names = order.lines().map(str::trim).filter(|name| !name.is_empty());
-    names.flat_map(|name| fs::read(folder.join(name)).unwrap_or_else(|why| panic!("{name}: {why}"))).collect()
+    names.flat_map(|name| fs::read(folder.join(name)).unwrap_or_else(|error| panic!("{name}: {error}"))).collect()
 }
 
 /// Adds the files below `folder`, named by their paths from `root`.
@@ -82,32 +82,32 @@ fn collect(root: &Path, folder: &Path, files: &mut Vec<(String, Vec<u8>)>) {
 
 /// Writes the files and `assets.rs`, the table that `src/assets.rs` includes.
 fn write_table(files: &[(String, Vec<u8>)]) {
-    let out = PathBuf::from(variable("OUT_DIR"));
+    let out = PathBuf::from(env_var("OUT_DIR"));
     let mut table = String::from("static SOURCES: &[Source] = &[\n");
     for (number, (name, content)) in files.iter().enumerate() {
-        write!(table, "    Source {{ name: {name:?}").expect("a string takes text");
+        write!(table, "    Source {{ name: {name:?}").expect("writing to a String cannot fail");
         for (coding, body) in [("identity", content), ("brotli", &brotli(content)), ("gzip", &gzip(content))] {
             let file = format!("{number}.{coding}");
-            fs::write(out.join(&file), body).expect("cargo's folder can be written");
-            write!(table, ", {coding}: include_bytes!({file:?})").expect("a string takes text");
+            fs::write(out.join(&file), body).expect("OUT_DIR is writable");
+            write!(table, ", {coding}: include_bytes!({file:?})").expect("writing to a String cannot fail");
         }
         table.push_str(" },\n");
     }
     table.push_str("];\n");
-    fs::write(out.join("assets.rs"), table).expect("cargo's folder can be written");
+    fs::write(out.join("assets.rs"), table).expect("OUT_DIR is writable");
 }
 
 fn brotli(mut content: &[u8]) -> Vec<u8> {
     let parameters = BrotliEncoderParams { quality: BROTLI_QUALITY, size_hint: content.len(), ..Default::default() };
     let mut compressed = Vec::new();
-    brotli::BrotliCompress(&mut content, &mut compressed, &parameters).expect("memory can be written");
+    brotli::BrotliCompress(&mut content, &mut compressed, &parameters).expect("writing to a Vec cannot fail");
     compressed
 }
 
 fn gzip(content: &[u8]) -> Vec<u8> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
-    encoder.write_all(content).expect("memory can be written");
-    encoder.finish().expect("memory can be written")
+    encoder.write_all(content).expect("writing to a Vec cannot fail");
+    encoder.finish().expect("writing to a Vec cannot fail")
 }
 
 /// Returns the version of redb, which the library does not report at run time.

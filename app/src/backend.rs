@@ -1,4 +1,4 @@
-//! What every feature builds on: settings, the encrypted store, clock, randomness and per-network rate limits.
+//! Shared infrastructure: settings, the encrypted store, clock, randomness and per-network rate limits.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -9,10 +9,10 @@ use postern_core::port::{BlockingPool, Clock, Count, Entropy, Key, PORTAL_SLOT, 
 use postern_core::rules::sign_up::SignUp;
 use postern_core::seal::LookupKey;
 
-/// How many records a pass over the whole store writes at the same time. The embedded store does them in one commit.
+/// Maximum concurrent writes during a full scan. The embedded store batches them into one commit.
 pub const WRITES_AT_ONCE: usize = 128;
 
-/// How many times the limit of one network applies to an IPv6 /48.
+/// Multiplier from the per-network rate limit to the limit of an IPv6 /48.
 const SITE_FACTOR: u32 = 10;
 
 /// The maximum number of requests with a wrong secret from one network.
@@ -21,8 +21,7 @@ const FAILURES_PER_NETWORK: Window = Window { limit: 200, span: Duration::from_m
 /// The maximum number of requests with a wrong secret from one network for one credential.
 const FAILURES_PER_CREDENTIAL: Window = Window { limit: 20, span: Duration::from_mins(10) };
 
-/// For how long a code that a client's user entered just before the restore could still be accepted: three time steps
-/// of the longest period.
+/// How long a TOTP code used just before a restore could be replayed: three time steps of the longest period.
 pub(crate) const CODES_LAST: Duration = Duration::from_mins(3);
 
 /// The services that the portal gets from the process.
@@ -43,12 +42,12 @@ pub struct Settings {
     pub name: String,
     /// `scheme://host[:port]`, for links in emails.
     pub origin: String,
-    /// Whom people can contact for help, in the operator's words.
+    /// The support contact, as free text.
     pub support: Option<String>,
     pub sign_up: SignUp,
     /// Whether an account without a second factor may do nothing but add one.
     pub require_second_factor: bool,
-    /// For how long an owner can trust a browser, in which an email code is then enough; `None`: not at all.
+    /// How long a trusted browser may skip the second factor; `None` disables trusted browsers.
     pub browser_trust: Option<Duration>,
     /// How long an account's activity is kept.
     pub activity_lasts: Duration,
@@ -106,22 +105,21 @@ impl Backend {
         window: &Window,
         now: Timestamp,
     ) -> Result<Count, InternalError> {
-        let mut counted = Count::Within(0);
+        let mut count = Count::Within(0);
         for (key, window) in self.windows_of(network, counter, *window) {
-            counted = self.store.count(&key, &window, now).await?;
-            if let Count::Over(_) = counted {
+            count = self.store.count(&key, &window, now).await?;
+            if let Count::Over(_) = count {
                 break;
             }
         }
-        Ok(counted)
+        Ok(count)
     }
 
-    /// Counts a request with a wrong secret, for a credential whose secrets nobody can guess. Returns [`Count::Over`]
-    /// if there were too many. `counter` names the credentials that are counted together, and `credential` is the id of
-    /// the one that the request names.
+    /// Counts a failed authentication with a high-entropy credential. Returns [`Count::Over`] if rate limited.
+    /// `counter` names the rate limit bucket, and `credential` is the id that the request presented.
     ///
-    /// Requests with the right secret are never counted and never wait, so that nobody can lock out a program by using
-    /// the id of its credential. The limits protect against load.
+    /// Valid requests are never counted or throttled, so knowing a credential's id is not enough to lock its owner out.
+    /// The limits only protect against load.
     pub(crate) async fn count_refusal(
         &self,
         network: Network,
@@ -138,7 +136,7 @@ impl Backend {
         Ok(self.store.count(&Key::new(slot, counter), &FAILURES_PER_CREDENTIAL, now).await?)
     }
 
-    /// Returns when a network that has reached its limit may continue, without counting; `None` if it may now.
+    /// Returns when a rate-limited network may retry, without counting a request; `None` if it is not limited.
     ///
     /// # Errors
     /// Fails if the store is unavailable.
@@ -180,7 +178,8 @@ impl Backend {
     }
 
     /// Fails for some minutes after a restore, while a code that a client's user entered before it could be accepted
-    /// again. The secrets of these users are sealed for the client, so that the restore cannot mark their codes as used.
+    /// again. The secrets of these users are sealed for the client, so that the restore cannot mark their codes as
+    /// used.
     pub(crate) fn check_codes_expired(&self, now: Timestamp) -> Result<(), InternalError> {
         match self.restored_at {
             Some(at) if at <= now && now < at + CODES_LAST => {

@@ -1,6 +1,5 @@
-//! The application without its process: the use cases and the pages, on top of the domain in [`postern_core`]. Nothing
-//! in this crate opens a socket or a file, or reads a clock; it reaches the outside through the traits in
-//! [`postern_core::port`].
+//! Use cases and pages, on top of the domain in [`postern_core`]. This crate does no I/O and reads no clock itself; it
+//! uses the traits in [`postern_core::port`].
 //!
 //! A module imports only modules above it in these tables. [`Services`] constructs the services for the server.
 //!

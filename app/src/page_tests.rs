@@ -22,8 +22,8 @@ fn all_pages() -> Vec<(String, String)> {
     samples.0
 }
 
-fn count(html: &str, what: &str) -> usize {
-    html.matches(what).count()
+fn count(html: &str, needle: &str) -> usize {
+    html.matches(needle).count()
 }
 
 /// Returns a page without its templates, which scripts may show later.
@@ -45,7 +45,7 @@ fn no_page_has_inline_script_or_style_or_hydration_data() {
 }
 
 #[test]
-fn every_page_is_a_document_with_a_language_one_heading_and_one_main() {
+fn pages_have_doctype_language_one_h1_and_one_main() {
     for (name, html) in all_pages() {
         assert!(html.starts_with("<!DOCTYPE html><html lang=\"en\">"), "{name}");
         assert_eq!(count(&html, "<h1"), 1, "{name}");
@@ -54,7 +54,7 @@ fn every_page_is_a_document_with_a_language_one_heading_and_one_main() {
 }
 
 #[test]
-fn every_page_is_whole_in_german() {
+fn every_page_renders_in_german() {
     let english = all_pages();
     let german = write_in(Language::German, all_pages);
     assert_eq!(english.len(), german.len());
@@ -69,7 +69,7 @@ const UNTRANSLATED_TEXTS: [&str; 4] =
     ["the front desk", "A browser that says nothing", "The domain has to be renewed", "age -d -i"];
 
 #[test]
-fn nothing_on_a_german_page_is_english() {
+fn german_pages_contain_no_english() {
     const ENGLISH: [&str; 10] = ["the", "your", "you", "with", "this", "and", "is", "for", "of", "to"];
     let mut found = Vec::new();
     // The emails in the outbox are in English.
@@ -79,7 +79,7 @@ fn nothing_on_a_german_page_is_english() {
         // Each piece begins with text, up to the next tag.
         let texts =
             content.split('>').filter_map(|piece| piece.split('<').next()).filter(|text| !text.trim().is_empty());
-        for text in texts.filter(|text| !UNTRANSLATED_TEXTS.iter().any(|own| text.contains(own))) {
+        for text in texts.filter(|text| !UNTRANSLATED_TEXTS.iter().any(|exempt| text.contains(exempt))) {
             if text.split(|c: char| !c.is_alphanumeric()).any(|word| ENGLISH.contains(&word)) {
                 found.push(format!("{name}: {text}"));
             }
@@ -90,11 +90,11 @@ fn nothing_on_a_german_page_is_english() {
 }
 
 #[test]
-fn titles_say_first_that_something_was_refused() {
+fn title_starts_with_error_if_page_shows_refusal() {
     for (name, html) in all_pages() {
-        let refuses = without_templates(&html).contains("<div class=\"note refused\"");
+        let shows_error = without_templates(&html).contains("<div class=\"note refused\"");
         let title = html.split("<title>").nth(1).unwrap_or_default();
-        if refuses {
+        if shows_error {
             assert!(title.starts_with("Error: "), "{name}");
         }
     }
@@ -102,14 +102,14 @@ fn titles_say_first_that_something_was_refused() {
 
 /// Firefox treats animated CSS properties as inline styles.
 #[test]
-fn nothing_animates_what_the_policy_forbids() {
+fn pages_have_no_svg_animation_blocked_by_csp() {
     for (name, html) in all_pages() {
         assert!(!html.contains("<animate "), "{name}");
     }
 }
 
 #[test]
-fn a_page_has_at_most_one_filled_button() {
+fn pages_have_at_most_one_filled_button() {
     for (name, html) in all_pages() {
         // Only one stage is visible at a time, and an open dialog blocks the rest of the page.
         let html = without_templates(&html);
@@ -120,7 +120,7 @@ fn a_page_has_at_most_one_filled_button() {
 }
 
 #[test]
-fn ids_are_unique_and_described_by_names_only_what_is_there() {
+fn ids_are_unique_and_aria_describedby_targets_exist() {
     for (name, html) in all_pages() {
         let html = without_templates(&html);
         let ids = attributes(&html, " id=\"");
@@ -145,7 +145,7 @@ fn texts_have_no_exclamation_mark_or_please() {
 }
 
 #[test]
-fn an_enrolments_key_stands_in_its_link_and_in_its_box_and_nowhere_else() {
+fn enrolment_secret_appears_only_in_link_and_key_box() {
     for (name, html) in all_pages() {
         let expected = usize::from(name.contains("totp-scan") || name.contains("hotp-scan"));
         assert_eq!(count(&html, "JBSWY3DPEHPK3PXP"), 2 * expected, "{name}: in the link");
@@ -154,7 +154,7 @@ fn an_enrolments_key_stands_in_its_link_and_in_its_box_and_nowhere_else() {
 }
 
 #[test]
-fn every_form_posts_and_has_a_button_to_do_so() {
+fn every_form_uses_post_and_has_submit_button() {
     for (name, html) in all_pages() {
         let forms: Vec<_> = html.split("<form").skip(1).collect();
         for form in forms {
@@ -194,21 +194,21 @@ const MAY_RUN_TWICE: [&str; 20] = [
 
 #[test]
 fn every_form_carries_a_submission_token_unless_it_may_run_twice() {
-    let mut without = std::collections::BTreeSet::new();
+    let mut without_token = std::collections::BTreeSet::new();
     for (name, html) in all_pages().iter().filter(|(name, _)| !name.starts_with("vault")) {
         for form in html.split("<form").skip(1).filter_map(|form| form.split("</form>").next()) {
             if !form.contains("name=\"submission\"") {
                 let action = attributes(form, " action=\"").first().map(ToString::to_string);
-                without.insert(action.unwrap_or_else(|| panic!("{name}: {form}")));
+                without_token.insert(action.unwrap_or_else(|| panic!("{name}: {form}")));
             }
         }
     }
-    assert_eq!(without.iter().map(String::as_str).collect::<Vec<_>>(), MAY_RUN_TWICE);
+    assert_eq!(without_token.iter().map(String::as_str).collect::<Vec<_>>(), MAY_RUN_TWICE);
 }
 
 /// If one of the forms were submitted by mistake, it would send nothing.
 #[test]
-fn no_field_of_the_vault_has_a_name_and_none_is_filled_in_by_browsers() {
+fn vault_fields_have_no_name_and_disable_autocomplete() {
     let pages = all_pages();
     let (_, html) = pages.iter().find(|(name, _)| name == "vault").expect("the vault");
     let fields = ["<input", "<textarea", "<select"].iter().flat_map(|kind| html.split(kind).skip(1));
@@ -217,11 +217,11 @@ fn no_field_of_the_vault_has_a_name_and_none_is_filled_in_by_browsers() {
     for field in fields {
         assert!(!field.contains(" name=") && field.contains(" autocomplete=\"off\""), "{field}");
     }
-    assert!(!html.contains(" action="), "a form that leads somewhere");
+    assert!(!html.contains(" action="), "vault forms must have no action");
 }
 
 #[test]
-fn recovery_codes_stand_on_one_page_alone_and_once_each() {
+fn recovery_codes_appear_once_and_only_on_their_page() {
     for (name, html) in all_pages() {
         let shown = count(&html, "-x3fp-9t2w-hc4v-b8n");
         // The example below the field is not a real code.
@@ -231,7 +231,7 @@ fn recovery_codes_stand_on_one_page_alone_and_once_each() {
 }
 
 #[test]
-fn an_api_secret_stands_on_one_page_alone_and_once() {
+fn api_secret_appears_once_and_only_on_its_page() {
     for (name, html) in all_pages() {
         let expected = usize::from(name == "clients-secret");
         assert_eq!(count(&html, "q3Zl0VvT9yHkXo2cWm8sJ4bRd7uNf1Ae5gPiK6tYxEw="), expected, "{name}");
@@ -239,14 +239,14 @@ fn an_api_secret_stands_on_one_page_alone_and_once() {
 }
 
 #[test]
-fn an_app_password_stands_on_one_page_alone_and_once() {
+fn app_password_appears_once_and_only_on_its_page() {
     for (name, html) in all_pages() {
         assert_eq!(count(&html, "postern_"), usize::from(name == "app-password-created"), "{name}");
     }
 }
 
 #[test]
-fn the_code_of_a_quorum_stands_on_one_page_alone_and_shares_where_they_are_dealt_or_typed() {
+fn quorum_code_and_shares_appear_only_on_expected_pages() {
     for (name, html) in all_pages() {
         assert_eq!(html.contains("5904\u{a0}0513"), name == "quorum-asked-code", "{name}");
         let typed = ["quorum-ask-bad-reason", "quorum-agree-bad", "quorum-agree-twice"].contains(&name.as_str());
@@ -260,7 +260,7 @@ fn the_code_of_a_quorum_stands_on_one_page_alone_and_shares_where_they_are_dealt
 }
 
 #[test]
-fn a_field_for_a_secret_is_never_filled_nor_kept_by_the_browser() {
+fn secret_fields_are_masked_empty_and_disable_autocomplete() {
     let mut found = 0;
     for (name, html) in all_pages() {
         for input in html.split("<input").skip(1).filter_map(|rest| rest.split('>').next()) {
@@ -278,13 +278,13 @@ fn a_field_for_a_secret_is_never_filled_nor_kept_by_the_browser() {
 }
 
 #[test]
-fn before_the_email_code_was_right_sign_in_says_the_same_of_every_address() {
+fn sign_in_does_not_reveal_account_before_email_is_verified() {
     for (name, html) in all_pages() {
-        let before = name.starts_with("sign-in-ask") || name.starts_with("sign-in-sent");
-        let told = ["There is no account", "There is an account", "Confirm your second factor"]
+        let is_unverified = name.starts_with("sign-in-ask") || name.starts_with("sign-in-sent");
+        let reveals_account = ["There is no account", "There is an account", "Confirm your second factor"]
             .iter()
-            .any(|it| html.contains(it));
-        assert!(!(before && told), "{name}");
+            .any(|phrase| html.contains(phrase));
+        assert!(!(is_unverified && reveals_account), "{name}");
     }
 }
 
@@ -298,7 +298,7 @@ fn text_of(html: &str) -> String {
 }
 
 #[test]
-fn sheets_for_printing_say_where_and_when_they_were_created() {
+fn printable_pages_show_origin_and_creation_date() {
     let is_sheet = |name: &str| ["recovery-codes", "vault", "clients-secret"].iter().any(|kind| name.starts_with(kind));
     let sheets: Vec<_> = all_pages().into_iter().filter(|(name, _)| is_sheet(name)).collect();
     assert_eq!(sheets.len(), 5);

@@ -130,10 +130,10 @@ impl App {
         }
         let certificate =
             CertificateResolver::load(config.certificate_files(), config.public_origin.host(), &config.client_hosts)?;
-        let mut store = store::await_open(config).await?;
+        let mut store = store::open_with_retry(config).await?;
         if config.metrics_address.is_some() {
             metrics::install(platform.clock.now());
-            store = store.measured();
+            store = store.with_metrics();
         }
         let email_queued = Arc::new(Notify::new());
         let keys = load_or_generate_keys(config, &store, &platform).await?;
@@ -157,7 +157,7 @@ impl App {
         let mut tasks = Tasks::default();
         tasks.futures.push(queue.run(tasks.shutdown.clone()).boxed());
         let listener = Listener {
-            bounds: Bounds::within_descriptors(config.max_connections),
+            bounds: Bounds::within_descriptor_limit(config.max_connections),
             limits: config.connections,
             proxies: TrustedProxies::new(&config.trusted_proxies),
             headers: headers::common(config.public_origin.is_https()),
@@ -182,8 +182,8 @@ impl App {
             Vaults::new(services.backend.clone()).within(config.vault_max_bytes).unused_for(config.vault_unused_lasts);
         self.tasks.add_graceful(|shutdown| sweep_vaults(vaults.clone(), shutdown));
         let streams = Streams::new(self.listener.bounds.per_network);
-        let closing = streams.clone();
-        self.tasks.add_graceful(|shutdown| shutdown.map(move |()| closing.close()));
+        let open_streams = streams.clone();
+        self.tasks.add_graceful(|shutdown| shutdown.map(move |()| open_streams.close()));
         let session_store = self.store.sessions(services.backend.clone(), &platform.clock);
         self.router = router::router(RouterConfig {
             config,
@@ -277,7 +277,7 @@ async fn set_up_tls(
     if let Some(address) = tls.redirect {
         let add_headers = map_response(async |response: Response| (headers::common(false), response));
         let router = acme::http_router(config.public_origin.clone(), store.clone()).layer(add_headers);
-        let bounds = Bounds::within_descriptors(REDIRECT_CONNECTIONS);
+        let bounds = Bounds::within_descriptor_limit(REDIRECT_CONNECTIONS);
         tasks.add_listener("tls.redirect_address", address, bounds, router).await?;
     }
     tasks.add(Arc::clone(&resolver).watch());
@@ -347,11 +347,11 @@ pub async fn portal(config: &Config) -> Result<Arc<Services>> {
     if let StoreState::Empty = maintenance::check(&*store.store(), &keys, None, SystemClock.now()).await? {
         bail!("the store is empty: start the portal first");
     }
-    portal_on(config, &store, &keys).await
+    open_services_on_store(config, &store, &keys).await
 }
 
 /// Opens the services for a command on a store that is already open.
-pub(crate) async fn portal_on(config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<Arc<Services>> {
+pub(crate) async fn open_services_on_store(config: &Config, store: &OpenStore, keys: &[MasterBytes]) -> Result<Arc<Services>> {
     open_services(config, store, &Platform::default(), keys, Arc::default()).await
 }
 
@@ -375,7 +375,7 @@ async fn follow_log_filter(admin: AdminService, logger: Logger, mut since: Times
     }
 }
 
-/// What the admin API can see and change of this process.
+/// Exposes the store status and the log filter to the admin API.
 struct RunningProcess {
     store: OpenStore,
     logger: Logger,

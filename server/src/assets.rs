@@ -68,14 +68,14 @@ impl Source {
         }
     }
 
-    /// Describes a script that has the path `path`.
+    /// Describes the script served at `path`, with its transitive imports.
     fn script(&self, path: &str) -> Script {
         let mut needs = self.imports();
         let mut next = 0;
         while let Some(module) = needs.get(next) {
             next += 1;
-            let found = SOURCES.iter().find(|source| source.name == *module);
-            for import in found.map(Self::imports).unwrap_or_default() {
+            let asset = SOURCES.iter().find(|source| source.name == *module);
+            for import in asset.map(Self::imports).unwrap_or_default() {
                 if import != self.name && !needs.contains(&import) {
                     needs.push(import);
                 }
@@ -88,7 +88,8 @@ impl Source {
         }
     }
 
-    /// Returns the names of the modules that this one imports statically: `import "./x.js"` or `import … from "./x.js"`.
+    /// Returns the names of the modules that this one imports statically: `import "./x.js"` or `import … from
+    /// "./x.js"`.
     fn imports(&self) -> Vec<String> {
         let text = std::str::from_utf8(self.identity).unwrap_or_default();
         let statements = text.lines().filter(|line| line.starts_with("import ") || line.starts_with("} from "));
@@ -136,14 +137,14 @@ fn accepts(headers: &HeaderMap, coding: &str) -> bool {
 
 /// Returns the path under which a file of `public/` is served. Panics if there is no such file.
 pub fn path(name: &str) -> &'static str {
-    let found = FILES.iter().find(|(source, _)| source.name == name);
-    found.map_or_else(|| panic!("{name} is no asset"), |(_, path)| path)
+    let asset = FILES.iter().find(|(source, _)| source.name == name);
+    asset.map_or_else(|| panic!("{name} is not an asset"), |(_, path)| path)
 }
 
 /// Returns the text of a file of `public/`. Panics if there is no such file.
 pub fn text(name: &str) -> &'static str {
-    let found = SOURCES.iter().find(|source| source.name == name).map(|source| str::from_utf8(source.identity));
-    found.and_then(Result::ok).unwrap_or_else(|| panic!("{name} is no text"))
+    let asset = SOURCES.iter().find(|source| source.name == name).map(|source| str::from_utf8(source.identity));
+    asset.and_then(Result::ok).unwrap_or_else(|| panic!("{name} is not a text asset"))
 }
 
 /// Returns the routes of all files, and their paths for pages.
@@ -183,7 +184,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn compressed_bodies_hold_the_same_bytes() {
+    async fn compressed_assets_decode_to_original_bytes() {
         for source in SOURCES {
             let (coding, identity) = request(source, &[]).await;
             assert!(coding.is_none() && !identity.is_empty(), "{}", source.name);
@@ -201,7 +202,7 @@ mod tests {
     /// Firefox before 121 does not support `:has()`, and browsers drop a whole rule if they do not support one of its
     /// selectors.
     #[test]
-    fn has_selectors_have_rules_of_their_own() {
+    fn css_has_selectors_are_not_in_selector_lists() {
         let css = SOURCES.iter().find(|source| source.name == "postern.css").expect("a style sheet").identity;
         let css = std::str::from_utf8(css).expect("text");
         let before_braces = css.split('{').filter_map(|text| text.rsplit([';', '}', '/']).next());

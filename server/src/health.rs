@@ -85,11 +85,11 @@ impl StoreHealth {
 
 pub fn routes<S: Clone + Send + Sync + 'static>(health: Health) -> OpenApiRouter<S> {
     let router = OpenApiRouter::new().routes(routes!(alive)).routes(routes!(ready)).with_state(health);
-    PATHS.into_iter().fold(router, |router, path| router.route(path, options(methods)))
+    PATHS.into_iter().fold(router, |router, path| router.route(path, options(allowed_methods)))
 }
 
 /// Some load balancers send OPTIONS to see whether a server answers.
-async fn methods() -> (StatusCode, [(HeaderName, &'static str); 1]) {
+async fn allowed_methods() -> (StatusCode, [(HeaderName, &'static str); 1]) {
     (StatusCode::NO_CONTENT, [(header::ALLOW, "GET, HEAD, OPTIONS")])
 }
 
@@ -99,7 +99,7 @@ struct Alive {
     status: ServiceStatus,
 }
 
-/// The status of what the process needs.
+/// The status of the process's dependencies.
 #[derive(Serialize, ToSchema)]
 struct Ready {
     /// The database. Nothing works without it.

@@ -24,9 +24,9 @@ pub(crate) fn descriptor_limit() -> io::Result<usize> {
 /// Raises the limit of file descriptors as far as the hard limit allows, and returns the new limit.
 pub(crate) fn raise_descriptor_limit() -> io::Result<usize> {
     let (soft, hard) = getrlimit(Resource::RLIMIT_NOFILE)?;
-    let wanted = hard.min(MAX_DESCRIPTORS);
-    if wanted > soft {
-        setrlimit(Resource::RLIMIT_NOFILE, wanted, hard)?;
+    let target = hard.min(MAX_DESCRIPTORS);
+    if target > soft {
+        setrlimit(Resource::RLIMIT_NOFILE, target, hard)?;
     }
     descriptor_limit()
 }
@@ -70,17 +70,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn users_are_named_and_unknown_ones_numbered() {
+    fn user_name_falls_back_to_uid() {
         assert_eq!(user_name(0), "root");
         assert_eq!(user_name(3_999_999_999), "3999999999");
     }
 
     #[test]
-    fn descriptor_limit_is_raised_to_what_is_allowed() {
+    fn descriptor_limit_is_raised_within_hard_limit() {
         let (_, hard) = getrlimit(Resource::RLIMIT_NOFILE).expect("a limit");
-        let raised = raise_descriptor_limit().expect("it may be raised");
+        let raised = raise_descriptor_limit().expect("limit is raised");
         assert_eq!(raised as u64, hard.min(MAX_DESCRIPTORS).max(raised as u64).min(hard));
         assert_eq!(descriptor_limit().expect("a limit"), raised);
-        assert!(open_descriptors().expect("Linux tells") >= 3);
+        assert!(open_descriptors().expect("/proc is readable") >= 3);
     }
 }

@@ -29,22 +29,22 @@ use crate::middleware::body::{self, BodyLimit, LargeBodyLimiter};
 use crate::middleware::guard::{self, Guard};
 use crate::middleware::headers::{self, Https};
 use crate::middleware::network::{self, Proxies};
-use crate::middleware::session::{self, Visits};
+use crate::middleware::session::{self, RequireSession};
 use crate::middleware::shared::shared;
 use crate::middleware::submission::{self, Submissions};
 use crate::middleware::{drain, language, outcome, proxy_report, run_to_completion, trailing_slash};
 use crate::{assets, health};
 
 /// The maximum size of a request body, in bytes.
-const MAX_BODY: usize = 64 * 1024;
+const MAX_BODY_BYTES: usize = 64 * 1024;
 
 /// The maximum size of a body with a whole vault, in bytes: 1,000 entries of 4 KiB, with their names.
-const MAX_VAULT_BODY: usize = 4608 * 1024;
+const MAX_VAULT_BODY_BYTES: usize = 4608 * 1024;
 
 /// Lets search engines index only the front page (RFC 9309).
 const ROBOTS: &str = "User-agent: *\nAllow: /$\nAllow: /assets/\nDisallow: /\n";
 
-/// What the router shares with the rest of the process.
+/// The dependencies of the router.
 pub struct RouterConfig<'a> {
     pub config: &'a Config,
     pub services: &'a Services,
@@ -60,27 +60,27 @@ pub struct RouterConfig<'a> {
 }
 
 /// Returns the routes of all features.
-fn features(wiring: &RouterConfig<'_>) -> Routes {
-    let RouterConfig { config, services, factors, .. } = wiring;
-    let gate = wiring.gate.clone();
+fn features(dependencies: &RouterConfig<'_>) -> Routes {
+    let RouterConfig { config, services, factors, .. } = dependencies;
+    let gate = dependencies.gate.clone();
     let quorum = Quorum::new(services.backend.clone()).with_max_shares(config.quorum_max_shares);
     Routes::from_iter([
         factors.routes(&services.holders),
         sign_in::routes(services.sign_in.clone(), services.security_keys.clone(), factors),
         account::routes(&services.accounts, move || gate.has_applications()),
-        gate::routes(wiring.gate.clone()),
+        gate::routes(dependencies.gate.clone()),
         clients::routes(services.clients.clone().behind(config.gateway_key.clone()), services.email_codes.clone()),
-        vault::routes(wiring.vaults.clone(), assets::text("vault-worker.js")),
-        quorum::routes(quorum, wiring.streams.clone()),
-        walkthrough::routes(services.holders.clone(), wiring.is_demo.then(|| services.demo.clone())),
+        vault::routes(dependencies.vaults.clone(), assets::text("vault-worker.js")),
+        quorum::routes(quorum, dependencies.streams.clone()),
+        walkthrough::routes(services.holders.clone(), dependencies.is_demo.then(|| services.demo.clone())),
     ])
     .provide(factors.clone())
 }
 
 /// Returns all routes with their middleware.
-pub fn router(wiring: RouterConfig<'_>) -> Router {
-    let features = features(&wiring);
-    let RouterConfig { config, services, sessions, gate, vaults, health, operators, is_demo, .. } = wiring;
+pub fn router(dependencies: RouterConfig<'_>) -> Router {
+    let features = features(&dependencies);
+    let RouterConfig { config, services, sessions, gate, vaults, health, operators, is_demo, .. } = dependencies;
     let (asset_routes, assets) = assets::routes();
     let site =
         SiteData::new(&services.holders, assets, is_demo, config.is_demo() || config.front == FrontPage::Walkthrough);
@@ -98,13 +98,13 @@ pub fn router(wiring: RouterConfig<'_>) -> Router {
         .layer(shared(from_fn_with_state(site.clone(), outcome::layer)))
         .layer(shared(CatchPanicLayer::custom(outcome::handle_panic)))
         .layer(shared(from_fn_with_state(guard, guard::layer)));
-    let body_limit = shared(from_fn_with_state(BodyLimit(MAX_BODY), body::layer));
+    let body_limit = shared(from_fn_with_state(BodyLimit(MAX_BODY_BYTES), body::layer));
 
     // The vault API has its own body limit.
-    let limiter = LargeBodyLimiter::new(BodyLimit(MAX_VAULT_BODY), BodyLimit(MAX_BODY));
+    let limiter = LargeBodyLimiter::new(BodyLimit(MAX_VAULT_BODY_BYTES), BodyLimit(MAX_BODY_BYTES));
     let vault_api = openapi
         .of(vault::api::routes().with_state(vaults))
-        .layer(DefaultBodyLimit::max(MAX_VAULT_BODY))
+        .layer(DefaultBodyLimit::max(MAX_VAULT_BODY_BYTES))
         .layer(shared(from_fn_with_state(limiter, body::large_layer)));
 
     // Forward auth admits most requests before the other middleware runs.
@@ -131,7 +131,7 @@ pub fn router(wiring: RouterConfig<'_>) -> Router {
         // Last, because it describes all other routes. It contains no secrets, so compression is safe (BREACH).
         .merge(reference::routes(openapi).layer(CompressionLayer::new().quality(CompressionLevel::Fastest)))
         .fallback(trailing_slash::redirect)
-        .layer(DefaultBodyLimit::max(MAX_BODY))
+        .layer(DefaultBodyLimit::max(MAX_BODY_BYTES))
         .layer(body_limit)
         .merge(vault_api)
         .layer(middleware)
@@ -141,13 +141,13 @@ pub fn router(wiring: RouterConfig<'_>) -> Router {
 
 /// Puts each route behind the middleware of its session policy, and adds its description to `openapi`.
 fn mount(routes: Routes, openapi: &mut Description, site: &Site, sessions: &Arc<Sessions>) -> Router<Site> {
-    let submit_once = |of_sessions| {
-        let state = Submissions { app: site.clone(), sessions: sessions.clone(), of_sessions };
+    let submit_once = |is_per_session| {
+        let state = Submissions { site: site.clone(), sessions: sessions.clone(), is_per_session };
         shared(from_fn_with_state(state, submission::layer))
     };
     let load = || (submit_once(true), shared(from_fn_with_state((site.clone(), sessions.clone()), session::layer)));
-    let require = |begins: fn(&Method) -> bool| {
-        (load(), shared(from_fn_with_state(Visits { app: site.clone(), begins }, session::require)))
+    let require = |starts_session: fn(&Method) -> bool| {
+        (load(), shared(from_fn_with_state(RequireSession { site: site.clone(), starts_session }, session::require)))
     };
     routes.into_routers().into_iter().fold(Router::new(), |all, (policy, router)| {
         let router = openapi.of(router);

@@ -92,11 +92,11 @@ pub fn fresh_grade(holder: &Holder, session: SessionHandle, now: Timestamp) -> O
 
 fn needed_grade(action: AccountAction, holder: &Holder) -> Grade {
     let required = required_grade(holder);
-    let review = |id| holder.suspended().find(|factor| factor.id == id).map(|factor| factor.provenance.authorized_by);
+    let review_grade = |id| holder.suspended().find(|factor| factor.id == id).map(|factor| factor.provenance.authorized_by);
     let needed = match action {
         AccountAction::AddFactor | AccountAction::Manage => None,
-        AccountAction::RemoveFactor(id) => holder.any_factor(id).map(grade).max(review(id)),
-        AccountAction::KeepFactor(id) => review(id),
+        AccountAction::RemoveFactor(id) => holder.any_factor(id).map(grade).max(review_grade(id)),
+        AccountAction::KeepFactor(id) => review_grade(id),
         AccountAction::ApproveKey | AccountAction::ChangeAddress | AccountAction::Delete => Some(required),
         AccountAction::CreateAppPassword(level) => Some(Grade::for_level(level)),
     };
@@ -107,8 +107,8 @@ fn needed_grade(action: AccountAction, holder: &Holder) -> Grade {
 ///
 /// # Errors
 ///
-/// [`Refusal::StepUp`] if a fresh proof is missing; [`Refusal::ApprovedKeyNeeded`] or [`Refusal::SecondFactorNeeded`] if
-/// no usable factor can provide it.
+/// [`Refusal::StepUp`] if a fresh proof is missing; [`Refusal::ApprovedKeyNeeded`] or [`Refusal::SecondFactorNeeded`]
+/// if no usable factor can provide it.
 pub fn authorize(
     action: AccountAction,
     holder: &Holder,
@@ -128,13 +128,13 @@ pub fn authorize(
     })
 }
 
-/// Adds a confirmed factor that a proof of grade `authorized_by` has authorised, replacing one with the same id. Returns
-/// the grade of the factor. The first second factor of an account signs out everybody but the session `by`.
+/// Adds a confirmed factor that a proof of grade `authorized_by` has authorised, replacing one with the same id.
+/// Returns the grade of the factor. The first second factor of an account signs out everybody but the session `actor`.
 pub fn add_factor(
     holder: &mut Holder,
     mut factor: FactorRecord,
     authorized_by: Grade,
-    by: SessionHandle,
+    actor: SessionHandle,
     now: Timestamp,
 ) -> Grade {
     holder.factors.retain(|other| other.id != factor.id);
@@ -144,14 +144,15 @@ pub fn add_factor(
         factor.provenance.needs_approval =
             factor.kind == security_key::KIND && required == Grade::Key && authorized_by < Grade::Key;
         if required == Grade::Mail {
-            revoke_access(holder, Some(by));
+            revoke_access(holder, Some(actor));
         }
     }
     let (id, grade) = (factor.id, grade(&factor));
     holder.factors.push(factor);
     record_addition(holder, &[id], now);
-    // A mailbox reader can provoke a notification during a recovery. Its link must not suspend the new factor.
-    if is_recovering(holder, by, now)
+    // An attacker with mailbox access can trigger a notification during a recovery. Its link must not suspend the new
+    // factor.
+    if is_recovering(holder, actor, now)
         && let (Some(account), Some(factor)) = (&holder.account, holder.factors.last_mut())
     {
         factor.provenance.added_by = account.changes.last_unreportable();
@@ -210,15 +211,15 @@ pub fn required_grade_without(holder: &Holder, id: FactorId) -> Grade {
     }
 }
 
-/// Removes a factor for the owner's session `by`. This is the only change that lowers the required grade. Recovery
+/// Removes a factor for the owner's session `actor`. This is the only change that lowers the required grade. Recovery
 /// codes are removed with the last second factor.
 ///
 /// # Errors
 ///
 /// [`Refusal::LastUsableFactor`] if the owner could not sign in afterwards.
-pub fn remove_as_owner(holder: &mut Holder, id: FactorId, by: SessionHandle) -> Result<(), Refusal> {
+pub fn remove_as_owner(holder: &mut Holder, id: FactorId, actor: SessionHandle) -> Result<(), Refusal> {
     let (required, had_second) = (required_grade_without(holder, id), has_second(holder));
-    revoke_factors(holder, Some(by), |factor| {
+    revoke_factors(holder, Some(actor), |factor| {
         factor.id == id || (required == Grade::Mail && factor.kind == recovery_codes::KIND)
     });
     if required > Grade::Mail && had_second && !has_second(holder) {
@@ -228,37 +229,37 @@ pub fn remove_as_owner(holder: &mut Holder, id: FactorId, by: SessionHandle) -> 
         account.required_grade = required;
     }
     // Left in place, the session would become valid again if the required grade fell.
-    if level(holder, by) == Level::NONE {
-        holder.sessions.retain(|session| session.handle != by);
+    if level(holder, actor) == Level::NONE {
+        holder.sessions.retain(|session| session.handle != actor);
     }
     Ok(())
 }
 
-/// Removes the selected factors, usable or suspended, with the sessions (except `by`), browser trust and app password
-/// levels that depend on them. The required grade stays.
-pub fn revoke_factors(holder: &mut Holder, by: Option<SessionHandle>, select: impl Fn(&FactorRecord) -> bool) {
+/// Removes the selected factors, usable or suspended, with the sessions (except `actor`), browser trust and app
+/// password levels that depend on them. The required grade stays.
+pub fn revoke_factors(holder: &mut Holder, actor: Option<SessionHandle>, select: impl Fn(&FactorRecord) -> bool) {
     remember_required_grade(holder);
     let ids: Vec<_> = holder.factors.iter().filter(|factor| select(factor)).map(|factor| factor.id).collect();
     for id in ids {
-        holder.remove(id, by);
+        holder.remove(id, actor);
     }
     holder.sessions.retain(|session| {
-        Some(session.handle) == by || !session.opened.as_ref().is_some_and(|origin| origin.is_remembered)
+        Some(session.handle) == actor || !session.opened.as_ref().is_some_and(|origin| origin.is_remembered)
     });
-    let reachable = highest_grade(holder.factors.iter()).level();
+    let max_level = highest_grade(holder.factors.iter()).level();
     let Some(account) = &mut holder.account else { return };
     account.suspended.retain(|factor| !select(factor));
     account.trusted_browsers.clear();
     for level in account.app_passwords.iter_mut().flat_map(|password| password.levels.values_mut()) {
-        *level = reachable.min(*level);
+        *level = max_level.min(*level);
     }
 }
 
-/// Ends all sessions except `by`, with their unfinished enrolments, and all pending sign-ins, browser trust and app
+/// Ends all sessions except `actor`, with their unfinished enrolments, and all pending sign-ins, browser trust and app
 /// passwords.
-pub fn revoke_access(holder: &mut Holder, by: Option<SessionHandle>) {
-    holder.sessions.retain(|session| Some(session.handle) == by);
-    holder.factors.retain(|factor| factor.confirmed_at.is_some() || by.is_some_and(|by| factor.is_visible_to(by)));
+pub fn revoke_access(holder: &mut Holder, actor: Option<SessionHandle>) {
+    holder.sessions.retain(|session| Some(session.handle) == actor);
+    holder.factors.retain(|factor| factor.confirmed_at.is_some() || actor.is_some_and(|actor| factor.is_visible_to(actor)));
     if let Some(account) = &mut holder.account {
         account.end_sign_ins();
         account.trusted_browsers.clear();

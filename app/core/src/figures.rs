@@ -11,7 +11,7 @@ use crate::model::{FactorKind, Refusal, SessionKind};
 /// Counter: attempts at factors, by `factor` and `result`.
 pub const ATTEMPTS: &str = "postern_attempts_total";
 
-/// Counter: sessions begun, by `kind` (`visitor` or `account`).
+/// Counter: sessions created, by `kind` (`visitor` or `account`).
 pub const SESSIONS_BEGUN: &str = "postern_sessions_created_total";
 
 /// Counter: sessions ended by sign-out, by `kind`. Sessions that expire are not counted.
@@ -57,12 +57,12 @@ pub fn follow_up<T>(step: &'static str, outcome: Result<T, impl Display>) -> Opt
         .ok()
 }
 
-/// Counts a session that begins.
+/// Counts a new session.
 pub fn count_session_begin(kind: SessionKind) {
     counter!(SESSIONS_BEGUN, "kind" => name(kind)).increment(1);
 }
 
-/// Counts a session that its browser ends.
+/// Counts a sign-out.
 pub fn count_session_end(kind: SessionKind) {
     counter!(SESSIONS_ENDED, "kind" => name(kind)).increment(1);
 }

@@ -9,11 +9,11 @@
 //! | [`model`] | ids, addresses, records, refusals |
 //! | [`figures`] | metrics: names, labels and counters |
 //! | [`rules`] | policies as functions of state and time: throttle, levels, step-up, limits |
-//! | [`factor`] | the kinds of factor: what each stores and how it judges an answer |
+//! | [`factor`] | the kinds of factor: what each stores and how it verifies an answer |
 //! | [`assurance`] | the account policy: which proof a change needs, and what it revokes |
-//! | [`port`] | traits for the outside: store, clock, randomness, mail delivery, blocking work |
+//! | [`port`] | traits for external services: store, clock, randomness, mail delivery, blocking work |
 //! | [`seal`] | encryption of records, keyed hashes, Argon2id |
-//! | [`engine`] | verification: count the attempt, judge the answer, burn it |
+//! | [`engine`] | verification: count the attempt, verify the answer, consume it |
 //! | `testing` | an in-memory store, a settable clock, software security keys, and the conformance suite for stores |
 //!
 //! Where to start: [`model::Holder`] is the central record, [`port::Store`] is the interface of a database, and every

@@ -17,10 +17,12 @@ pub(super) fn routes() -> OpenApiRouter<Holders> {
 struct SessionResponse {
     #[schema(format = DateTime, example = "2026-11-22T05:00:00Z")]
     created_at: String,
-    /// Sessions without an account last 60 minutes. Account sessions last up to 12 hours, and end after 60 minutes without use.
+    /// Sessions without an account last 60 minutes. Account sessions last up to 12 hours, and end after 60 minutes
+    /// without use.
     #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
     expires_at: String,
-    /// The level of the verified factors: 0 none, 1 email, 2 email and a code, or email in a trusted browser, 3 email and a security key, or a passkey.
+    /// The level of the verified factors: 0 none, 1 email, 2 email and a code, or email in a trusted browser, 3 email
+    /// and a security key, or a passkey.
     #[schema(minimum = 0, maximum = 3, example = 2)]
     level: u8,
     /// All confirmed factors, oldest first.
@@ -47,8 +49,8 @@ struct FactorResponse {
 
 /// Get the session
 ///
-/// A request without a cookie starts a session and gets its cookie. If the cookie is unknown or its session has ended, the
-/// response is 401.
+/// A request without a cookie starts a session and gets its cookie. If the cookie is unknown or its session has ended,
+/// the response is 401.
 #[utoipa::path(
     get,
     path = "/api/v1/session",

@@ -54,14 +54,14 @@ pub struct ExportedAppPassword {
 
 impl From<&AppPassword> for ExportedAppPassword {
     fn from(password: &AppPassword) -> Self {
-        let last = password.last_use.as_ref();
+        let last_use = password.last_use.as_ref();
         Self {
             name: password.name.clone(),
             hosts: password.levels.clone(),
             created_at: password.created_at.rfc3339(),
             expires_at: password.expires_at.map(Timestamp::rfc3339),
-            last_used_at: last.map(|last| last.at.rfc3339()),
-            network: last.map(|last| last.network.clone()),
+            last_used_at: last_use.map(|last_use| last_use.at.rfc3339()),
+            network: last_use.map(|last_use| last_use.network.clone()),
         }
     }
 }
@@ -94,11 +94,11 @@ impl Accounts {
             added_at: factor.added_at.rfc3339(),
             last_used_at: factor.last_used_at.map(Timestamp::rfc3339),
         });
-        let sessions = state.sessions().into_iter().map(|(_, opened)| ExportedSession {
-            browser: opened.browser.to_string(),
-            network: opened.network.clone(),
-            begun_at: opened.at.rfc3339(),
-            last_seen_at: opened.seen_at.rfc3339(),
+        let sessions = state.sessions().into_iter().map(|(_, origin)| ExportedSession {
+            browser: origin.browser.to_string(),
+            network: origin.network.clone(),
+            begun_at: origin.at.rfc3339(),
+            last_seen_at: origin.seen_at.rfc3339(),
         });
         let activity = self.activity(visit).await?.into_iter().map(|event| ExportedEvent {
             at: event.at.rfc3339(),

@@ -60,12 +60,12 @@ impl Accounts {
         }
         self.holders.index.check_sign_up(&address, now).await?;
         self.holders.index.reserve(UniqueKey::Address(&address), visit.session.holder, now).await?;
-        let mut kept = holder;
-        kept.factors.retain(|factor| selected.contains(&factor.id));
-        for credential in credentials(&kept)? {
+        let mut new_holder = holder;
+        new_holder.factors.retain(|factor| selected.contains(&factor.id));
+        for credential in credentials(&new_holder)? {
             self.holders.index.reserve(UniqueKey::Credential(&credential), visit.session.holder, now).await?;
         }
-        let as_account = account_visit(visit, visit.session.holder, now);
+        let signed_in_visit = account_visit(visit, visit.session.holder, now);
         let device = self.holders.new_device(visit.session.holder);
         self.holders
             .update(visit, |holder, tx| {
@@ -74,46 +74,46 @@ impl Accounts {
                 if current.lookup_form() != address.lookup_form() {
                     return Err(Refusal::NotPassedLately.into());
                 }
-                become_account(holder, &as_account, device, selected, tx.now);
-                tx.record(holder, &as_account, &email_code::KIND, &AccountChange::Created)
+                become_account(holder, &signed_in_visit, device, selected, tx.now);
+                tx.record(holder, &signed_in_visit, &email_code::KIND, &AccountChange::Created)
             })
             .await?;
-        self.holders.index.protect_addresses(&as_account).await;
+        self.holders.index.protect_addresses(&signed_in_visit).await;
         self.holders.index.accept_invitation(&address, now).await;
-        let signed_in = self.holders.complete_sign_in(visit, &as_account, device, now).await;
+        let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
         Ok(SignedIn { is_new: true, ..signed_in })
     }
 }
 
-/// Returns whether this visit has passed a factor within the last 10 minutes.
+/// Returns whether this visit has verified a factor within the last 10 minutes.
 fn is_fresh(holder: &Holder, visit: &Visit, id: FactorId, now: Timestamp) -> bool {
     let proofs = holder.proofs(visit.session.handle).iter();
     proofs.filter(|proof| proof.factor == id).any(|proof| now <= proof.at + FRESH)
 }
 
-/// Returns the address. Refuses unless it and all selected factors were passed within the last 10 minutes.
+/// Returns the address. Refuses unless it and all selected factors were verified within the last 10 minutes.
 fn check_fresh(visit: &Visit, holder: &Holder, selected: &[FactorId], now: Timestamp) -> Answer<MailAddress> {
     let address = address_of(holder)?.ok_or(Refusal::NotPassedLately)?;
     let email = holder.only(&email_code::KIND).map(|record| record.id);
-    let enrolled = |id: &FactorId| holder.factor(*id).is_some_and(|factor| factor.confirmed_at.is_some());
-    let passed = |id: &FactorId| enrolled(id) && is_fresh(holder, visit, *id, now);
-    let all = email.iter().chain(selected).all(passed);
-    if all { Ok(address) } else { Err(Refusal::NotPassedLately.into()) }
+    let is_enrolled = |id: &FactorId| holder.factor(*id).is_some_and(|factor| factor.confirmed_at.is_some());
+    let is_verified = |id: &FactorId| is_enrolled(id) && is_fresh(holder, visit, *id, now);
+    let all_fresh = email.iter().chain(selected).all(is_verified);
+    if all_fresh { Ok(address) } else { Err(Refusal::NotPassedLately.into()) }
 }
 
 /// Turns the visitor's record into an account and the visit into a session of it. Removes the factors that were not
 /// selected.
-fn become_account(holder: &mut Holder, as_account: &Visit, device: DeviceId, selected: &[FactorId], now: Timestamp) {
-    let handle = as_account.session.handle;
-    let kept = |factor: &FactorRecord| factor.kind == email_code::KIND || selected.contains(&factor.id);
-    let dropped: Vec<FactorId> = holder.factors.iter().filter(|factor| !kept(factor)).map(|factor| factor.id).collect();
+fn become_account(holder: &mut Holder, signed_in_visit: &Visit, device: DeviceId, selected: &[FactorId], now: Timestamp) {
+    let handle = signed_in_visit.session.handle;
+    let is_selected = |factor: &FactorRecord| factor.kind == email_code::KIND || selected.contains(&factor.id);
+    let dropped: Vec<FactorId> = holder.factors.iter().filter(|factor| !is_selected(factor)).map(|factor| factor.id).collect();
     for id in dropped {
         holder.remove(id, Some(handle));
     }
     let proofs = holder.proofs(handle).to_vec();
-    holder.open(SessionEntry { handle, proofs, opened: Some(session_origin(as_account)) });
-    let mut account = Account::new(as_account.browser.language, now);
-    account.renew_device(&as_account.browser.devices, device);
+    holder.open(SessionEntry { handle, proofs, opened: Some(session_origin(signed_in_visit)) });
+    let mut account = Account::new(signed_in_visit.browser.language, now);
+    account.renew_device(&signed_in_visit.browser.devices, device);
     holder.account = Some(account);
     assurance::record_addition(holder, selected, now);
 }

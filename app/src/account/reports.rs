@@ -101,8 +101,8 @@ impl Reports {
         Ok(effects)
     }
 
-    /// Returns what is needed to restore the address that received a report link; `None` if it was not replaced. The link
-    /// may have been used for a report.
+    /// Returns what is needed to restore the address that received a report link; `None` if it was not replaced. The
+    /// link may have been used for a report.
     ///
     /// # Errors
     ///

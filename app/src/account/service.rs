@@ -172,19 +172,19 @@ impl Accounts {
             .await
     }
 
-    /// Deletes the account. `typed` is the address that its owner typed as a confirmation. All sessions end with the
-    /// record. The address of an account with a second factor stays reserved, unless `releases_address`.
+    /// Deletes the account. `confirmation` is the address that its owner typed as a confirmation. All sessions end with
+    /// the record. The address of an account with a second factor stays reserved, unless `releases_address`.
     ///
     /// # Errors
     /// Refuses another address than the account's, and a session that has ended or needs a step-up.
-    pub async fn delete(&self, visit: &Visit, typed: &str, releases_address: bool) -> Answer<()> {
+    pub async fn delete(&self, visit: &Visit, confirmation: &str, releases_address: bool) -> Answer<()> {
         let (now, id) = (self.backend.now(), visit.session.holder);
         let key = keys::holder(id);
         let mut update = self.backend.records.update(&key, now);
         loop {
             let holder: Holder = update.load().await?.ok_or(Refusal::NoSession)?;
             check_admitted(visit, Some(&holder), now)?;
-            let address = self.authorize_deletion(visit, &holder, typed, now)?;
+            let address = self.authorize_deletion(visit, &holder, confirmation, now)?;
             self.holders.index.renew_entries(id, &holder, now).await?;
             let notification = self.holders.notifier.prepare(&holder, visit, &AccountChange::Deleted, now)?;
             let notifications = deletion_notifications(&holder, notification, now)?;
@@ -202,15 +202,15 @@ impl Accounts {
         }
     }
 
-    /// Checks that this session may delete the account and that `typed` is its address. Returns the address.
-    fn authorize_deletion(&self, visit: &Visit, holder: &Holder, typed: &str, now: Timestamp) -> Answer<MailAddress> {
+    /// Checks that this session may delete the account and that `confirmation` is its address. Returns the address.
+    fn authorize_deletion(&self, visit: &Visit, holder: &Holder, confirmation: &str, now: Timestamp) -> Answer<MailAddress> {
         if holder.account.is_none() {
             return Err(Refusal::NoSession.into());
         }
         self.holders.authorize(AccountAction::Delete, visit, holder, now)?;
         let address = address_of(holder)?.ok_or(Refusal::NoSession)?;
-        let same = typed.parse::<MailAddress>().is_ok_and(|typed| typed.lookup_form() == address.lookup_form());
-        if same { Ok(address) } else { Err(Refusal::NotConfirmed.into()) }
+        let is_confirmed = confirmation.parse::<MailAddress>().is_ok_and(|parsed| parsed.lookup_form() == address.lookup_form());
+        if is_confirmed { Ok(address) } else { Err(Refusal::NotConfirmed.into()) }
     }
 
     /// Returns the trusted browsers of the account, the oldest first.
@@ -281,10 +281,10 @@ impl Accounts {
             .update(visit, |holder, tx| {
                 self.holders.authorize(AccountAction::Manage, visit, holder, tx.now)?;
                 let passwords = &mut holder.account.as_mut().ok_or(Refusal::NoSession)?.app_passwords;
-                let Some(at) = passwords.iter().position(|password| password.id == id) else {
+                let Some(index) = passwords.iter().position(|password| password.id == id) else {
                     return Ok(());
                 };
-                let name = passwords.remove(at).name;
+                let name = passwords.remove(index).name;
                 tx.record(holder, visit, &EMAIL, &AccountChange::AppPasswordRemoved(name))
             })
             .await

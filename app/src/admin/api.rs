@@ -144,8 +144,8 @@ async fn database(State(Operators(state)): State<Operators>) -> Json<Database> {
 /// The log level.
 #[derive(Serialize, Deserialize, ToSchema)]
 struct Logging {
-    /// `error`, `warn`, `info`, `debug`, `trace` or `off`, or a comma-separated list of `target=level`. `CRITICAL`, `ERROR`,
-    /// `WARNING`, `INFO` and `DEBUG` are accepted too.
+    /// `error`, `warn`, `info`, `debug`, `trace` or `off`, or a comma-separated list of `target=level`. `CRITICAL`,
+    /// `ERROR`, `WARNING`, `INFO` and `DEBUG` are accepted too.
     #[schema(max_length = 1_000, example = "info,postern=debug")]
     level: String,
 }
@@ -197,9 +197,9 @@ async fn set_log_filter(
 /// The name of the security scheme in the OpenAPI document.
 const SCHEME: &str = "operator";
 
-const ABOUT: &str = "The operators' name and password, as configured. After five wrong ones in a row a network waits.";
+const SCHEME_DESCRIPTION: &str = "The operators' name and password, as configured. After five wrong ones in a row a network waits.";
 
-const CHALLENGE: &str = "Basic realm=\"Postern operators\", charset=\"UTF-8\"";
+const BASIC_CHALLENGE: &str = "Basic realm=\"Postern operators\", charset=\"UTF-8\"";
 
 async fn authenticate(
     State(Operators(state)): State<Operators>,
@@ -219,15 +219,15 @@ async fn authenticate(
 fn unauthorized() -> Response {
     let problem = Problem::new(problem_kind::NOT_ADMITTED, "The operators' name or password is missing or wrong.");
     let mut response = problem.into_response();
-    response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(CHALLENGE));
+    response.headers_mut().insert(header::WWW_AUTHENTICATE, HeaderValue::from_static(BASIC_CHALLENGE));
     response
 }
 
 /// Describes the authentication of operators for the OpenAPI document.
 fn description() -> OpenApi {
-    let (name, about) = tag::OPERATORS;
-    let basic = HttpBuilder::new().scheme(HttpAuthScheme::Basic).description(Some(ABOUT)).build();
+    let (name, summary) = tag::OPERATORS;
+    let basic = HttpBuilder::new().scheme(HttpAuthScheme::Basic).description(Some(SCHEME_DESCRIPTION)).build();
     let components = ComponentsBuilder::new().security_scheme(SCHEME, SecurityScheme::Http(basic)).build();
-    let tag = TagBuilder::new().name(name).description(Some(about)).build();
+    let tag = TagBuilder::new().name(name).description(Some(summary)).build();
     OpenApiBuilder::new().tags(Some([tag])).components(Some(components)).build()
 }

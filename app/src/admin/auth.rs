@@ -82,8 +82,8 @@ impl AdminAuthenticator {
         // Reserved before the attempt is counted, so that a full queue costs nobody an attempt.
         let order = WorkOrder::new(WorkPriority::Verification, network);
         let slot = if is_cached { None } else { Some(backend.heavy.reserve(order)?) };
-        let count = Key::new(backend.lookup.name("network", &network.to_string()), "tries/admin");
-        let stored = backend.store.attempt(&count, &limits::ADMIN, &count, now).await.ok();
+        let attempts_key = Key::new(backend.lookup.name("network", &network.to_string()), "tries/admin");
+        let stored = backend.store.attempt(&attempts_key, &limits::ADMIN, &attempts_key, now).await.ok();
         let is_stored = stored.is_some();
         let attempt = match stored.map_or_else(|| self.count_locally(now), |(attempt, _)| attempt) {
             Attempt::Go(attempt) => attempt,
@@ -94,7 +94,7 @@ impl AdminAuthenticator {
         if let Some(slot) = slot {
             let verified = self.verify_password(login, slot).await;
             if verified.is_err() && is_stored {
-                let _ = backend.store.take_back(&count, attempt, now).await;
+                let _ = backend.store.take_back(&attempts_key, attempt, now).await;
             } else if verified.is_err() {
                 let mut state = lock(&self.local_attempts);
                 *state = state.without(state.failures);
@@ -110,7 +110,7 @@ impl AdminAuthenticator {
             *lock(&self.last_accepted) = Some((hash, now + CACHE_TTL));
         }
         if is_stored {
-            let _ = backend.store.reset_attempts(&count).await;
+            let _ = backend.store.reset_attempts(&attempts_key).await;
         } else {
             *lock(&self.local_attempts) = ThrottleState::NONE;
         }

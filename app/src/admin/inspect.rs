@@ -65,19 +65,19 @@ impl AdminService {
         Ok(AccountView { address, created_at, last_used_at, factors, sessions, app_passwords, activity })
     }
 
-    /// Returns the reasons why somebody cannot sign in, as far as the portal can tell. `from` is the IP address from
+    /// Returns the reasons why somebody cannot sign in, as far as the portal can tell. `source` is the IP address from
     /// which they try, if known.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable or the account is unreadable.
-    pub async fn diagnose(&self, address: &MailAddress, from: Option<IpAddr>) -> Answer<Diagnosis> {
+    pub async fn diagnose(&self, address: &MailAddress, source: Option<IpAddr>) -> Answer<Diagnosis> {
         let now = self.backend.now();
         let mut reasons = match self.holders.index.find_by_address(address, now).await? {
             Some(found) => self.reasons_with_account(found.id, &found.holder, now).await?,
             None => vec![self.reason_without_account(address, now).await?],
         };
-        reasons.extend(self.reasons_for_missing_code(address, from.map(Network::from), now).await?);
+        reasons.extend(self.reasons_for_missing_code(address, source.map(Network::from), now).await?);
         Ok(Diagnosis { address: address.into(), reasons })
     }
 
@@ -127,17 +127,17 @@ impl AdminService {
     async fn reasons_for_missing_code(
         &self,
         address: &MailAddress,
-        from: Option<Network>,
+        source: Option<Network>,
         now: Timestamp,
     ) -> Answer<Vec<Reason>> {
         let mut reasons = Vec::new();
-        for (limit, key, window) in self.emails.send_limits(address, from) {
+        for (limit, key, window) in self.emails.send_limits(address, source) {
             if let Some(until) = self.backend.store.full_until(&key, &window, now).await? {
                 reasons.push(Reason::SendsUsedUp { limit, until: until.rfc3339() });
             }
         }
-        let guesses = self.backend.store.throttle_state(&self.email_codes.failures_key(address), now).await?;
-        if guesses.failures >= limits::FAILURES_FOR_LONG_CODES {
+        let throttle = self.backend.store.throttle_state(&self.email_codes.failures_key(address), now).await?;
+        if throttle.failures >= limits::FAILURES_FOR_LONG_CODES {
             reasons.push(Reason::LongerCodes);
         }
         Ok(reasons)
@@ -148,11 +148,11 @@ impl AdminService {
 fn summarize_account(holder: &Holder, now: Timestamp) -> Result<Option<AccountSummary>, InternalError> {
     let (Some(account), Some(address)) = (&holder.account, address_of(holder)?) else { return Ok(None) };
     let sessions = sessions(holder, now);
-    let seen = sessions.iter().map(|opened| opened.seen_at).max();
+    let last_seen = sessions.iter().map(|origin| origin.seen_at).max();
     Ok(Some(AccountSummary {
         address: (&address).into(),
         created_at: account.created_at.rfc3339(),
-        last_used_at: seen.unwrap_or(account.last_sign_in).max(account.last_sign_in).rfc3339(),
+        last_used_at: last_seen.unwrap_or(account.last_sign_in).max(account.last_sign_in).rfc3339(),
         factors: second_factors(holder).map(|record| record.kind.to_string()).collect(),
         sessions: sessions.len(),
         app_passwords: account.app_passwords.len(),
@@ -166,9 +166,9 @@ fn second_factors(holder: &Holder) -> impl Iterator<Item = &FactorRecord> {
 }
 
 fn sessions(holder: &Holder, now: Timestamp) -> Vec<&SessionOrigin> {
-    let opened = holder.sessions.iter().filter_map(|session| session.opened.as_ref());
-    let mut live: Vec<_> = opened.filter(|opened| is_live(opened, now)).collect();
-    live.sort_by_key(|opened| std::cmp::Reverse(opened.seen_at));
+    let origins = holder.sessions.iter().filter_map(|session| session.opened.as_ref());
+    let mut live: Vec<_> = origins.filter(|origin| is_live(origin, now)).collect();
+    live.sort_by_key(|origin| std::cmp::Reverse(origin.seen_at));
     live
 }
 
@@ -188,12 +188,12 @@ fn factor(record: &FactorRecord, suspended: bool) -> Result<FactorView, Internal
     })
 }
 
-fn session(opened: &SessionOrigin) -> SessionView {
+fn session(origin: &SessionOrigin) -> SessionView {
     SessionView {
-        browser: opened.browser.to_string(),
-        network: opened.network.clone(),
-        begun_at: opened.at.rfc3339(),
-        last_seen_at: opened.seen_at.rfc3339(),
+        browser: origin.browser.to_string(),
+        network: origin.network.clone(),
+        begun_at: origin.at.rfc3339(),
+        last_seen_at: origin.seen_at.rfc3339(),
     }
 }
 

@@ -50,8 +50,8 @@ impl AdminService {
         self.update_account(&found, "unblocked", |_| Ok(AccountChange::Unblocked)).await
     }
 
-    /// Removes all second factors, recovery codes and app passwords, and ends all sessions. An account that had a second
-    /// factor then needs a [recovery link](Self::issue_recovery_link).
+    /// Removes all second factors, recovery codes and app passwords, and ends all sessions. An account that had a
+    /// second factor then needs a [recovery link](Self::issue_recovery_link).
     ///
     /// # Errors
     ///
@@ -128,7 +128,7 @@ impl AdminService {
     pub async fn set_address(&self, address: &MailAddress, new: &MailAddress) -> Answer<()> {
         let (found, now) = (self.find_account(address).await?, self.backend.now());
         self.holders.index.reserve(UniqueKey::Address(new), found.id, now).await?;
-        let displaced = self.holders.notifier.prepare_for_operator(
+        let old_address_notifications = self.holders.notifier.prepare_for_operator(
             found.id,
             &found.holder,
             &AccountChange::AddressReplaced(new.masked()),
@@ -144,7 +144,7 @@ impl AdminService {
         .await?;
         figures::follow_up("address reservation", self.holders.index.reload_and_renew_entries(found.id).await);
         if address.lookup_form() != new.lookup_form() {
-            self.holders.notifier.send(displaced, now).await;
+            self.holders.notifier.send(old_address_notifications, now).await;
         }
         Ok(())
     }
@@ -257,18 +257,18 @@ impl AdminService {
         let now = self.backend.now();
         self.holders.index.renew_entries(found.id, &found.holder, now).await?;
         let changed = self.holders.update_account(found.id, |holder, tx| {
-            let mut ended: Vec<_> = holder.sessions.iter().map(|session| session.handle).collect();
+            let mut ended_sessions: Vec<_> = holder.sessions.iter().map(|session| session.handle).collect();
             let keys = credentials(holder)?;
             let change = change(holder)?;
-            ended.retain(|handle| holder.session(*handle).is_none());
+            ended_sessions.retain(|handle| holder.session(*handle).is_none());
             let event = self.holders.activity.external_event(found.id, change.kind(), EventSource::Operator, tx.now)?;
             tx.effects.event = Some(event);
             tx.notifications = self.holders.notifier.prepare_for_operator(found.id, holder, &change)?;
-            Ok((ended, keys))
+            Ok((ended_sessions, keys))
         });
-        let (ended, keys) = changed.await?;
+        let (ended_sessions, keys) = changed.await?;
         self.holders.index.release_keys(&keys, found.id, now).await;
-        self.holders.purge_sessions(&ended, now).await;
+        self.holders.purge_sessions(&ended_sessions, now).await;
         log(found.id, result, now);
         Ok(())
     }

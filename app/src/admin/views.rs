@@ -78,7 +78,7 @@ pub enum Reason {
     Invited { until: String },
     /// The factor was answered wrongly too often. The next attempt is allowed at this time.
     FactorWaits { factor: String, until: String },
-    /// The factor was answered wrongly so often that it is locked until the owner passes another one, or an operator
+    /// The factor was answered wrongly so often that it is locked until the owner verifies another one, or an operator
     /// unblocks the account.
     FactorBlocked { factor: String },
     /// The account needs a second factor and has no usable one, so that only a recovery link opens it.

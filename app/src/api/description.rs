@@ -20,7 +20,7 @@ type Schemas = BTreeMap<String, RefOr<Schema>>;
 
 const LICENCE: &str = env!("CARGO_PKG_LICENSE");
 
-const ABOUT: &str = "\
+const INTRODUCTION: &str = "\
 Requests and responses are JSON in UTF-8. Unknown members are ignored, and an optional member can be `null`. Times are \
 in UTC (RFC 3339), durations in whole seconds. Request bodies can have up to 64 KiB, unless a route says otherwise.
 
@@ -37,7 +37,7 @@ const GATEWAY: &str = "\
 The key of the gateway through which API keys are requested. Needed only if the operator has configured one \
 (`clients.gateway_key`).";
 
-/// The OpenAPI document while routers are added to it.
+/// Builder for the OpenAPI document.
 pub struct Description {
     document: OpenApi,
     /// The maximum number of shares of a group of custodians on this portal.
@@ -50,16 +50,16 @@ impl Description {
         let info = InfoBuilder::new()
             .title("Postern")
             .version(env!("CARGO_PKG_VERSION"))
-            .description(Some(format!("{ABOUT}\n\n{}", problems())))
+            .description(Some(format!("{INTRODUCTION}\n\n{}", problem_table())))
             .license(Some(licence));
         let server = ServerBuilder::new().url(origin).description(Some("This portal"));
-        let tags = tag::ALL.iter().map(|(name, about)| TagBuilder::new().name(*name).description(Some(*about)).build());
+        let tags = tag::ALL.iter().map(|(name, description)| TagBuilder::new().name(*name).description(Some(*description)).build());
         let components = ComponentsBuilder::new()
             .schema_from::<Body<'_>>()
-            .security_scheme("session", session(cookies::session_name(origin.starts_with("https:"))))
-            .security_scheme("apiKey", header("x-mfa-apikey", "The API key from the email: 40 hexadecimal digits."))
-            .security_scheme("apiSecret", header("x-mfa-apisecret", API_SECRET))
-            .security_scheme("gateway", header("x-api-key", GATEWAY));
+            .security_scheme("session", cookie_scheme(cookies::session_name(origin.starts_with("https:"))))
+            .security_scheme("apiKey", header_scheme("x-mfa-apikey", "The API key from the email: 40 hexadecimal digits."))
+            .security_scheme("apiSecret", header_scheme("x-mfa-apisecret", API_SECRET))
+            .security_scheme("gateway", header_scheme("x-api-key", GATEWAY));
         let document = OpenApiBuilder::new()
             .info(info.build())
             .servers(Some([server.build()]))
@@ -71,9 +71,9 @@ impl Description {
 
     /// Adds the description of a router, and returns the router itself.
     pub fn of<S: Clone + Send + Sync + 'static>(&mut self, router: OpenApiRouter<S>) -> Router<S> {
-        let (routes, described) = router.split_for_parts();
-        debug_assert_eq!(conflicting_schema(&self.document, &described), None, "two schemas have one name");
-        self.document.merge(described);
+        let (routes, document) = router.split_for_parts();
+        debug_assert_eq!(conflicting_schema(&self.document, &document), None, "two schemas have one name");
+        self.document.merge(document);
         routes
     }
 
@@ -83,7 +83,7 @@ impl Description {
         if let Some(components) = &mut document.components {
             limit_shares(&mut components.schemas, max_shares);
         }
-        let schemas = document.components.as_ref().map(|all| all.schemas.clone()).unwrap_or_default();
+        let schemas = document.components.as_ref().map(|components| components.schemas.clone()).unwrap_or_default();
         for operation in document.paths.paths.values_mut().flat_map(operations) {
             if let Some(RefOr::T(body)) = &mut operation.request_body {
                 body.required = Some(if may_be_empty(body, &schemas) { Required::False } else { Required::True });
@@ -110,7 +110,7 @@ fn limit_shares(schemas: &mut Schemas, max_shares: u8) {
 }
 
 /// Returns all kinds of problem as a Markdown table.
-fn problems() -> String {
+fn problem_table() -> String {
     let mut table = "| `type` | Status | Meaning |\n|---|---|---|\n".to_owned();
     for kind in problem_kind::ALL {
         // Writing to a string cannot fail.
@@ -119,21 +119,21 @@ fn problems() -> String {
     table
 }
 
-fn session(cookie: &str) -> SecurityScheme {
-    let about = "Set by `GET /api/v1/session` or by any page of the portal. Browsers send it automatically.";
-    SecurityScheme::ApiKey(ApiKey::Cookie(ApiKeyValue::with_description(cookie, about)))
+fn cookie_scheme(cookie: &str) -> SecurityScheme {
+    let description = "Set by `GET /api/v1/session` or by any page of the portal. Browsers send it automatically.";
+    SecurityScheme::ApiKey(ApiKey::Cookie(ApiKeyValue::with_description(cookie, description)))
 }
 
-fn header(name: &str, about: &str) -> SecurityScheme {
-    SecurityScheme::ApiKey(ApiKey::Header(ApiKeyValue::with_description(name, about)))
+fn header_scheme(name: &str, description: &str) -> SecurityScheme {
+    SecurityScheme::ApiKey(ApiKey::Header(ApiKeyValue::with_description(name, description)))
 }
 
 /// Returns the name of the first schema in `added` that differs from the schema of the same name in `current`. Merging
 /// would drop it.
 fn conflicting_schema(current: &OpenApi, added: &OpenApi) -> Option<String> {
     let (current, added) = (current.components.as_ref()?, added.components.as_ref()?);
-    let other = |(name, schema): &(&String, &RefOr<Schema>)| current.schemas.get(*name).is_some_and(|it| it != *schema);
-    added.schemas.iter().find(other).map(|(name, _)| name.clone())
+    let conflicts = |(name, schema): &(&String, &RefOr<Schema>)| current.schemas.get(*name).is_some_and(|existing| existing != *schema);
+    added.schemas.iter().find(conflicts).map(|(name, _)| name.clone())
 }
 
 fn operations(path: &mut PathItem) -> impl Iterator<Item = &mut Operation> {
@@ -147,17 +147,17 @@ fn describe_form(body: &mut RequestBody, schemas: &Schemas) {
     let Some(mut object) = resolve(form.schema.as_ref(), schemas).cloned() else { return };
     for property in object.properties.values_mut() {
         match property {
-            RefOr::T(Schema::Object(member)) => without_null(&mut member.schema_type),
-            RefOr::T(Schema::Array(member)) => without_null(&mut member.schema_type),
+            RefOr::T(Schema::Object(member)) => remove_null(&mut member.schema_type),
+            RefOr::T(Schema::Array(member)) => remove_null(&mut member.schema_type),
             _ => {}
         }
     }
     form.schema = Some(RefOr::T(Schema::Object(object)));
 }
 
-fn without_null(schema_type: &mut SchemaType) {
+fn remove_null(schema_type: &mut SchemaType) {
     if let SchemaType::Array(types) = schema_type {
-        types.retain(|one| *one != Type::Null);
+        types.retain(|variant| *variant != Type::Null);
         if let [only] = types.as_slice() {
             *schema_type = SchemaType::Type(only.clone());
         }

@@ -30,10 +30,10 @@ pub fn basic_credentials(headers: &HeaderMap) -> Option<(Secret<String>, Secret<
 mod tests {
     use super::*;
 
-    fn read(lines: &[&str]) -> Option<(String, String)> {
+    fn parse(lines: &[&str]) -> Option<(String, String)> {
         let mut headers = HeaderMap::new();
         for line in lines {
-            headers.append(http::header::AUTHORIZATION, line.parse().expect("a header"));
+            headers.append(http::header::AUTHORIZATION, line.parse().expect("valid header"));
         }
         basic_credentials(&headers).map(|(user, password)| (user.expose().clone(), password.expose().clone()))
     }
@@ -44,14 +44,14 @@ mod tests {
 
     /// The examples of RFC 7617 §2 and §2.1.
     #[test]
-    fn the_published_examples_are_read() {
-        assert_eq!(read(&["Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ=="]), Some(pair("Aladdin", "open sesame")));
-        assert_eq!(read(&["Basic dGVzdDoxMjPCow=="]), Some(pair("test", "123\u{a3}")));
+    fn rfc_7617_examples_are_parsed() {
+        assert_eq!(parse(&["Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ=="]), Some(pair("Aladdin", "open sesame")));
+        assert_eq!(parse(&["Basic dGVzdDoxMjPCow=="]), Some(pair("test", "123\u{a3}")));
     }
 
     #[test]
     fn first_colon_ends_the_name_and_malformed_credentials_are_none() {
-        assert_eq!(read(&["basic OmE6Yg=="]), Some(pair("", "a:b")));
+        assert_eq!(parse(&["basic OmE6Yg=="]), Some(pair("", "a:b")));
         for lines in [
             &[][..],
             &["Basic"],
@@ -61,7 +61,7 @@ mod tests {
             &["Bearer QWxhZGRpbjpvcGVuIHNlc2FtZQ=="],
             &["Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ==", "Basic QWxhZGRpbjpvcGVuIHNlc2FtZQ=="],
         ] {
-            assert_eq!(read(lines), None, "{lines:?}");
+            assert_eq!(parse(lines), None, "{lines:?}");
         }
     }
 }

@@ -63,8 +63,8 @@ const MAX_EXACT_FLOAT: f64 = 9_007_199_254_740_992.0;
 
 /// Deserializes an optional whole number. Any notation is accepted: `8.0` equals `8`, as for integers in JSON Schema.
 /// Members that may be missing also need `#[serde(default)]`.
-pub fn whole<'de, D: Deserializer<'de>, T: TryFrom<u64>>(from: D) -> Result<Option<T>, D::Error> {
-    let number = Option::<WholeNumber>::deserialize(from)?;
+pub fn whole<'de, D: Deserializer<'de>, T: TryFrom<u64>>(deserializer: D) -> Result<Option<T>, D::Error> {
+    let number = Option::<WholeNumber>::deserialize(deserializer)?;
     number.map(|WholeNumber(number)| T::try_from(number).map_err(|_| D::Error::custom("too large"))).transpose()
 }
 
@@ -72,8 +72,8 @@ pub fn whole<'de, D: Deserializer<'de>, T: TryFrom<u64>>(from: D) -> Result<Opti
 struct WholeNumber(u64);
 
 impl<'de> Deserialize<'de> for WholeNumber {
-    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        from.deserialize_u64(WholeNumberVisitor).map(Self)
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        deserializer.deserialize_u64(WholeNumberVisitor).map(Self)
     }
 }
 
@@ -100,8 +100,8 @@ impl Visitor<'_> for WholeNumberVisitor {
 }
 
 /// Like [`whole`], for a required member: fails if the value is `null`.
-pub fn needed<'de, D: Deserializer<'de>, T: TryFrom<u64>>(from: D) -> Result<T, D::Error> {
-    whole(from)?.ok_or_else(|| D::Error::custom("expected an integer"))
+pub fn needed<'de, D: Deserializer<'de>, T: TryFrom<u64>>(deserializer: D) -> Result<T, D::Error> {
+    whole(deserializer)?.ok_or_else(|| D::Error::custom("expected an integer"))
 }
 
 #[cfg(test)]
@@ -114,20 +114,20 @@ mod tests {
         digits: Option<u8>,
     }
 
-    fn read(json: &str) -> Result<Option<u8>, String> {
-        serde_json::from_str::<Digits>(json).map(|it| it.digits).map_err(|why| why.to_string())
+    fn parse(json: &str) -> Result<Option<u8>, String> {
+        serde_json::from_str::<Digits>(json).map(|body| body.digits).map_err(|error| error.to_string())
     }
 
     #[test]
-    fn a_whole_number_is_one_however_it_is_written() {
-        for whole in ["8", "8.0", "8e0", "0.8e1", "80E-1"] {
-            assert_eq!(read(&format!("{{\"digits\":{whole}}}")), Ok(Some(8)), "{whole}");
+    fn integers_parse_in_any_json_notation_and_other_values_fail() {
+        for literal in ["8", "8.0", "8e0", "0.8e1", "80E-1"] {
+            assert_eq!(parse(&format!("{{\"digits\":{literal}}}")), Ok(Some(8)), "{literal}");
         }
-        assert_eq!(read("{\"digits\":-0.0}"), Ok(Some(0)));
-        assert_eq!(read("{}"), Ok(None));
-        assert_eq!(read("{\"digits\":null}"), Ok(None));
-        for other in ["8.5", "-8", "-8.0", "256", "256.0", "1e99", "\"8\"", "[8]", "{}", "true"] {
-            assert!(read(&format!("{{\"digits\":{other}}}")).is_err(), "{other}");
+        assert_eq!(parse("{\"digits\":-0.0}"), Ok(Some(0)));
+        assert_eq!(parse("{}"), Ok(None));
+        assert_eq!(parse("{\"digits\":null}"), Ok(None));
+        for invalid in ["8.5", "-8", "-8.0", "256", "256.0", "1e99", "\"8\"", "[8]", "{}", "true"] {
+            assert!(parse(&format!("{{\"digits\":{invalid}}}")).is_err(), "{invalid}");
         }
     }
 }

@@ -17,7 +17,7 @@ pub use input::Json;
 pub use internal_error::{FaultKind, FaultReport, REFERENCE, next_reference};
 pub use problem::{Problem, ToProblem, set_retry_after};
 
-/// What every file with handlers needs.
+/// Common imports for API handlers.
 pub mod prelude {
     pub use axum::extract::{Extension, Path, State};
     pub use axum::response::{IntoResponse, Response};

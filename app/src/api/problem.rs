@@ -35,13 +35,13 @@ pub struct Body<'a> {
     #[serde(rename = "type")]
     #[schema(format = "uri", pattern = "^urn:postern:[a-z-]+$", example = "urn:postern:not-enrolled")]
     type_: String,
-    /// The kind of problem in words.
+    /// A short, human-readable summary of the problem type.
     #[schema(example = "Factor not found")]
     title: &'a str,
     /// The HTTP status.
     #[schema(minimum = 400, maximum = 599, example = 404)]
     status: u16,
-    /// What happened. It never repeats what was sent.
+    /// An explanation of this occurrence. It never echoes request data.
     #[schema(example = "The factor does not exist or belongs to someone else.")]
     detail: &'a str,
     /// The same text as `detail`, for older clients.
@@ -170,11 +170,11 @@ impl Problem {
         Self { retry_at: Some(RetryAt(at)), ..self }
     }
 
-    /// Returns the same problem with status 401, for clients that know no other status of a refused code.
+    /// Returns the same problem with status 401, for clients that expect it for every rejected code.
     #[must_use]
     pub fn as_unauthorized(self) -> Self {
-        let same = [kind::NOT_A_CODE_401, kind::THROTTLED_401];
-        let kind = same.into_iter().find(|kind| kind.code == self.kind.code).unwrap_or(self.kind);
+        let variants_401 = [kind::NOT_A_CODE_401, kind::THROTTLED_401];
+        let kind = variants_401.into_iter().find(|kind| kind.code == self.kind.code).unwrap_or(self.kind);
         Self { kind, status: kind.status, ..self }
     }
 
@@ -193,13 +193,13 @@ impl Problem {
 
     /// Returns the problem for a body that is not valid JSON, or has a member that is missing, repeated or of the wrong
     /// type. The detail names the member and its position, but never its value, which may be a code.
-    pub fn malformed(located: &serde_path_to_error::Error<serde_json::Error>) -> Self {
-        let error = located.inner();
+    pub fn malformed(path_error: &serde_path_to_error::Error<serde_json::Error>) -> Self {
+        let error = path_error.inner();
         if error.classify() != serde_json::error::Category::Data {
             return Self::invalid_json(error);
         }
         let (line, column) = (error.line(), error.column());
-        let path = located.path().to_string();
+        let path = path_error.path().to_string();
         // The error message quotes values of the body. Only names of members, which the API defines, are taken from it.
         let message = error.to_string();
         let member_after =
@@ -266,9 +266,9 @@ impl ToProblem for Refusal {
     fn to_problem(&self) -> Problem {
         let new = |kind, detail: &str| Problem::new(kind, detail);
         let wait = |kind, until: &Timestamp, detail| new(kind, detail).retry_at(*until);
-        let invalid_key = |kind, flaw: &KeyFlaw| {
-            let kind = if *flaw == KeyFlaw::Malformed { kind::MALFORMED } else { kind };
-            Problem::new(kind, format!("The response of the security key was refused: {flaw}."))
+        let invalid_key = |kind, reason: &KeyFlaw| {
+            let kind = if *reason == KeyFlaw::Malformed { kind::MALFORMED } else { kind };
+            Problem::new(kind, format!("The response of the security key was refused: {reason}."))
         };
         match self {
             Self::NoSession => Problem::no_session(),
@@ -291,8 +291,8 @@ impl ToProblem for Refusal {
             Self::NoCodeAsked => new(kind::NO_CODE, "This session has no pending code. Request one first."),
             Self::NotEnrolled => kind::NOT_ENROLLED.into(),
             Self::AlreadyEnrolled => new(kind::ALREADY_ENROLLED, "A confirmed factor already exists. Remove it first."),
-            Self::BadRegistration(flaw) => invalid_key(kind::KEY_NOT_REGISTERED, flaw),
-            Self::BadAssertion(flaw) => invalid_key(kind::KEY_NOT_PASSED, flaw),
+            Self::BadRegistration(reason) => invalid_key(kind::KEY_NOT_REGISTERED, reason),
+            Self::BadAssertion(reason) => invalid_key(kind::KEY_NOT_PASSED, reason),
             Self::Cloned { .. } => new(
                 kind::KEY_CLONED,
                 "The signature counter of the key did not increase. The key may have been copied.",

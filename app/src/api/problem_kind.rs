@@ -12,7 +12,7 @@ pub struct Kind {
     /// The description in the OpenAPI document. Responses describe the individual case in `detail`.
     pub meaning: &'static str,
     /// Whether a later retry can succeed. The response then has `Retry-After` (RFC 9110 §10.2.3).
-    pub waits: bool,
+    pub retryable: bool,
 }
 
 impl Kind {
@@ -21,22 +21,22 @@ impl Kind {
     }
 }
 
-/// `NAME: STATUS "code" "Title" "meaning";`, with `waits` before the semicolon if a later retry can succeed.
+/// `NAME: STATUS "code" "Title" "meaning";`, with `retryable` before the semicolon if a later retry can succeed.
 macro_rules! kinds {
-    ($($name:ident: $status:ident $code:literal $title:literal $meaning:literal $($waits:ident)?;)*) => {
+    ($($name:ident: $status:ident $code:literal $title:literal $meaning:literal $($retryable:ident)?;)*) => {
         $(pub const $name: &Kind = &Kind {
             code: $code,
             status: StatusCode::$status,
             title: $title,
             meaning: $meaning,
-            waits: kinds!(@ $($waits)?),
+            retryable: kinds!(@ $($retryable)?),
         };)*
 
         /// All kinds of problem.
         pub const ALL: &[Kind] = &[$(*$name),*];
     };
     (@) => { false };
-    (@ waits) => { true };
+    (@ retryable) => { true };
 }
 
 kinds! {
@@ -69,7 +69,7 @@ kinds! {
     NOT_A_CODE_401: UNAUTHORIZED "not-a-code" "Invalid code format"
         "As with status 400, for clients that have chosen status 401 (`PUT /api/v1/mfa/options`).";
     THROTTLED_401: UNAUTHORIZED "throttled" "Too many failed attempts"
-        "As with status 429, for clients that have chosen status 401 (`PUT /api/v1/mfa/options`)." waits;
+        "As with status 429, for clients that have chosen status 401 (`PUT /api/v1/mfa/options`)." retryable;
     KEY_NOT_PASSED: UNAUTHORIZED "key-refused" "Invalid assertion"
         "The assertion of the security key is not valid (WebAuthn Level 3, 7.2). `detail` gives the reason.";
     KEY_CLONED: UNAUTHORIZED "key-cloned" "Possible cloned key"
@@ -150,36 +150,36 @@ kinds! {
         "The request has other numbers than the share. `detail` gives those of the share.";
 
     THROTTLED: TOO_MANY_REQUESTS "throttled" "Too many failed attempts"
-        "There were at least 5 failed attempts in a row. This one was not checked." waits;
+        "There were at least 5 failed attempts in a row. This one was not checked." retryable;
     CODE_VOID: TOO_MANY_REQUESTS "code-void" "Too many failed attempts"
-        "The email code can no longer be used after 5 failed attempts. Request a new one after the wait." waits;
+        "The email code can no longer be used after 5 failed attempts. Request a new one after the wait." retryable;
     TOO_MANY_SENDS: TOO_MANY_REQUESTS "too-many-sends" "Too many emails"
-        "Emails are limited to one every 30 seconds, and to a number per hour for each address and network." waits;
+        "Emails are limited to one every 30 seconds, and to a number per hour for each address and network." retryable;
     TOO_MANY_REFUSALS: TOO_MANY_REQUESTS "too-many-refusals" "Too many failed requests"
-        "Too many requests with this key or from this network failed within 10 minutes. Valid credentials are still accepted." waits;
+        "Too many requests with this key or from this network failed within 10 minutes. Valid credentials are still accepted." retryable;
     TOO_MANY_CHALLENGES: TOO_MANY_REQUESTS "too-many-challenges" "Too many challenges"
-        "60 challenges were requested within 5 minutes." waits;
+        "60 challenges were requested within 5 minutes." retryable;
     TOO_MANY_SESSIONS: TOO_MANY_REQUESTS "too-many-sessions" "Too many sessions"
-        "120 sessions were started from this network within a minute." waits;
+        "120 sessions were started from this network within a minute." retryable;
     TOO_MANY_REQUESTS: TOO_MANY_REQUESTS "too-many-requests" "Too many requests"
-        "Too many requests of this kind were sent from this network or for this session." waits;
+        "Too many requests of this kind were sent from this network or for this session." retryable;
 
     TOO_MANY_VAULTS: TOO_MANY_REQUESTS "too-many-vaults" "Too many new vaults"
-        "10 vaults were created from this network within an hour." waits;
+        "10 vaults were created from this network within an hour." retryable;
     VAULT_GROWTH: TOO_MANY_REQUESTS "vault-growth" "Vault upload limit reached"
-        "16 MiB were added to vaults from this network within a day." waits;
+        "16 MiB were added to vaults from this network within a day." retryable;
     TOO_MANY_UNKNOWN: TOO_MANY_REQUESTS "too-many-unknown" "Too many unknown vaults"
-        "600 vaults that do not exist were requested from this network within an hour." waits;
+        "600 vaults that do not exist were requested from this network within an hour." retryable;
     BUSY: TOO_MANY_REQUESTS "busy" "Too many parallel requests"
-        "Too many expensive requests are being processed at the same time, in total or for this caller." waits;
+        "Too many expensive requests are being processed at the same time, in total or for this caller." retryable;
 
     FAULT: INTERNAL_SERVER_ERROR "fault" "Internal server error"
         "An internal error occurred. `detail` has a reference that is also in the portal's log.";
     VAULTS_FULL: INSUFFICIENT_STORAGE "vaults-full" "Storage quota exceeded" "The storage for all vaults is full.";
     OVERLOADED: SERVICE_UNAVAILABLE "overloaded" "Service overloaded"
-        "Too many requests are waiting. Nothing was changed or counted." waits;
+        "Too many requests are waiting. Nothing was changed or counted." retryable;
     AWAY: SERVICE_UNAVAILABLE "store-away" "Service temporarily unavailable"
-        "The database does not answer, or a record can't be read. Changes that were not confirmed may or may not have been saved." waits;
+        "The database does not answer, or a record can't be read. Changes that were not confirmed may or may not have been saved." retryable;
 }
 
 #[cfg(test)]
@@ -187,13 +187,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_kind_has_a_name_of_its_own_at_its_status() {
+    fn problem_codes_are_well_formed_and_unique_per_status() {
         for (n, kind) in ALL.iter().enumerate() {
             assert!(kind.code.bytes().all(|b| b.is_ascii_lowercase() || b == b'-'), "{}", kind.code);
             assert!(kind.status.is_client_error() || kind.status.is_server_error(), "{}", kind.code);
             assert!(kind.meaning.ends_with('.') && !kind.title.ends_with('.'), "{}", kind.code);
-            let same = |other: &&Kind| (other.code, other.status) == (kind.code, kind.status);
-            assert_eq!(ALL.iter().position(|other| same(&other)), Some(n), "{}", kind.code);
+            let is_duplicate = |other: &&Kind| (other.code, other.status) == (kind.code, kind.status);
+            assert_eq!(ALL.iter().position(|other| is_duplicate(&other)), Some(n), "{}", kind.code);
         }
     }
 }

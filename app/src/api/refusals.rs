@@ -48,7 +48,7 @@ refusals! {
     AdminRoute: MALFORMED, TOO_SLOW, TOO_LARGE, ADDRESS_TOO_LONG, HOST, NOT_ADMITTED, THROTTLED, BUSY, OVERLOADED;
     /// Routes for reverse proxies, which accept any `Host`.
     GateRoute: MALFORMED, TOO_SLOW, TOO_LARGE, ADDRESS_TOO_LONG, AWAY, SIGN_IN_NEEDED, APP_PASSWORD, GATE_CLOSED;
-    /// Routes that say how long programs with a wrong app password have to wait.
+    /// Routes that rate limit wrong app passwords.
     ProgramLimit: TOO_MANY_REFUSALS;
     /// Routes that change something.
     StateChange: ORIGIN;
@@ -140,7 +140,7 @@ fn response(kinds: &[Kind]) -> Response {
     let examples = kinds.iter().map(|kind| (kind.code, ExampleBuilder::new().value(Some(example(*kind)))));
     let content = Content::builder().schema(Some(schema)).examples_from_iter(examples).build();
     let response = ResponseBuilder::new().description(lines.join("\n\n")).content("application/problem+json", content);
-    if !kinds.iter().any(|kind| kind.waits) {
+    if !kinds.iter().any(|kind| kind.retryable) {
         return response.build();
     }
     let seconds = ObjectBuilder::new()
@@ -163,7 +163,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn kinds_of_one_status_share_a_response_and_only_those_that_pass_say_when() {
+    fn responses_are_grouped_by_status_with_retry_after_if_retryable() {
         let responses =
             ErrorResponses::<(SessionRoute, StateChange, FactorCreation, FactorAttempt, EnrolledFactor)>::responses();
         let json = serde_json::to_value(&responses).expect("JSON");
@@ -174,8 +174,8 @@ mod tests {
             types("403")["properties"]["type"]["enum"],
             json!(["urn:postern:origin", "urn:postern:step-up", "urn:postern:suspended", "urn:postern:blocked"])
         );
-        for (status, waits) in [("401", false), ("403", false), ("404", false), ("429", true), ("503", true)] {
-            assert_eq!(json[status]["headers"]["Retry-After"].is_object(), waits, "{status}");
+        for (status, retryable) in [("401", false), ("403", false), ("404", false), ("429", true), ("503", true)] {
+            assert_eq!(json[status]["headers"]["Retry-After"].is_object(), retryable, "{status}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The refusals of clients, and their problem documents.
+//! Errors of the client API, and their problem details.
 #![warn(clippy::wildcard_enum_match_arm)]
 
 use serde::{Deserialize, Serialize};
@@ -8,7 +8,7 @@ use postern_core::model::{Refusal, Timestamp};
 
 use crate::api::{Problem, ToProblem, problem_kind};
 
-/// The refusal of a use case of clients.
+/// Why a client operation was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum ClientRefusal {
     /// The client may also be disabled or rotated: callers are not told which.
@@ -39,7 +39,7 @@ pub enum ClientRefusal {
     /// The session has not proved the address within the last 10 minutes.
     #[error("verify the email address first, or sign in to its account")]
     AddressNotProved,
-    /// Too many for this API key from this network, or for this network altogether.
+    /// Too many failed requests from this network, for this API key or in total.
     #[error("too many failed requests")]
     TooManyRefusals { until: Timestamp },
     /// A refusal that all products share, for example by the verification engine or a limit on emails.
@@ -48,10 +48,8 @@ pub enum ClientRefusal {
     Shared(Refusal),
 }
 
-/// The error of a use case of clients.
 pub type UseCaseError = engine::UseCaseError<ClientRefusal>;
 
-/// The result of a use case of clients.
 pub type Answer<T> = engine::Answer<T, ClientRefusal>;
 
 impl ProductRefusal for ClientRefusal {}
@@ -103,13 +101,13 @@ mod tests {
     use crate::ui::flash::FlashMessage;
 
     #[test]
-    fn own_and_shared_refusals_survive_a_flash_message() {
+    fn refusals_round_trip_through_flash_message() {
         let until = Timestamp::from_secs(20);
         let shared = [Refusal::Missing.into(), Refusal::Throttled { until }.into()];
         for refusal in [[ClientRefusal::NoApiKey, ClientRefusal::TooManyRefusals { until }], shared].concat() {
-            let bytes = rmp_serde::to_vec_named(&FlashMessage::from(refusal.clone())).expect("a record");
-            let read: FlashMessage = rmp_serde::from_slice(&bytes).expect("a message");
-            assert_eq!(read.refusal_as(), Some(refusal));
+            let bytes = rmp_serde::to_vec_named(&FlashMessage::from(refusal.clone())).expect("serializes");
+            let decoded: FlashMessage = rmp_serde::from_slice(&bytes).expect("deserializes");
+            assert_eq!(decoded.refusal_as(), Some(refusal));
         }
     }
 }

@@ -29,7 +29,7 @@ pub struct TotpEnrolment {
     pub provisioning: Provisioning,
 }
 
-/// The relying party and the user of a ceremony, and what the client asks of the key.
+/// The relying party and the user of a ceremony, and the client's authenticator preferences.
 #[derive(Clone, Debug)]
 pub struct CeremonyParams {
     pub rp: RelyingParty,
@@ -268,7 +268,8 @@ impl Caller {
         if shared_refusal(&removed) == Some(&Refusal::NotEnrolled) { Ok(()) } else { removed }
     }
 
-    /// Removes a key by its [hash](CredentialId::hash), or all U2F keys by `u2f`. The last key is removed with the user.
+    /// Removes a key by its [hash](CredentialId::hash), or all U2F keys by `u2f`. The last key is removed with the
+    /// user.
     ///
     /// # Errors
     ///

@@ -1,4 +1,5 @@
-//! Export and import of a client and its users, with their secrets in plain text. `docs/clients.md` describes the format.
+//! Export and import of a client and its users, with their secrets in plain text. `docs/clients.md` describes the
+//! format.
 
 use std::ops::AddAssign;
 
@@ -33,7 +34,7 @@ const CONCURRENCY: usize = 32;
 pub struct PortableClient {
     pub key: ApiKey,
     pub email: MailAddress,
-    /// Recognises the API secret, so that an import with another one is refused.
+    /// Hash of the API secret. An import with a different secret is rejected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub verifier: Option<Bytes>,
     #[serde(default)]
@@ -84,7 +85,7 @@ pub struct Export {
     pub client: PortableClient,
     caller: Caller,
     /// The users who are not exported yet.
-    left: Vec<Key>,
+    remaining: Vec<Key>,
 }
 
 /// The result of an import.
@@ -123,26 +124,27 @@ impl Clients {
     /// `NoClient` if the pair is wrong; `RotatedElsewhere` or `RotationUnfinished` if it is part of a rotation.
     pub async fn begin_export(&self, pair: Pair<'_>) -> Answer<Export> {
         let caller = self.verify_not_rotating(pair).await?.ok_or(ClientRefusal::NoClient)?;
-        let mut left = Vec::new();
+        let mut remaining = Vec::new();
         for kind in UserKind::ALL {
-            left.extend(caller.user_slots(kind).await?.iter().map(|slot| User::in_slot(&caller, kind, slot).key));
+            remaining.extend(caller.user_slots(kind).await?.iter().map(|slot| User::in_slot(&caller, kind, slot).key));
         }
         let Client { key, address: email, activated, options, .. } = caller.client.clone();
         let verifier = activated.map(|activation| Bytes(activation.verifier.to_vec()));
-        Ok(Export { client: PortableClient { key, email, verifier, options }, caller, left })
+        Ok(Export { client: PortableClient { key, email, verifier, options }, caller, remaining })
     }
 
-    /// Returns the next users, or `None` after the last. Skips unconfirmed users, and unreadable ones, which are logged.
+    /// Returns the next users, or `None` after the last. Skips unconfirmed users, and unreadable ones, which are
+    /// logged.
     ///
     /// # Errors
     ///
     /// Fails if the store is unavailable.
     pub async fn next_page(&self, export: &mut Export) -> Result<Option<Vec<PortableUser>>, InternalError> {
-        if export.left.is_empty() {
+        if export.remaining.is_empty() {
             return Ok(None);
         }
         let (now, records) = (self.backend.now(), &export.caller.records);
-        let page = export.left.split_off(export.left.len().saturating_sub(PAGE_SIZE));
+        let page = export.remaining.split_off(export.remaining.len().saturating_sub(PAGE_SIZE));
         let users = page.into_iter().map(|key| async move {
             let found = InternalError::skip_unreadable(records.load::<Holder>(&key, now).await)?;
             InternalError::skip_unreadable(found.map_or(Ok(None), |(holder, _)| export_user(&holder)))
@@ -202,7 +204,7 @@ impl Clients {
         let key: ApiKey = pair.key.parse().map_err(|_| ClientRefusal::NoClient)?;
         let secret = pair.secret.parse().map_err(|_| ClientRefusal::NoClient)?;
         let (slot, verifier, now) = (self.slot(key.as_str()), verifier(&secret), self.backend.now());
-        let matches_file = key == portable.key && portable.verifier.as_ref().is_none_or(|known| known.0 == verifier);
+        let matches_file = key == portable.key && portable.verifier.as_ref().is_none_or(|expected| expected.0 == verifier);
         // An existing client has another secret, or is disabled.
         if slot.load().await?.is_some() || !matches_file {
             return Err(ClientRefusal::NoClient.into());
@@ -232,12 +234,12 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
     match portable {
         PortableUser::Totp(totp) => match totp_state(totp) {
             Ok(state) => states.push(state.write()),
-            Err(why) => left_out.push(LeftOut { uuid, why }),
+            Err(reason) => left_out.push(LeftOut { uuid, why: reason }),
         },
         PortableUser::Webauthn(PortableKeys { keys, .. }) => {
             for key in keys {
                 let name = CredentialId(key.id.0.clone()).hash();
-                let mut skip = |why: &str| left_out.push(LeftOut { uuid, why: format!("security key {name}: {why}") });
+                let mut skip = |reason: &str| left_out.push(LeftOut { uuid, why: format!("security key {name}: {reason}") });
                 match State::try_from(key) {
                     _ if states.len() == MAX_KEYS => skip(&format!("a user can have {MAX_KEYS} keys")),
                     Err(error) => skip(&error.to_string()),
@@ -270,12 +272,12 @@ async fn import_user(caller: &Caller, portable: PortableUser, dry_run: bool) -> 
 /// Returns the state of a TOTP factor, or the reason why it cannot be imported.
 fn totp_state(totp: PortableTotp) -> Result<totp::State, String> {
     let PortableTotp { secret, algorithm, digits, period, label, last_step, .. } = totp;
-    let refused = |refusal: Refusal| match refusal {
+    let describe_error = |refusal: Refusal| match refusal {
         Refusal::BadSetting(member) => format!("TOTP: its {member} is not supported"),
         other => format!("TOTP: {}", other.code()),
     };
-    let setting = Setting::choose_with(algorithm.as_deref(), digits, ("period", period)).map_err(refused)?;
-    let label = checked_label_name("label", label.as_deref().unwrap_or("user")).map_err(refused)?;
+    let setting = Setting::choose_with(algorithm.as_deref(), digits, ("period", period)).map_err(describe_error)?;
+    let label = checked_label_name("label", label.as_deref().unwrap_or("user")).map_err(describe_error)?;
     let secret = setup_key::read_key(secret.expose()).map_err(|error| format!("TOTP: {error}"))?;
     Ok(totp::State { last_step, ..totp::State::new(setting, secret, label) })
 }

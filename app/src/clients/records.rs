@@ -6,7 +6,7 @@
 //! |---|---|---|
 //! | API key | `client` | the client |
 //! | API key | `usage/…` | counters of its users and failed attempts |
-//! | API key | `waits` | log of users who are throttled for long |
+//! | API key | `waits` | log of users with a long back-off |
 //! | address | `clients` | the API keys of an address |
 //! | user | `totp/…`, `keys/…` with the client's id | a user with a TOTP secret, or with security keys |
 //! | credential | `credential/…` with the client's id | the user who has a security key |
@@ -189,7 +189,7 @@ impl DerivedKeys {
     }
 }
 
-/// Returns the value that is stored with a client to recognise its secret.
+/// Returns the hash that is stored to verify a client's secret.
 pub(super) fn verifier(secret: &ApiSecret) -> [u8; 32] {
     *derive(secret, b"verifier").expose()
 }

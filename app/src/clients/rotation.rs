@@ -101,8 +101,8 @@ async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Ans
             remove_mark(to, |mark| mark.from == source.id).await?;
             return Ok(NextStep::Done);
         }
-        let has_begun = source.is_rotating_to(to.client.id);
-        if source.disabled_at.is_some() && !has_begun {
+        let is_started = source.is_rotating_to(to.client.id);
+        if source.disabled_at.is_some() && !is_started {
             return Err(ClientRefusal::NoClient.into());
         }
         if !ensure_not_target(backend, &source).await? {
@@ -117,13 +117,13 @@ async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Ans
         if !is_marked && !ensure_not_target(backend, &target).await? {
             continue;
         }
-        if let Some(other) = source.rotated.as_ref().filter(|other| !has_begun && rolled_back != Some(other.to)) {
+        if let Some(other) = source.rotated.as_ref().filter(|other| !is_started && rolled_back != Some(other.to)) {
             let other = other.target.as_ref().ok_or(ClientRefusal::RotatedElsewhere)?;
             let other = ClientSlot::new(backend, other.key.as_str()).load().await?;
             let is_disabled = other.is_none_or(|(client, _)| client.disabled_at.is_some());
             return if is_disabled { Ok(NextStep::RollBack) } else { Err(ClientRefusal::RotatedElsewhere.into()) };
         }
-        if has_begun && is_marked {
+        if is_started && is_marked {
             return Ok(NextStep::MoveUsers);
         }
 
@@ -146,7 +146,7 @@ async fn begin(from: &Caller, to: &Caller, rolled_back: Option<ClientId>) -> Ans
     Err(InternalError::Contended.into())
 }
 
-/// Deletes what else belongs to the old secret, and does step 5.
+/// Deletes the source's credential index and counters, and does step 5.
 async fn finish(from: &Caller, to: &Caller) -> Answer<()> {
     delete_all(from.backend(), &credential_index(&from.client)).await?;
     from.slot.reset_usage().await?;
@@ -189,14 +189,14 @@ pub(super) async fn ensure_not_target(backend: &Arc<Backend>, client: &Client) -
 /// Moves all users of a disabled target back, including those who were added there. First gives the target up, so that
 /// no more users are moved there. Returns the target's id, and how many users are left there.
 async fn roll_back(source: &Caller, started_at: Timestamp) -> Answer<(ClientId, Rotation)> {
-    let give_up = |client: &mut Client| match &mut client.rotated {
+    let abandon = |client: &mut Client| match &mut client.rotated {
         Some(OutgoingRotation { to, done_at: None, target: Some(target), .. }) => {
             target.given_up = true;
             Ok((*to, target.clone()))
         }
         _ => Err(ClientRefusal::RotatedElsewhere),
     };
-    let (id, target) = source.slot.update(give_up).await?.ok_or(ClientRefusal::NoClient)?;
+    let (id, target) = source.slot.update(abandon).await?.ok_or(ClientRefusal::NoClient)?;
     for kind in UserKind::ALL {
         for slot in source.user_slots(kind).await? {
             // A request that is about to delete this user finds the record changed.

@@ -30,10 +30,10 @@ use crate::holders::{Holders, VisitState};
 /// Limits API keys that one network requests for one address.
 const REQUEST_LIMIT: Window = Window { limit: 1, span: Duration::from_secs(30) };
 
-/// How often the last use of a client is written at most.
+/// Minimum interval between writes of `last_used_at`.
 const LAST_USE_INTERVAL: Duration = Duration::from_mins(1);
 
-/// How many secrets pages show for one API key.
+/// Maximum number of unconfirmed secrets for one API key.
 const MAX_UNSAVED_SECRETS: usize = 5;
 
 /// Manages and authenticates API keys.
@@ -219,7 +219,7 @@ impl Clients {
         Ok(self.verify(network, pair).await?.filter(|(caller, _)| caller.client.disabled_at.is_none()))
     }
 
-    /// Returns the client if the secret is correct, even a disabled one. Takes as long if there is no such client.
+    /// Returns the client if the secret is correct, even a disabled one. Timing is equal for unknown clients.
     async fn verify(&self, network: Network, pair: Pair<'_>) -> Answer<Option<(Caller, Revision)>> {
         let slot = self.slot(pair.key.parse().as_ref().map_or("", ApiKey::as_str));
         let mut found = slot.load().await?;

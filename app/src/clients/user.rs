@@ -152,8 +152,8 @@ impl<'a> User<'a> {
         }
     }
 
-    /// Removes the user with attempts and index entries. Returns `false` if the record has changed since `update` loaded
-    /// it. During a rotation it leaves a tombstone, because another request may be about to copy the user here.
+    /// Removes the user with attempts and index entries. Returns `false` if the record has changed since `update`
+    /// loaded it. During a rotation it leaves a tombstone, because another request may be about to copy the user here.
     pub async fn try_remove(&self, update: &Update<'_>, holder: &Holder) -> Answer<bool> {
         let is_removed = match (&self.caller.source, &holder.subject) {
             (Some(_), Some(subject)) => {

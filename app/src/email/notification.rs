@@ -227,8 +227,8 @@ impl Notification {
             content.notes.push(t!("notification-can-restore"));
         }
         let envelope = Envelope { to, written_at: origin.at, lasts: NOTIFICATION_LIFETIME, asked_by: origin.session };
-        let letter = content.render(from, envelope);
-        Self { kind, source: origin.source, report_link, language: i18n::current(), letter }
+        let email = content.render(from, envelope);
+        Self { kind, source: origin.source, report_link, language: i18n::current(), letter: email }
     }
 }
 
@@ -310,8 +310,8 @@ impl Digest {
             for (kind, count) in self.counts {
                 content.list.push(t!("notification-occurrences", title = title(kind), count = count));
             }
-            let (to, asked_by) = (self.to, self.asked_by);
-            content.render(from, Envelope { to, written_at, lasts: NOTIFICATION_LIFETIME, asked_by })
+            let (to, requested_by) = (self.to, self.asked_by);
+            content.render(from, Envelope { to, written_at, lasts: NOTIFICATION_LIFETIME, asked_by: requested_by })
         })
     }
 }

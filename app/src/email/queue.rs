@@ -19,13 +19,13 @@ use postern_core::rules::limits::NOTIFICATION_LIFETIME;
 /// How long an email stays in the queue after it has expired, so that the worker still finds, counts and drops it.
 const EXPIRY_GRACE: Duration = Duration::from_hours(24);
 
-/// How many notifications of one kind are sent to one address at once.
-const PER_KIND: Window = Window { limit: 3, span: PERIOD };
+/// Limit on notifications of one kind to one address. Further ones go into a digest.
+const PER_KIND: Window = Window { limit: 3, span: DIGEST_PERIOD };
 
-/// Begins a period with the first notification that is held back. One digest reports all of a period.
-const PERIODS: Window = Window { limit: 1, span: PERIOD };
+/// The first deferred notification opens a digest period. Each period produces one digest.
+const DIGEST_WINDOW: Window = Window { limit: 1, span: DIGEST_PERIOD };
 
-const PERIOD: Duration = Duration::from_mins(10);
+const DIGEST_PERIOD: Duration = Duration::from_mins(10);
 
 const HOUR: Duration = Duration::from_hours(1);
 const PER_ADDRESS_AND_NETWORK: Window = Window { limit: 5, span: HOUR };
@@ -55,10 +55,10 @@ impl EmailQueue {
     }
 
     /// Queues an email. Does not depend on the mail server.
-    pub(crate) async fn enqueue(&self, lane: Lane, letter: &Letter) -> Result<(), InternalError> {
-        let value = self.backend.records.seal(&email_job_key(), letter)?;
-        let job = NewJob { lane, value, due: letter.written_at, ends: letter.ends + EXPIRY_GRACE };
-        self.backend.store.enqueue(job, letter.written_at).await?;
+    pub(crate) async fn enqueue(&self, lane: Lane, email: &Letter) -> Result<(), InternalError> {
+        let value = self.backend.records.seal(&email_job_key(), email)?;
+        let job = NewJob { lane, value, due: email.written_at, ends: email.ends + EXPIRY_GRACE };
+        self.backend.store.enqueue(job, email.written_at).await?;
         (self.on_email_queued)();
         Ok(())
     }
@@ -72,7 +72,7 @@ impl EmailQueue {
     pub async fn open_job(&self, job: &LeasedJob) -> Result<Option<Letter>, InternalError> {
         match (self.backend.records.open(&email_job_key(), &job.value), job.id.lane) {
             (Err(InternalError::Unreadable { .. }), Lane::Bulk) => self.render_digest(&job.value).await,
-            (letter, _) => letter.map(Some),
+            (email, _) => email.map(Some),
         }
     }
 
@@ -101,14 +101,14 @@ impl EmailQueue {
         merge_links: impl Fn(&str, &str) -> Result<String, InternalError>,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let periods = Key::new(&slot, "digests");
+        let window_key = Key::new(&slot, "digests");
         // The end of the window identifies the period, so that all instances write to the same digest.
-        let period_end = match self.backend.store.count(&periods, &PERIODS, now).await? {
-            Count::Within(_) => now + PERIOD,
+        let period_end = match self.backend.store.count(&window_key, &DIGEST_WINDOW, now).await? {
+            Count::Within(_) => now + DIGEST_PERIOD,
             Count::Over(until) => until,
         };
         let key = digest_key(&slot, period_end);
-        let ends = period_end + NOTIFICATION_LIFETIME;
+        let expires_at = period_end + NOTIFICATION_LIFETIME;
         let mut update = self.backend.records.update(&key, now);
         loop {
             let mut digest = if let Some(digest) = update.load::<Digest>().await? {
@@ -117,7 +117,7 @@ impl EmailQueue {
                 // The job is queued before the record is written: if the store fails in between, the next notification
                 // queues it again. Two concurrent notifications may both queue it, and the digest may then be sent
                 // twice.
-                self.queue_digest(slot.clone(), period_end, ends, now).await?;
+                self.queue_digest(slot.clone(), period_end, expires_at, now).await?;
                 Digest::new(notification.letter.to.clone(), now)
             };
             digest.add(notification, now);
@@ -125,7 +125,7 @@ impl EmailQueue {
                 (Some(earlier), Some(later)) => Some(merge_links(&earlier, later)?),
                 (earlier, later) => earlier.or_else(|| later.clone()),
             };
-            if update.write(&digest, Some(ends), SideEffects::default()).await?.is_some() {
+            if update.write(&digest, Some(expires_at), SideEffects::default()).await?.is_some() {
                 return Ok(());
             }
         }
@@ -135,11 +135,11 @@ impl EmailQueue {
         &self,
         slot: String,
         period_end: Timestamp,
-        ends: Timestamp,
+        expires_at: Timestamp,
         now: Timestamp,
     ) -> Result<(), InternalError> {
         let value = self.backend.records.seal(&digest_job_key(), &DigestJob { slot, period_end })?;
-        Ok(self.backend.store.enqueue(NewJob { lane: Lane::Bulk, value, due: period_end, ends }, now).await?)
+        Ok(self.backend.store.enqueue(NewJob { lane: Lane::Bulk, value, due: period_end, ends: expires_at }, now).await?)
     }
 
     /// Returns the digest that a job sends; `None` if it has expired. Every attempt returns the same email.
@@ -157,7 +157,7 @@ impl EmailQueue {
     /// Counts a requested email against every limit that applies. Refuses with [`Refusal::TooManySends`] at the first
     /// that is reached.
     pub(crate) async fn count_send(&self, to: &MailAddress, network: Network, now: Timestamp) -> Answer<()> {
-        self.count_within(self.send_limits(to, Some(network)), now).await
+        self.count_against_limits(self.send_limits(to, Some(network)), now).await
     }
 
     /// Counts an email that was requested by a browser which signed in to this address before. Only this limit applies,
@@ -165,10 +165,10 @@ impl EmailQueue {
     pub(crate) async fn count_send_of_device(&self, to: &MailAddress, device: DeviceId, now: Timestamp) -> Answer<()> {
         let slot = self.backend.lookup.name("address and device", &format!("{} {device}", to.mailbox_form()));
         let limit = (SendLimit::AddressAndDevice, Key::new(slot, "sends"), PER_ADDRESS_AND_DEVICE);
-        self.count_within(vec![limit], now).await
+        self.count_against_limits(vec![limit], now).await
     }
 
-    async fn count_within(&self, limits: Vec<Limit>, now: Timestamp) -> Answer<()> {
+    async fn count_against_limits(&self, limits: Vec<Limit>, now: Timestamp) -> Answer<()> {
         for (limit, key, window) in limits {
             if let Count::Over(until) = self.backend.store.count(&key, &window, now).await? {
                 return Err(Refusal::TooManySends { until, limit }.into());
@@ -182,11 +182,11 @@ impl EmailQueue {
         let mut limits = Vec::new();
         if let Some(network) = network {
             let per_network = Window { limit: self.backend.settings.emails_per_network, span: HOUR };
-            let limited = [SendLimit::Network, SendLimit::Site].into_iter();
-            let windows = limited.zip(self.backend.windows_of(network, "sends", per_network));
+            let limit_kinds = [SendLimit::Network, SendLimit::Site].into_iter();
+            let windows = limit_kinds.zip(self.backend.windows_of(network, "sends", per_network));
             limits.extend(windows.map(|(limit, (key, window))| (limit, key, window)));
-            let between = self.address_and_network_slot(to, network);
-            limits.push((SendLimit::AddressAndNetwork, Key::new(between, "sends"), PER_ADDRESS_AND_NETWORK));
+            let pair_slot = self.address_and_network_slot(to, network);
+            limits.push((SendLimit::AddressAndNetwork, Key::new(pair_slot, "sends"), PER_ADDRESS_AND_NETWORK));
         }
         let address = self.backend.lookup.name("address", &to.mailbox_form());
         limits.push((SendLimit::Address, Key::new(address, "sends"), PER_ADDRESS));
@@ -199,7 +199,7 @@ impl EmailQueue {
         self.backend.lookup.name("address and network", &format!("{} {network}", to.mailbox_form()))
     }
 
-    /// Returns where all emails of the portal are counted, if their number is limited.
+    /// Returns the key and window of the global email rate limit, if one is configured.
     fn global_limit(&self) -> Option<(Key, Window)> {
         let limit = self.backend.settings.emails_per_hour?;
         Some((Key::new("letters", "sends"), Window { limit, span: HOUR }))

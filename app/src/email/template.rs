@@ -9,7 +9,7 @@ use postern_core::factor::email_code::Purpose;
 use postern_core::model::{ApiKey, Language, Letter, MailAddress, Secret, SessionHandle, Timestamp};
 use postern_core::rules::limits::{INVITATION_LIFETIME, NOTIFICATION_LIFETIME};
 
-/// The portal, as every email names it.
+/// The portal's name and origin, shown in every email.
 #[derive(Clone, Copy, Debug)]
 pub struct Sender<'a> {
     pub portal: &'a str,
@@ -67,13 +67,13 @@ impl Content {
     }
 
     pub fn render(&self, Sender { portal, origin }: Sender<'_>, envelope: Envelope) -> Letter {
-        let Envelope { to, written_at, lasts, asked_by } = envelope;
+        let Envelope { to, written_at, lasts: ttl, asked_by: requested_by } = envelope;
         let subject = format!("{portal}: {}", self.subject);
         let sender = &t!("mail-sender", portal = portal, origin = origin);
         let text = Secret::new(PlainText { email: self, sender }.to_string());
         let html = Html { email: self, sender, portal, subject: &subject, language: i18n::current() };
         let html = Secret::new(html.to_string());
-        Letter { to, subject: Secret::new(subject), text, html, written_at, ends: written_at + lasts, asked_by }
+        Letter { to, subject: Secret::new(subject), text, html, written_at, ends: written_at + ttl, asked_by: requested_by }
     }
 }
 

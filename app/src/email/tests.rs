@@ -23,15 +23,15 @@ fn sender() -> Sender<'static> {
 }
 
 fn ada() -> MailAddress {
-    "ada@example.org".parse().expect("an address")
+    "ada@example.org".parse().expect("valid address")
 }
 
 fn at() -> Timestamp {
     Timestamp::from_secs(1_800_000_000)
 }
 
-fn cover(lasts: Duration) -> Envelope {
-    Envelope { to: ada(), written_at: at(), lasts, asked_by: None }
+fn envelope(ttl: Duration) -> Envelope {
+    Envelope { to: ada(), written_at: at(), lasts: ttl, asked_by: None }
 }
 
 fn changes() -> [AccountChange; 26] {
@@ -68,14 +68,14 @@ fn changes() -> [AccountChange; 26] {
 }
 
 /// Writes the notification of an event like the portal does.
-fn notification(what: EventKind) -> Sample {
-    let change = changes().into_iter().find(|change| change.kind() == what).expect("a change of this kind");
-    let (link, leads_to) = match what {
+fn notification(kind: EventKind) -> Sample {
+    let change = changes().into_iter().find(|change| change.kind() == kind).expect("a change of this kind");
+    let (link, expected_link) = match kind {
         EventKind::Deleted | EventKind::AddressRestored => (None, None),
         EventKind::Disowned => (None, Some(format!("{ORIGIN}/sign-in"))),
         _ => (Some(REPORT_LINK), Some(REPORT_LINK.to_owned())),
     };
-    let origin = match what {
+    let origin = match kind {
         EventKind::Reset | EventKind::Unblocked => ChangeOrigin::operator(at()),
         _ => ChangeOrigin {
             source: EventSource::Network("192.0.2.7".to_owned()),
@@ -84,11 +84,11 @@ fn notification(what: EventKind) -> Sample {
             at: at(),
         },
     };
-    let letter = Notification::new(sender(), ada(), &change, origin, link.map(str::to_owned), None).letter;
-    Sample { name: format!("{what:?}"), letter, link: leads_to, code: None }
+    let email = Notification::new(sender(), ada(), &change, origin, link.map(str::to_owned), None).letter;
+    Sample { name: format!("{kind:?}"), letter: email, link: expected_link, code: None }
 }
 
-fn several() -> Sample {
+fn digest_sample() -> Sample {
     let digest = Digest {
         counts: vec![(EventKind::Renamed, 4_797), (EventKind::Exported, 1)],
         until: at() + Duration::from_mins(2),
@@ -98,30 +98,30 @@ fn several() -> Sample {
         language: i18n::current(),
         ..Digest::new(ada(), at())
     };
-    let letter = digest.render(sender(), at());
-    Sample { name: "Digest".to_owned(), letter, link: Some(REPORT_LINK.to_owned()), code: None }
+    let email = digest.render(sender(), at());
+    Sample { name: "Digest".to_owned(), letter: email, link: Some(REPORT_LINK.to_owned()), code: None }
 }
 
 /// Returns all kinds of emails, in the current language.
 fn samples() -> Vec<Sample> {
     let codes = CodeForm::ALL.into_iter().map(|form| Sample {
         name: format!("Code{form:?}"),
-        letter: email_code(sender(), cover(Duration::from_mins(5)), form, "042917"),
+        letter: email_code(sender(), envelope(Duration::from_mins(5)), form, "042917"),
         link: Some(format!("{ORIGIN}{}", form.path())),
         code: Some("042917".to_owned()),
     });
     let key = ApiKey::from([0xab; 20]);
     let others = [
-        ("ApiKey", api_key(sender(), cover(Duration::from_hours(24)), &key), "/clients", Some(key.to_string())),
+        ("ApiKey", api_key(sender(), envelope(Duration::from_hours(24)), &key), "/clients", Some(key.to_string())),
         ("Invitation", invitation(sender(), ada(), at()), "/sign-in", None),
         ("Restored", super::restored(sender(), ada(), at(), at()), "/sign-in", None),
         ("Test", test(sender(), ada(), at()), "/", None),
     ];
-    let others = others.into_iter().map(|(name, letter, path, code)| {
+    let others = others.into_iter().map(|(name, email, path, code)| {
         let link = Some(format!("{ORIGIN}{path}"));
-        Sample { name: name.to_owned(), letter, link, code }
+        Sample { name: name.to_owned(), letter: email, link, code }
     });
-    codes.chain(others).chain(changes().map(|change| notification(change.kind()))).chain([several()]).collect()
+    codes.chain(others).chain(changes().map(|change| notification(change.kind()))).chain([digest_sample()]).collect()
 }
 
 fn in_each_language(check: impl Fn(Language, &Sample)) {
@@ -131,16 +131,16 @@ fn in_each_language(check: impl Fn(Language, &Sample)) {
 }
 
 /// Returns the visible text of an HTML document, one line for each block.
-fn visible(html: &str) -> Vec<String> {
+fn visible_lines(html: &str) -> Vec<String> {
     let (_, body) = html.split_once("<body").expect("a body");
     let mut text = String::new();
     for part in body.split('<') {
-        let (tag, words) = part.split_once('>').expect("a tag");
+        let (tag, content) = part.split_once('>').expect("a tag");
         let ends_line = !["a ", "/a", "strong", "/strong"].iter().any(|inline| tag.starts_with(inline));
         if ends_line {
             text.push('\n');
         }
-        text.push_str(words);
+        text.push_str(content);
     }
     for (escaped, character) in
         [("&nbsp;", " "), ("&#60;", "<"), ("&#62;", ">"), ("&#34;", "\""), ("&#39;", "'"), ("&#38;", "&")]
@@ -157,13 +157,13 @@ fn attributes<'a>(html: &'a str, name: &str) -> Vec<&'a str> {
 }
 
 #[test]
-fn text_and_html_say_the_same() {
-    in_each_language(|language, Sample { name, letter, link, .. }| {
-        let mut html = visible(letter.html.expose());
+fn text_and_html_parts_have_same_content() {
+    in_each_language(|language, Sample { name, letter: email, link, .. }| {
+        let mut html = visible_lines(email.html.expose());
         assert_eq!(html.remove(0), sender().portal, "{name}");
-        let text = letter.text.expose().lines().filter(|line| !line.is_empty() && Some(*line) != link.as_deref());
+        let text = email.text.expose().lines().filter(|line| !line.is_empty() && Some(*line) != link.as_deref());
         // In the text version, the link is below its label and list items begin with a dash.
-        let button = format!("{}:", attributes_label(letter.html.expose()).unwrap_or_default());
+        let button = format!("{}:", button_label(email.html.expose()).unwrap_or_default());
         let text: Vec<String> = text
             .map(|line| if line == button { line.trim_end_matches(':') } else { line.trim_start_matches("- ") })
             .map(str::to_owned)
@@ -173,40 +173,40 @@ fn text_and_html_say_the_same() {
 }
 
 /// Returns the label of the button.
-fn attributes_label(html: &str) -> Option<&str> {
+fn button_label(html: &str) -> Option<&str> {
     html.split_once("<a ")?.1.split_once('>')?.1.split('<').next()
 }
 
 #[test]
 fn subject_names_the_portal_and_what_happened() {
-    in_each_language(|language, Sample { name, letter, code, .. }| {
-        let subject = letter.subject.expose();
-        let what = subject.strip_prefix("<b>Wall</b>: ").expect("the portal");
+    in_each_language(|language, Sample { name, letter: email, code, .. }| {
+        let subject = email.subject.expose();
+        let topic = subject.strip_prefix("<b>Wall</b>: ").expect("the portal");
         let is_key = code.as_ref().is_some_and(|code| code.len() == 40);
         assert!(!is_key || !subject.contains("abab"), "a subject is shown on lock screens");
-        assert!(!what.is_empty() && !what.contains("phone"), "{name} in {language:?}: {subject}");
-        let title = letter.html.expose().split_once("<title>").expect("a title").1;
+        assert!(!topic.is_empty() && !topic.contains("phone"), "{name} in {language:?}: {subject}");
+        let title = email.html.expose().split_once("<title>").expect("a title").1;
         assert!(title.starts_with("&#60;b&#62;Wall&#60;/b&#62;: "), "{title}");
     });
 }
 
 #[test]
-fn one_link_leads_to_the_page_that_asked_and_nothing_is_loaded() {
-    in_each_language(|language, Sample { name, letter, link, .. }| {
-        let html = letter.html.expose();
+fn emails_have_only_expected_link_and_no_remote_content() {
+    in_each_language(|language, Sample { name, letter: email, link, .. }| {
+        let html = email.html.expose();
         assert_eq!(attributes(html, "href"), link.iter().collect::<Vec<_>>(), "{name} in {language:?}");
-        for loading in ["src=", "url(", "@import", "<link", "<img", "background=", "<script"] {
-            assert!(!html.contains(loading), "{name}: {loading}");
+        for pattern in ["src=", "url(", "@import", "<link", "<img", "background=", "<script"] {
+            assert!(!html.contains(pattern), "{name}: {pattern}");
         }
-        let own_line = |link: &String| letter.text.expose().lines().any(|line| line == link);
-        assert!(link.as_ref().is_none_or(own_line), "{name} in {language:?}");
+        let is_on_own_line = |link: &String| email.text.expose().lines().any(|line| line == link);
+        assert!(link.as_ref().is_none_or(is_on_own_line), "{name} in {language:?}");
     });
 }
 
 #[test]
 fn code_is_alone_on_its_line_and_no_notification_has_one() {
-    in_each_language(|language, Sample { name, letter, code, .. }| {
-        let text = letter.text.expose();
+    in_each_language(|language, Sample { name, letter: email, code, .. }| {
+        let text = email.text.expose();
         let codes: Vec<_> = text.lines().filter(|line| line.parse::<postern_core::model::Code>().is_ok()).collect();
         match code {
             Some(code) => assert_eq!(text.lines().filter(|line| line == code).count(), 1, "{name} in {language:?}"),
@@ -217,38 +217,38 @@ fn code_is_alone_on_its_line_and_no_notification_has_one() {
 
 #[test]
 fn user_text_is_escaped_in_html() {
-    in_each_language(|_, Sample { name, letter, .. }| {
-        let html = letter.html.expose();
+    in_each_language(|_, Sample { name, letter: email, .. }| {
+        let html = email.html.expose();
         assert!(!html.contains("<b>") && !html.contains("<i>"), "{name}");
     });
 }
 
 #[test]
-fn each_language_has_sentences_of_its_own() {
+fn emails_are_fully_translated() {
     for language in Language::ALL.into_iter().filter(|language| *language != Language::English) {
         for (english, translated) in samples().iter().zip(write_in(language, samples)) {
             let html = translated.letter.html.expose();
             assert!(html.contains(&format!("lang=\"{}\"", language.tag())));
-            let (english_lines, lines) = (visible(english.letter.html.expose()), visible(html));
+            let (english_lines, lines) = (visible_lines(english.letter.html.expose()), visible_lines(html));
             // Only the name of the portal and the code may be the same in both languages.
-            let same = english_lines
+            let untranslated = english_lines
                 .iter()
                 .skip(1)
                 .filter(|line| Some(*line) != english.code.as_ref() && lines.contains(line));
-            assert_eq!(same.count(), 0, "{} in {language:?}", english.name);
+            assert_eq!(untranslated.count(), 0, "{} in {language:?}", english.name);
         }
     }
 }
 
 #[test]
-fn notification_says_when_and_from_where_and_how_to_report_it() {
+fn notification_includes_time_source_and_report_instructions() {
     let removed = notification(EventKind::Removed).letter;
     for part in ["Old phone", "Firefox on Linux, 192.0.2.7", "15 January 2027, 08:00 UTC", "suspends", "for 7 days"] {
         assert!(removed.text.expose().contains(part), "{part}");
     }
     let replaced = notification(EventKind::AddressReplaced).letter;
     assert!(replaced.text.expose().contains("for 7 days"), "{}", replaced.text.expose());
-    let repeated = several().letter;
+    let repeated = digest_sample().letter;
     for part in [": 4797 times", ": once", "08:00 UTC to 15 January 2027, 08:02 UTC", "and others"] {
         assert!(repeated.text.expose().contains(part), "{part}");
     }
@@ -257,8 +257,8 @@ fn notification_says_when_and_from_where_and_how_to_report_it() {
 #[test]
 fn emails_match_snapshots() {
     let directory = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/snapshots/emails");
-    let print = |Sample { name, letter, .. }| {
-        format!("=== {name}\nSubject: {}\n\n{}", letter.subject.expose(), letter.text.expose())
+    let print = |Sample { name, letter: email, .. }| {
+        format!("=== {name}\nSubject: {}\n\n{}", email.subject.expose(), email.text.expose())
     };
     insta::with_settings!({ snapshot_path => directory, prepend_module_to_snapshot => false, omit_expression => true }, {
         for (name, language) in [("en", Language::English), ("de", Language::German)] {

@@ -1,13 +1,13 @@
 //! Factor cards and sessions for the samples of several pages.
 
 use crate::ui::components::{CardView, FactorCardState, Link, SessionView, next_step};
-use postern_core::factor::{email_code as email_rule, hotp, security_key, totp};
+use postern_core::factor::{email_code, hotp, security_key, totp};
 
 /// Returns the cards of all factors with these states, and a security key that is not set up.
 pub fn walk(email: FactorCardState, app: FactorCardState, token: FactorCardState) -> Vec<CardView> {
     let card = |kind, path, state| CardView { label: super::built_in(1).label(&kind), path, state, just_passed: false };
     vec![
-        card(email_rule::KIND, "/email-code", email),
+        card(email_code::KIND, "/email-code", email),
         card(totp::KIND, "/totp", app),
         card(hotp::KIND, "/hotp", token),
         card(security_key::KIND, "/security-keys", FactorCardState::Closed),

@@ -1,9 +1,9 @@
-//! Forward auth: the routes at which reverse proxies ask about each request to an application.
+//! Forward auth: the endpoints that reverse proxies call to authorize each request to an application.
 //!
-//! There is one route for each family of proxies. It reads only the headers that its proxies set, because clients can send
-//! those of the other family through them.
+//! There is one route for each family of proxies. It reads only the headers that its proxies set, because clients can
+//! send those of the other family through them.
 //!
-//! Proxies ask about every file of every application, so [`fast_path`] decides before all other middleware. Only denied
+//! Proxies call them for every request, so [`fast_path`] decides before all other middleware. Only denied
 //! requests reach the routes, which explain why.
 
 use std::sync::Arc;
@@ -30,9 +30,9 @@ use crate::ui::path::Page;
 pub const FORWARD_AUTH: &str = "/api/v1/forward-auth";
 pub const AUTH_REQUEST: &str = "/api/v1/auth-request";
 
-/// What the server knows about its reverse proxies.
+/// Identifies trusted reverse proxies.
 pub trait ProxyTrust: Send + Sync {
-    /// Returns the network of the client for whom a proxy asks, or `None` if the peer is not a trusted proxy.
+    /// Returns the original client's network, or `None` if the peer is not a trusted proxy.
     fn client_network(&self, request: &Parts) -> Option<Network>;
 
     /// Warns the operator that a proxy sent no valid URL or method to `route`.
@@ -57,19 +57,18 @@ enum Denial {
     Internal(InternalError),
 }
 
-/// A family of proxies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Family {
+enum ProxyFamily {
     /// Caddy, Traefik and HAProxy pass any refusal on to the client.
     Forwarded,
     /// nginx passes on status 401 and 403 only, and follows no `Location`.
     Original,
 }
 
-impl Family {
-    /// Returns the request that a proxy asks about. Each header has to be there exactly once.
-    fn read(self, headers: &HeaderMap) -> Option<(Target, Method)> {
-        let only = |name: &str| {
+impl ProxyFamily {
+    /// Parses the original request from the proxy's headers. Each must occur exactly once.
+    fn parse_request(self, headers: &HeaderMap) -> Option<(Target, Method)> {
+        let single_value = |name: &str| {
             let mut values = headers.get_all(name).iter();
             let value = values.next().filter(|_| values.next().is_none())?;
             // Some clients do not escape bytes outside ASCII. No host, method or canonical path has any.
@@ -77,11 +76,11 @@ impl Family {
         };
         let (target, method) = match self {
             Self::Forwarded => {
-                let parts = [only("x-forwarded-proto")?, only("x-forwarded-host")?, only("x-forwarded-uri")?];
+                let parts = [single_value("x-forwarded-proto")?, single_value("x-forwarded-host")?, single_value("x-forwarded-uri")?];
                 let [scheme, authority, path] = parts;
-                (Target::new(&scheme, &authority, &path), only("x-forwarded-method")?)
+                (Target::new(&scheme, &authority, &path), single_value("x-forwarded-method")?)
             }
-            Self::Original => (only("x-original-url")?.parse(), only("x-original-method")?),
+            Self::Original => (single_value("x-original-url")?.parse(), single_value("x-original-method")?),
         };
         Some((target.ok()?, Method::read(&method).ok()?))
     }
@@ -116,8 +115,9 @@ pub async fn fast_path(State(auth): State<Arc<ForwardAuth>>, request: Request, n
 
 /// Decide a request that Caddy, Traefik or HAProxy reports
 ///
-/// Reads `X-Forwarded-Method`, `X-Forwarded-Proto`, `X-Forwarded-Host` and `X-Forwarded-Uri`, and answers only proxies in
-/// `trusted_proxies`. Programs send an app password in `Authorization`, as the password of HTTP Basic or as a bearer token.
+/// Reads `X-Forwarded-Method`, `X-Forwarded-Proto`, `X-Forwarded-Host` and `X-Forwarded-Uri`, and answers only proxies
+/// in `trusted_proxies`. Programs send an app password in `Authorization`, as the password of HTTP Basic or as a bearer
+/// token.
 #[utoipa::path(
     get,
     path = FORWARD_AUTH,
@@ -131,7 +131,7 @@ pub async fn fast_path(State(auth): State<Arc<ForwardAuth>>, request: Request, n
     ),
 )]
 async fn forward_auth(auth: State<Arc<ForwardAuth>>, denial: Extension<Arc<Denial>>, headers: HeaderMap) -> Response {
-    auth.deny(Family::Forwarded, &denial, &headers).await.into_response()
+    auth.deny(ProxyFamily::Forwarded, &denial, &headers).await.into_response()
 }
 
 /// Decide a request that nginx reports
@@ -149,7 +149,7 @@ async fn forward_auth(auth: State<Arc<ForwardAuth>>, denial: Extension<Arc<Denia
     ),
 )]
 async fn auth_request(auth: State<Arc<ForwardAuth>>, denial: Extension<Arc<Denial>>, headers: HeaderMap) -> Response {
-    auth.deny(Family::Original, &denial, &headers).await.into_response()
+    auth.deny(ProxyFamily::Original, &denial, &headers).await.into_response()
 }
 
 impl ForwardAuth {
@@ -163,8 +163,8 @@ impl ForwardAuth {
         if hosts.chain(uri.authority().map(Authority::as_str)).any(|host| self.gate.is_portal(host)) {
             return Err(Denial::Proxy("Proxies have to ask under an internal address, not under that of the portal."));
         }
-        let family = if uri.path() == AUTH_REQUEST { Family::Original } else { Family::Forwarded };
-        let Some((target, method)) = family.read(headers) else {
+        let family = if uri.path() == AUTH_REQUEST { ProxyFamily::Original } else { ProxyFamily::Forwarded };
+        let Some((target, method)) = family.parse_request(headers) else {
             self.proxies.report_malformed(uri.path());
             return Err(Denial::Proxy("The reported request can't be read."));
         };
@@ -185,7 +185,7 @@ impl ForwardAuth {
         }
     }
 
-    async fn deny(&self, family: Family, denial: &Denial, headers: &HeaderMap) -> ApiResult<Response> {
+    async fn deny(&self, family: ProxyFamily, denial: &Denial, headers: &HeaderMap) -> ApiResult<Response> {
         let (target, is_page, refusal) = match denial {
             Denial::Proxy(detail) => return Err(forbidden(detail)),
             Denial::Internal(error) => return Err(error.to_problem()),
@@ -212,7 +212,7 @@ impl ForwardAuth {
     }
 
     /// Sets the pass. Without a code that is valid for this domain, the browser starts again at the application's root.
-    async fn exchange_code(&self, family: Family, target: &Target, headers: &HeaderMap) -> ApiResult<Response> {
+    async fn exchange_code(&self, family: ProxyFamily, target: &Target, headers: &HeaderMap) -> ApiResult<Response> {
         let code = target.path().strip_prefix(CODE_PATH).unwrap_or_default();
         Ok(match self.gate.tokens.redeem_code(code, headers).await? {
             Some(grant) if self.gate.settings().cookie_domain(target.host()) == Some(&grant.pass.domain) => {
@@ -239,7 +239,7 @@ fn is_page_request(headers: &HeaderMap) -> bool {
         && !headers.contains_key(header::SEC_WEBSOCKET_KEY)
 }
 
-/// Allows a request. The headers are for the application, and all of them are always there: a proxy may pass on
+/// Allows a request. The headers are for the application, and all of them are always set: a proxy may pass on
 /// what the client sent where one is missing. `Cookie` has the cookies of the request without that of the gate, and
 /// `Authorization` what the client sent, unless it is an app password.
 fn allow(identity: &Identity, headers: &HeaderMap) -> Result<Response, StatusCode> {
@@ -264,10 +264,11 @@ fn allow(identity: &Identity, headers: &HeaderMap) -> Result<Response, StatusCod
 }
 
 /// Returns the app password of a request: the password of HTTP Basic (RFC 7617), with any user name, or a bearer token
-/// (RFC 6750). With `https://postern_…@host`, programs send it as the user name, which applications write to their logs.
+/// (RFC 6750). With `https://postern_…@host`, programs send it as the user name, which applications write to their
+/// logs.
 fn app_password(headers: &HeaderMap) -> Option<Secret<String>> {
-    let only = |(user, password): (_, Secret<String>)| if password.expose().is_empty() { user } else { password };
-    let password = basic_credentials(headers).map(only).or_else(|| bearer_token(headers))?;
+    let credential = |(user, password): (_, Secret<String>)| if password.expose().is_empty() { user } else { password };
+    let password = basic_credentials(headers).map(credential).or_else(|| bearer_token(headers))?;
     password.expose().starts_with(AppPasswordValue::PREFIX).then_some(password)
 }
 
@@ -278,17 +279,17 @@ fn bearer_token(headers: &HeaderMap) -> Option<Secret<String>> {
 
 /// Returns `Authorization` for the application: empty if it has an app password, or occurs more than once.
 fn without_app_password(headers: &HeaderMap) -> HeaderValue {
-    let mut all = headers.get_all(header::AUTHORIZATION).iter();
-    let only = all.next().filter(|_| all.next().is_none() && app_password(headers).is_none());
-    only.cloned().unwrap_or_else(|| HeaderValue::from_static(""))
+    let mut values = headers.get_all(header::AUTHORIZATION).iter();
+    let single = values.next().filter(|_| values.next().is_none() && app_password(headers).is_none());
+    single.cloned().unwrap_or_else(|| HeaderValue::from_static(""))
 }
 
 /// Returns whether a program sends a request that could have a password. Calendar apps and Git send one only if they
 /// are asked for it. Browsers must not be asked for the requests of their scripts, as they would open a dialog.
 fn is_program(headers: &HeaderMap) -> bool {
-    let of_page = |site: &HeaderValue| site != "none";
-    let is_of_script = headers.get("sec-fetch-site").is_some_and(of_page) || headers.contains_key("x-requested-with");
-    !is_of_script && !headers.contains_key(header::SEC_WEBSOCKET_KEY) && !accepts_html(headers)
+    let is_from_page = |site: &HeaderValue| site != "none";
+    let is_from_script = headers.get("sec-fetch-site").is_some_and(is_from_page) || headers.contains_key("x-requested-with");
+    !is_from_script && !headers.contains_key(header::SEC_WEBSOCKET_KEY) && !accepts_html(headers)
 }
 
 /// Adds `WWW-Authenticate`. The realm is one host, as app passwords are.
@@ -301,8 +302,8 @@ fn with_basic_challenge(mut response: Response, target: &Target) -> Response {
 }
 
 /// Denies a request with an app password. Programs are never redirected.
-fn deny_program(family: Family, target: &Target, refusal: ProgramRefusal) -> Response {
-    let gate = match refusal {
+fn deny_program(family: ProxyFamily, target: &Target, refusal: ProgramRefusal) -> Response {
+    let reason = match refusal {
         ProgramRefusal::Wrong => {
             let detail = "The app password is wrong, has expired or was removed, or is not for this host.";
             return with_basic_challenge(Problem::new(problem_kind::APP_PASSWORD, detail).into_response(), target);
@@ -310,16 +311,16 @@ fn deny_program(family: Family, target: &Target, refusal: ProgramRefusal) -> Res
         ProgramRefusal::TooMany { until } => {
             let detail = "There were too many requests with a wrong app password from this network.";
             let problem = match family {
-                Family::Forwarded => Problem::new(problem_kind::TOO_MANY_REFUSALS, detail).retry_at(until),
+                ProxyFamily::Forwarded => Problem::new(problem_kind::TOO_MANY_REFUSALS, detail).retry_at(until),
                 // nginx passes on no other status than 401 and 403.
-                Family::Original => forbidden(detail),
+                ProxyFamily::Original => forbidden(detail),
             };
             return problem.into_response();
         }
-        ProgramRefusal::Gate(gate) => gate,
+        ProgramRefusal::Gate(reason) => reason,
     };
-    tracing::info!(target: "postern::gate", host = target.host(), reason = gate.name(), "refused");
-    let detail = match gate {
+    tracing::info!(target: "postern::gate", host = target.host(), reason = reason.name(), "refused");
+    let detail = match reason {
         GateRefusal::Session(Shortfall::Level(level)) => {
             format!("This request needs level {level}, which the app password does not have.")
         }
@@ -343,15 +344,15 @@ mod tests {
     fn headers(lines: &[(&'static str, &str)]) -> HeaderMap {
         let mut headers = HeaderMap::new();
         for (name, value) in lines {
-            headers.append(*name, value.parse().expect("a header"));
+            headers.append(*name, value.parse().expect("valid header"));
         }
         headers
     }
 
     #[test]
-    fn only_authorization_with_an_app_password_is_kept_from_the_application() {
+    fn authorization_header_is_stripped_only_for_app_passwords() {
         // Base64 of `ada:postern_x`, `postern_x:` and `postern_x:ada`.
-        for (value, is_ours) in [
+        for (value, is_app_password) in [
             ("Basic YWRhOnBvc3Rlcm5feA==", true),
             ("Basic cG9zdGVybl94Og==", true),
             ("bearer postern_x", true),
@@ -362,8 +363,8 @@ mod tests {
             ("postern_x", false),
         ] {
             let headers = headers(&[("authorization", value)]);
-            assert_eq!(app_password(&headers).is_some(), is_ours, "{value}");
-            assert_eq!(without_app_password(&headers), if is_ours { "" } else { value });
+            assert_eq!(app_password(&headers).is_some(), is_app_password, "{value}");
+            assert_eq!(without_app_password(&headers), if is_app_password { "" } else { value });
         }
         let twice = headers(&[("authorization", "Bearer a"), ("authorization", "Bearer postern_x")]);
         assert_eq!(without_app_password(&twice), "");
@@ -371,24 +372,24 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn program_is_told_what_its_app_password_lacks() {
-        let target: Target = "https://wiki.example.org/".parse().expect("an address");
+    async fn denied_app_password_returns_403_with_reason() {
+        let target: Target = "https://wiki.example.org/".parse().expect("valid address");
         for (refusal, part) in [
             (GateRefusal::Session(Shortfall::Level(3)), "needs level 3"),
             (GateRefusal::Session(Shortfall::Fresh(postern_core::model::Grade::Code)), "verified recently"),
             (GateRefusal::SecondFactorNeeded, "needs a second factor"),
             (GateRefusal::Session(Shortfall::Account), "No rule allows"),
         ] {
-            let response = deny_program(Family::Original, &target, ProgramRefusal::Gate(refusal));
+            let response = deny_program(ProxyFamily::Original, &target, ProgramRefusal::Gate(refusal));
             assert_eq!((response.status(), response.headers().get("www-authenticate")), (StatusCode::FORBIDDEN, None));
-            let body = to_bytes(response.into_body(), 10_000).await.expect("a body");
+            let body = to_bytes(response.into_body(), 10_000).await.expect("readable body");
             assert!(String::from_utf8_lossy(&body).contains(part), "{refusal:?}");
         }
     }
 
     #[test]
-    fn browsers_are_not_asked_for_a_password() {
-        for (lines, asks) in [
+    fn browsers_get_no_basic_auth_challenge() {
+        for (lines, expected) in [
             (&[][..], true),
             (&[("accept", "*/*"), ("user-agent", "git/2.47.3")], true),
             // Calendar apps that are built on a browser's engine.
@@ -399,7 +400,7 @@ mod tests {
             (&[("sec-websocket-key", "dGhlIHNhbXBsZSBub25jZQ==")], false),
             (&[("accept", "text/html,*/*")], false),
         ] {
-            assert_eq!(is_program(&headers(lines)), asks, "{lines:?}");
+            assert_eq!(is_program(&headers(lines)), expected, "{lines:?}");
         }
     }
 }

@@ -9,22 +9,22 @@ use crate::i18n::Message;
 use crate::ui::prelude::*;
 use postern_core::model::{Refusal, Secret, Timestamp};
 
-const HERE: Page = Page::NewAppPassword;
+const PAGE: Page = Page::NewAppPassword;
 
-/// The lifetimes on offer, in days.
+/// The selectable lifetimes, in days.
 const LIFETIMES: [&str; 4] = ["30", "90", DEFAULT_LIFETIME, "forever"];
 const DEFAULT_LIFETIME: &str = "365";
 
 pub fn routes() -> Routes {
     let echoed = [field!(Create.name), field!(Create.host), field!(Create.protected), field!(Create.lasts)];
-    Routes::new().page(HERE, load).form::<Create>(HERE, &echoed)
+    Routes::new().page(PAGE, load).form::<Create>(PAGE, &echoed)
 }
 
 async fn load() -> UiResult {
     let (context, gate) = context::<Gate>()?;
     let state = context.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
-    let flash = context.message(HERE).await?;
+    let flash = context.message(PAGE).await?;
     let offered = gate.offered_hosts(&state);
     let has_protected = offered.iter().any(|host| host.lowest_level < host.highest_level);
     let hosts = offered.into_iter().map(|offered| offered.host).collect();
@@ -41,8 +41,8 @@ async fn create(name: Input, #[server(default)] host: Vec<String>, protected: In
     if !LIFETIMES.contains(&lasts.text()) {
         return Err(Refusal::BadSetting(field!(Create.lasts).to_owned()).into());
     }
-    let lasts = lasts.text().parse().ok().map(|days: u64| Duration::from_hours(24 * days));
-    let access = ProgramAccess { name: &name, hosts: &host, has_highest_level: protected.is_checked(), lasts };
+    let ttl = lasts.text().parse().ok().map(|days: u64| Duration::from_hours(24 * days));
+    let access = ProgramAccess { name: &name, hosts: &host, has_highest_level: protected.is_checked(), lasts: ttl };
     let password = gate.create_app_password(&context.visit, &state, access).await?;
     Ok(Reply::page(t!("app-password-password"), &["copy.js"], view! { <CreatedPage name hosts=host password /> }))
 }
@@ -207,7 +207,7 @@ pub fn samples(samples: &mut crate::ui::samples::Samples) {
         ("nothing-to-open", &[], None),
     ] {
         let page = || view! { <NewAppPasswordPage hosts=hosts.to_vec() has_protected=flash.is_some() flash now /> };
-        samples.add(format!("app-password-{name}"), HERE, page);
+        samples.add(format!("app-password-{name}"), PAGE, page);
     }
     let password = Secret::new(format!("postern_{}", "q3Zl0VvT".repeat(8)));
     let page = || view! { <CreatedPage name="Calendar".to_owned() hosts=hosts[..1].to_vec() password /> };

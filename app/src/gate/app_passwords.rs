@@ -22,26 +22,26 @@ use postern_core::rules::limits;
 /// The maximum number of hosts of one app password.
 const MAX_HOSTS: usize = 10;
 
-/// A host, or all below a domain, that an app password can open.
+/// A host or wildcard pattern to which an app password can grant access.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OfferedHost {
     /// `wiki.example.org` or `*.example.org`
     pub host: String,
-    /// The lowest level that opens something there.
+    /// The lowest level among the host's rules that the session meets.
     pub lowest_level: u8,
-    /// The level that opens everything there that the session can open.
+    /// The highest level among the host's rules that the session meets.
     pub highest_level: u8,
 }
 
-/// What the owner of an account chose for a new app password.
+/// The parameters of a new app password.
 #[derive(Clone, Copy, Debug)]
 pub struct ProgramAccess<'a> {
     pub name: &'a str,
-    /// Of the hosts that are offered.
+    /// A subset of [`Gate::offered_hosts`].
     pub hosts: &'a [String],
-    /// Whether it also opens what needs more than the lowest level.
+    /// Whether it gets each host's highest level instead of the lowest.
     pub has_highest_level: bool,
-    /// For how long it can be used; `None`: forever.
+    /// `None` means that it never expires.
     pub lasts: Option<Duration>,
 }
 
@@ -51,8 +51,8 @@ impl Gate {
         self.settings().rules.iter().any(|rule| matches!(rule.access, Access::Restricted(_)))
     }
 
-    /// Returns the hosts that an app password of this account can open: those at which the session can open something
-    /// that does not need a fresh factor.
+    /// Returns the hosts available for a new app password: those with a rule that the session meets and that requires
+    /// no recent verification.
     pub fn offered_hosts(&self, state: &VisitState) -> Vec<OfferedHost> {
         let mut offered: Vec<OfferedHost> = Vec::new();
         for rule in self.settings().rules.iter() {
@@ -62,10 +62,10 @@ impl Gate {
             }
             let level = requirement.level;
             for host in rule.hosts.iter().map(HostPattern::to_string) {
-                match offered.iter_mut().find(|known| known.host == host) {
-                    Some(known) => {
-                        known.lowest_level = known.lowest_level.min(level);
-                        known.highest_level = known.highest_level.max(level);
+                match offered.iter_mut().find(|existing| existing.host == host) {
+                    Some(existing) => {
+                        existing.lowest_level = existing.lowest_level.min(level);
+                        existing.highest_level = existing.highest_level.max(level);
                     }
                     None => offered.push(OfferedHost { host, lowest_level: level, highest_level: level }),
                 }
@@ -110,7 +110,7 @@ impl Gate {
                 }
                 let mut password = AppPassword::new(&value, name.clone(), tx.now);
                 password.levels.clone_from(&levels);
-                password.expires_at = access.lasts.map(|lasts| tx.now + lasts);
+                password.expires_at = access.lasts.map(|ttl| tx.now + ttl);
                 passwords.push(password);
                 tx.record(holder, visit, &EMAIL, &AccountChange::AppPasswordCreated(name.clone()))
             })
@@ -119,7 +119,7 @@ impl Gate {
         Ok(value.to_text())
     }
 
-    /// As [`check`](Self::check), for a program that sends an app password. Cookies do not count then. Reads
+    /// As [`check`](Self::check), for a program that sends an app password. Cookies are ignored. Reads
     /// the store once, and writes at most once a minute for each app password.
     ///
     /// # Errors
@@ -133,9 +133,9 @@ impl Gate {
         };
         let (network, value) = (request.network, password.parse::<AppPasswordValue>().ok());
         if let Some(value) = &value
-            && let Some(state) = self.admit_program(value, network, request.target.host()).await?
+            && let Some(state) = self.authenticate_program(value, network, request.target.host()).await?
         {
-            let checked = check_each(&requirements, |it| check_session(it, &state, state.level, state.now));
+            let checked = check_each(&requirements, |requirement| check_session(requirement, &state, state.level, state.now));
             let address = checked.map_err(|error| error.map_refusal(ProgramRefusal::Gate))?;
             return Ok(self.identity(&state, state.level, &address));
         }
@@ -150,7 +150,7 @@ impl Gate {
 
     /// Returns the state of the account whose app password a program sends; `None` if the password is wrong, has
     /// expired or was removed, or is not for `host`. Records at most once a minute that it is used.
-    async fn admit_program(
+    async fn authenticate_program(
         &self,
         value: &AppPasswordValue,
         network: Network,
@@ -167,7 +167,7 @@ impl Gate {
         let last = password.last_use.as_ref().map(|last| last.at);
         if !last.is_some_and(|last| last <= now + limits::CLOCK_SKEW && now < last + limits::LAST_SEEN_PRECISION) {
             password.last_use = Some(LastUse { at: now, network: network.to_string() });
-            // The account lives longer by this write, so its owner must be able to find it for longer, too.
+            // This write extends the account's TTL, so its index entries must be renewed too.
             if self.holders.repository.account_expiry(now).is_some() && last.map(day) != Some(day(now)) {
                 self.holders.index.renew_entries(value.holder, &holder, now).await?;
             }
@@ -176,7 +176,7 @@ impl Gate {
             let expect = Expect::Revision(revision);
             self.backend.records.write(&key, expect, &holder, expires_at, SideEffects::default(), now).await?;
         }
-        // The account's record has no session with this handle, so it has proved nothing that could be fresh.
+        // The account's record has no session with this handle, so it never has a recent verification.
         let session = Session {
             handle: SessionHandle::from(*value.id.as_bytes()),
             holder: value.holder,

@@ -5,12 +5,12 @@ use postern_core::model::Timestamp;
 use postern_core::rules::gate::{Shortfall, Unmatched};
 use serde::{Deserialize, Serialize};
 
-/// What the gate found in the cookies of a request.
+/// The state of a request's gate cookie, the *pass*.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum PassState {
     /// There is no pass.
     Missing,
-    /// The pass is not ours, or its session has ended.
+    /// The pass cannot be decrypted, or its session has ended.
     Invalid,
     /// There are passes of several sessions.
     Several,
@@ -32,7 +32,7 @@ pub enum GateRefusal {
 }
 
 impl GateRefusal {
-    /// Returns whether the portal can help: by a sign-in, or by another factor.
+    /// Returns whether a sign-in or step-up can resolve the refusal.
     pub const fn can_be_met(self) -> bool {
         !matches!(self, Self::Unmatched(_) | Self::Session(Shortfall::Account))
     }
@@ -66,14 +66,12 @@ pub enum ProgramRefusal {
     Wrong,
     /// Too many wrong app passwords. Correct ones are still accepted.
     TooMany { until: Timestamp },
-    /// The app password is right, and does not meet the rule.
+    /// The app password is valid but does not meet the rule.
     Gate(GateRefusal),
 }
 
-/// The error of a use case of the gate.
 pub type UseCaseError<R = GateRefusal> = engine::UseCaseError<R>;
 
-/// The result of a use case of the gate.
 pub type Answer<T, R = GateRefusal> = engine::Answer<T, R>;
 
 impl From<GateRefusal> for UseCaseError {

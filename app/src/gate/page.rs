@@ -1,4 +1,5 @@
-//! `/gate`: returns a browser to the application that it came from, after a sign-in or step-up if the rule requires one.
+//! `/gate`: returns a browser to the application that it came from, after a sign-in or step-up if the rule requires
+//! one.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -18,16 +19,16 @@ use crate::session::{CurrentSession, Notes, cookies};
 use crate::ui::prelude::*;
 use crate::ui::{Notice, RefusedForm, Site, refused};
 
-const HERE: Page = Page::Gate;
+const PAGE: Page = Page::Gate;
 
-/// The note with the time and domain of the browser's last pass.
+/// Session note that holds the time and domain of the browser's last pass.
 const LAST_PASS: &str = "/gate/issued";
 
 /// A browser that is redirected here again so soon after it got a pass has probably not sent the pass.
 const REDIRECT_LOOP_WINDOW: Duration = Duration::from_mins(2);
 
 pub fn routes() -> Routes {
-    Routes::new().page_with(SessionPolicy::Optional, HERE, load)
+    Routes::new().page_with(SessionPolicy::Optional, PAGE, load)
 }
 
 async fn load() -> UiResult {
@@ -40,7 +41,7 @@ async fn load() -> UiResult {
     let new_ticket = query("ticket");
     let ticket = match &new_ticket {
         Some(text) => gate.tokens.read_ticket(text),
-        None => notes.get::<(String, Ticket)>(visit, HERE).await?.map(|(_, ticket)| ticket),
+        None => notes.get::<(String, Ticket)>(visit, PAGE).await?.map(|(_, ticket)| ticket),
     };
     let target = ticket.as_ref().and_then(|ticket| ticket.return_to.parse::<Target>().ok());
     let Some((ticket, target)) = ticket.zip(target) else {
@@ -49,8 +50,8 @@ async fn load() -> UiResult {
     };
     let host = target.host();
     if !visit.is_signed_in() {
-        notes.put_with_ttl(visit, HERE, &(host, ticket), TICKET_TTL).await?;
-        context.session.set_return_page(HERE).await?;
+        notes.put_with_ttl(visit, PAGE, &(host, ticket), TICKET_TTL).await?;
+        context.session.set_return_page(PAGE).await?;
         return Ok(Reply::redirect(Page::SignIn));
     }
     let state = context.state().await?;
@@ -60,7 +61,7 @@ async fn load() -> UiResult {
         Err(UseCaseError::Refused(GateRefusal::SignIn(_))) => return Ok(Reply::redirect(Page::SignIn)),
         Err(UseCaseError::Refused(refusal)) if !refusal.can_be_met() => return Ok(forbidden(&site, refusal, host)),
         Err(UseCaseError::Refused(refusal)) => {
-            notes.put_with_ttl(visit, HERE, &(host, ticket), TICKET_TTL).await?;
+            notes.put_with_ttl(visit, PAGE, &(host, ticket), TICKET_TTL).await?;
             return step_up(&context, &state, refusal, host).await;
         }
     };
@@ -76,7 +77,7 @@ async fn load() -> UiResult {
         notes.put_with_ttl(visit, LAST_PASS, &(state.now, domain), REDIRECT_LOOP_WINDOW).await?;
     }
     if new_ticket.is_none() {
-        notes.delete(visit, HERE).await?;
+        notes.delete(visit, PAGE).await?;
     }
     let (href, cookie) = match pass {
         Some(pass) if !gate.is_own_domain(&pass.domain) => {
@@ -91,19 +92,19 @@ async fn load() -> UiResult {
 
 /// Asks for a stronger or more recent factor, or says which one the account has to add.
 async fn step_up(context: &RequestContext, state: &VisitState, refusal: GateRefusal, host: &str) -> UiResult {
-    let needed = match refusal {
+    let required_grade = match refusal {
         GateRefusal::Session(Shortfall::Level(3)) => Grade::Key,
         GateRefusal::Session(Shortfall::Fresh(grade)) => grade,
         _ => Grade::Code,
     };
-    let with = assurance::kinds_with_grade(state.holder(), needed);
+    let with = assurance::kinds_with_grade(state.holder(), required_grade);
     if !with.is_empty() {
         let typed = vec![("host".into(), host.to_owned())];
-        let form = RefusedForm { path: HERE.to_string(), runs_once: false, has_all_fields: false, page: HERE, typed };
+        let form = RefusedForm { path: PAGE.to_string(), runs_once: false, has_all_fields: false, page: PAGE, typed };
         return Ok(Reply::redirect(refused(context, form, Refusal::StepUp { with }.into()).await?));
     }
     let (needs_key, account) = (t!("gate-needs-key", host = host), (t!("gate-account"), Page::Account));
-    let (heading, text, link) = if needed != Grade::Key {
+    let (heading, text, link) = if required_grade != Grade::Key {
         (t!("gate-needs-factor", host = host), t!("gate-add-factor", host = host), account)
     } else if assurance::required_grade(state.holder()) >= Grade::Key {
         let message = message!("recovery-approved-key-needed");
@@ -114,7 +115,7 @@ async fn step_up(context: &RequestContext, state: &VisitState, refusal: GateRefu
     Ok(notice(&site(), heading, text, link).status(StatusCode::FORBIDDEN))
 }
 
-/// Explains a refusal that no sign-in can lift. Proxies also show this page at the address of the application.
+/// Explains a refusal that no sign-in can resolve. Proxies also show this page at the address of the application.
 pub fn forbidden(site: &Site, refusal: GateRefusal, host: &str) -> Reply {
     let (heading, text) = match (refusal, site.support.as_deref()) {
         (GateRefusal::Unmatched(Unmatched::AmbiguousPath), _) => (t!("gate-no-rule"), t!("gate-ambiguous-path")),

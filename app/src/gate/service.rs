@@ -13,7 +13,6 @@ use super::tokens::{PassCookie, Tokens};
 use crate::backend::Backend;
 use crate::holders::{Holders, VisitState};
 
-/// The settings of the gate.
 #[derive(Clone, Debug, Default)]
 pub struct GateSettings {
     pub rules: Rules,
@@ -22,7 +21,7 @@ pub struct GateSettings {
     pub remote_user: RemoteUser,
 }
 
-/// What applications get as the name of a user.
+/// The value of the `Remote-User` header.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum RemoteUser {
     /// The id of the account, which never changes.
@@ -38,8 +37,7 @@ pub struct Gate {
     pub(super) backend: Arc<Backend>,
     pub(super) holders: Arc<Holders>,
     settings: Arc<RwLock<Arc<GateSettings>>>,
-    /// The host of the portal.
-    own_host: Arc<str>,
+    portal_host: Arc<str>,
     pub(super) tokens: Arc<Tokens>,
 }
 
@@ -54,13 +52,13 @@ pub struct GateRequest<'a> {
     pub network: Network,
 }
 
-/// Who sends a request that is allowed, for the application. All texts are printable ASCII, and empty if the request
-/// is public.
+/// The authenticated user, as passed to the application. All strings are printable ASCII, and empty for public
+/// requests.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Identity {
-    /// What the setting [`RemoteUser`] chooses.
+    /// The account id or email address, depending on [`RemoteUser`].
     pub user: String,
-    /// The address, in the form in which no two accounts have the same.
+    /// The normalised email address, unique among accounts.
     pub email: String,
     /// The address as it was typed. Accounts have no other name.
     pub name: String,
@@ -68,7 +66,7 @@ pub struct Identity {
     pub level: u8,
 }
 
-/// Checks each requirement separately. A refusal that no step-up can lift takes precedence over the others.
+/// Checks each requirement separately. A refusal that no step-up can resolve takes precedence over the others.
 pub(super) fn check_each<T>(requirements: &[&Requirement], check: impl Fn(&Requirement) -> Answer<T>) -> Answer<T> {
     let worst = requirements.iter().copied().map(check).min_by_key(|result| match result {
         Ok(_) => 2,
@@ -80,15 +78,15 @@ pub(super) fn check_each<T>(requirements: &[&Requirement], check: impl Fn(&Requi
 
 impl Gate {
     pub fn new(holders: Holders, settings: GateSettings) -> Self {
-        let own = format!("{}/", holders.backend.settings.origin).parse::<Target>();
-        let own_host = own.map_or_else(|_| Arc::from(""), |own| own.host().into());
+        let origin = format!("{}/", holders.backend.settings.origin).parse::<Target>();
+        let portal_host = origin.map_or_else(|_| Arc::from(""), |origin| origin.host().into());
         let (backend, settings) = (Arc::clone(&holders.backend), Arc::new(RwLock::new(Arc::new(settings))));
         Self {
             tokens: Arc::new(Tokens::new(Arc::clone(&backend))),
             backend,
             holders: Arc::new(holders),
             settings,
-            own_host,
+            portal_host,
         }
     }
 
@@ -113,12 +111,12 @@ impl Gate {
             return Ok(Identity::default());
         };
         let pass = self.tokens.read_pass(domain, request.passes).map_err(GateRefusal::SignIn)?;
-        let ended = GateRefusal::SignIn(PassState::Invalid);
+        let session_ended = GateRefusal::SignIn(PassState::Invalid);
         let admitted = self.holders.admit(&pass.visit(request.network)).await;
-        let state = admitted.map_err(|error| error.map_refusal(|_| ended))?.ok_or(ended)?;
+        let state = admitted.map_err(|error| error.map_refusal(|_| session_ended))?.ok_or(session_ended)?;
         // A stolen pass must not benefit from factors that the session verifies later.
         let level = state.level.min(pass.level);
-        let address = check_each(&requirements, |it| check_session(it, &state, level, pass.issued_at))?;
+        let address = check_each(&requirements, |requirement| check_session(requirement, &state, level, pass.issued_at))?;
         Ok(self.identity(&state, level, &address))
     }
 
@@ -132,18 +130,18 @@ impl Gate {
         let Some((requirements, domain)) = self.requirements(&settings, target, &Method::get())? else {
             return Ok(None);
         };
-        check_each(&requirements, |it| check_session(it, state, state.level, state.now))?;
+        check_each(&requirements, |requirement| check_session(requirement, state, state.level, state.now))?;
         Ok(Some(self.tokens.issue_pass(domain, state)?))
     }
 
     /// Returns whether the portal can set cookies for a domain.
     pub(super) fn is_own_domain(&self, domain: &str) -> bool {
-        is_within(&self.own_host, domain)
+        is_within(&self.portal_host, domain)
     }
 
     /// Returns whether a `Host` header names the portal itself.
     pub(super) fn is_portal(&self, host: &str) -> bool {
-        Target::new("https", host, "/").is_ok_and(|named| named.host() == &*self.own_host)
+        Target::new("https", host, "/").is_ok_and(|target| target.host() == &*self.portal_host)
     }
 
     /// Returns what a session needs for a request, and the domain whose cookie names the session; `None` if the request
@@ -161,7 +159,7 @@ impl Gate {
         // A step-up to the highest level also meets the lower ones.
         requirements.sort_by_key(|requirement| Reverse(requirement.level));
         // If the portal were behind its own gate, nobody could sign in.
-        let domain = settings.cookie_domain(target.host()).filter(|_| target.host() != &*self.own_host);
+        let domain = settings.cookie_domain(target.host()).filter(|_| target.host() != &*self.portal_host);
         Ok(Some((requirements, domain.ok_or(GateRefusal::Unmatched(Unmatched::NoRule))?)))
     }
 

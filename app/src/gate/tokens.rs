@@ -1,6 +1,6 @@
-//! What the gate hands to browsers.
+//! Tokens that the gate issues to browsers.
 //!
-//! - A *pass* is an encrypted cookie for all hosts of a domain. It names a session and opens nothing but the gate.
+//! - A *pass* is an encrypted cookie for all hosts of a domain. It identifies a session, to the gate only.
 //! - A *ticket* carries the return address to the portal, encrypted, so that anonymous requests cause no writes.
 //! - A one-time *code* is exchanged for the pass on domains for which the portal cannot set cookies.
 
@@ -31,7 +31,7 @@ pub const COOKIE: &str = "__Secure-postern-gate";
 /// hosts of the domain from setting it (RFC 6265bis 4.1.3.2).
 const NONCE_COOKIE: &str = "__Host-postern-gate-start";
 
-/// The path prefix at which applications' hosts take a code.
+/// The path prefix at which applications' hosts redeem a code.
 pub const CODE_PATH: &str = "/postern-gate/pass/";
 
 pub const TICKET_TTL: Duration = Duration::from_hours(1);
@@ -55,12 +55,12 @@ pub struct Pass {
 pub struct PassCookie {
     pub value: String,
     pub domain: String,
-    /// When the session ends at the latest.
+    /// The maximum remaining lifetime of the session.
     pub max_age_secs: u64,
 }
 
 impl Pass {
-    /// Returns a visit by the session that the pass names. Whether that is still live is in the account's record.
+    /// Returns a visit for the pass's session. Does not check that the session is still active.
     pub fn visit(&self, network: Network) -> Visit {
         let session = Session {
             handle: self.handle,
@@ -100,7 +100,7 @@ pub struct Ticket {
     pub nonce: Option<String>,
 }
 
-/// The record behind a code.
+/// The stored data for which a one-time code is exchanged.
 #[derive(Serialize, Deserialize)]
 pub struct Grant {
     nonce: String,
@@ -126,8 +126,8 @@ impl Tokens {
         Ok(PassCookie { value, domain: domain.to_owned(), max_age_secs: state.now.secs_until(ends_at) })
     }
 
-    /// Any application in the domain can set a cookie with this name, so all values are examined, and passes of different
-    /// sessions are refused.
+    /// Any application in the domain can set a cookie with this name, so all values are examined, and passes of
+    /// different sessions are refused.
     pub fn read_pass(&self, domain: &str, values: &[&str]) -> Result<Pass, PassState> {
         let open = |value: &&str| {
             let key = Key::new(value, domain);
@@ -207,12 +207,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn application_gets_every_cookie_but_that_of_the_gate() {
+    fn only_gate_cookie_is_stripped() {
         let mut headers = HeaderMap::new();
         for line in
             [b"a=\xeb; __Secure-postern-gate=1;b".as_slice(), b" __Secure-postern-gate = 2; c=__Secure-postern-gate"]
         {
-            headers.append(header::COOKIE, HeaderValue::from_bytes(line).expect("a header"));
+            headers.append(header::COOKIE, HeaderValue::from_bytes(line).expect("valid header"));
         }
         assert_eq!(without_pass(&headers).as_bytes(), b"a=\xeb; b; c=__Secure-postern-gate");
         assert_eq!(without_pass(&HeaderMap::new()), "");

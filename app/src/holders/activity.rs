@@ -25,31 +25,31 @@ impl ActivityLog {
     pub(crate) fn event(
         &self,
         visit: &Visit,
-        what: EventKind,
+        kind: EventKind,
         factor: &FactorKind,
         now: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let event = Event { at: now, what, factor: factor.clone(), source: visit.network.into() };
+        let event = Event { at: now, what: kind, factor: factor.clone(), source: visit.network.into() };
         // All events of a visitor are in one part of the log. If the visit becomes an account, the next entry in this
         // part extends the lifetime of all of them.
-        let (part, ends) = if visit.is_signed_in() {
-            (what.part(), now + self.backend.settings.activity_lasts)
+        let (part, expires_at) = if visit.is_signed_in() {
+            (kind.part(), now + self.backend.settings.activity_lasts)
         } else {
             (ActivityPart::Account, visit.session.ends_at)
         };
-        self.entry(visit.session.holder, &event, part, ends)
+        self.entry(visit.session.holder, &event, part, expires_at)
     }
 
     /// Returns an entry for the activity log of an account, for an event that no session of the account caused.
     pub(crate) fn external_event(
         &self,
         account: HolderId,
-        what: EventKind,
+        kind: EventKind,
         source: EventSource,
         now: Timestamp,
     ) -> Result<LogEntry, InternalError> {
-        let event = Event { at: now, what, factor: email_code::KIND, source };
-        self.entry(account, &event, what.part(), now + self.backend.settings.activity_lasts)
+        let event = Event { at: now, what: kind, factor: email_code::KIND, source };
+        self.entry(account, &event, kind.part(), now + self.backend.settings.activity_lasts)
     }
 
     fn entry(
@@ -57,19 +57,19 @@ impl ActivityLog {
         holder: HolderId,
         event: &Event,
         part: ActivityPart,
-        ends: Timestamp,
+        expires_at: Timestamp,
     ) -> Result<LogEntry, InternalError> {
         let log = keys::activity(holder, part);
         let value = self.backend.records.seal(&log, event)?;
-        Ok(LogEntry { log, value, most: part.capacity(), ends: Some(ends) })
+        Ok(LogEntry { log, value, most: part.capacity(), ends: Some(expires_at) })
     }
 
     /// Returns the events of a holder, newest first. Does not check any session.
     pub(crate) async fn list(&self, id: HolderId, now: Timestamp) -> Result<Vec<Event>, InternalError> {
         let logs = ActivityPart::ALL.map(|part| keys::activity(id, part));
-        let found = self.backend.store.recent_each(&logs, ActivityPart::MOST, now).await?;
+        let entries_per_log = self.backend.store.recent_each(&logs, ActivityPart::MOST, now).await?;
         let mut events = Vec::new();
-        for (log, entries) in logs.iter().zip(found) {
+        for (log, entries) in logs.iter().zip(entries_per_log) {
             for sealed in entries {
                 let event = self.backend.records.open::<Event>(log, &sealed).map(Some);
                 events.extend(InternalError::skip_unreadable(event)?);

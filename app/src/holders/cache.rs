@@ -1,18 +1,18 @@
-//! The records that were used last, decrypted and decoded. A record is loaded every time, so each change counts at once.
-//! Only while its bytes are the same, it is not opened again: that is most of the work for a request of the gate.
+//! Cache of decrypted records. Records are always loaded from the store, so changes take effect immediately. A hit only
+//! skips decryption and decoding, which dominate the cost of a forward auth request.
 
 use std::hash::{BuildHasher as _, RandomState};
 use std::sync::{Mutex, PoisonError};
 
 use postern_core::port::Key;
 
-/// How many records are kept at most.
+/// Cache capacity in records.
 const SLOTS: usize = 1024;
 
-/// The maximum size of a record that is kept, in bytes.
+/// Maximum size of a cached record in bytes.
 const MAX_BYTES: usize = 4096;
 
-/// A cache for opened records of one type. Each key has one slot, which it shares with others.
+/// A direct-mapped cache of decrypted records: keys that hash to the same slot evict each other.
 pub(crate) struct RecordCache<T> {
     slots: Box<[Mutex<Option<Entry<T>>>]>,
     hasher: RandomState,
@@ -31,7 +31,7 @@ impl<T> Default for RecordCache<T> {
 }
 
 impl<T: Clone> RecordCache<T> {
-    /// Returns the content of a record, if exactly these bytes were opened at this key before.
+    /// Returns the cached content if both key and ciphertext match.
     pub fn get(&self, key: &Key, sealed: &[u8]) -> Option<T> {
         self.with_slot(key, |slot| {
             let entry = slot.as_ref().filter(|entry| entry.sealed == sealed && entry.key == *key)?;
@@ -39,7 +39,7 @@ impl<T: Clone> RecordCache<T> {
         })
     }
 
-    /// Keeps an opened record in place of an earlier one, unless it is large.
+    /// Caches a decrypted record, unless it exceeds `MAX_BYTES`.
     pub fn keep(&self, key: &Key, sealed: Vec<u8>, content: &T) {
         if sealed.len() <= MAX_BYTES {
             let entry = Entry { key: key.clone(), sealed, content: content.clone() };
@@ -48,13 +48,13 @@ impl<T: Clone> RecordCache<T> {
     }
 
     /// Removes a record from memory.
-    pub fn forget(&self, key: &Key) {
+    pub fn remove(&self, key: &Key) {
         self.with_slot(key, |slot| slot.take_if(|entry| entry.key == *key).is_some());
     }
 
     fn with_slot<R: Default>(&self, key: &Key, access: impl FnOnce(&mut Option<Entry<T>>) -> R) -> R {
-        let at = self.hasher.hash_one(key) % SLOTS as u64;
-        let slot = usize::try_from(at).ok().and_then(|at| self.slots.get(at));
+        let index = self.hasher.hash_one(key) % SLOTS as u64;
+        let slot = usize::try_from(index).ok().and_then(|index| self.slots.get(index));
         slot.map_or_else(R::default, |slot| access(&mut slot.lock().unwrap_or_else(PoisonError::into_inner)))
     }
 }
@@ -64,16 +64,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_last_bytes_at_same_key_are_known() {
+    fn cache_hit_requires_same_key_and_latest_ciphertext() {
         let cache = RecordCache::default();
         let (ada, bob) = (Key::new("ada", "holder"), Key::new("bob", "holder"));
         cache.keep(&ada, vec![1], &"Ada");
         assert_eq!(cache.get(&ada, &[1]), Some("Ada"));
-        // A thief who writes to the store may copy one account's record over another's.
+        // An attacker with write access to the store could copy one account's record over another's.
         assert_eq!((cache.get(&bob, &[1]), cache.get(&ada, &[2])), (None, None));
         cache.keep(&ada, vec![2], &"Eve");
         assert_eq!((cache.get(&ada, &[2]), cache.get(&ada, &[1])), (Some("Eve"), None));
-        cache.forget(&ada);
+        cache.remove(&ada);
         assert_eq!(cache.get(&ada, &[2]), None);
     }
 

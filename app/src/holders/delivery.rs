@@ -32,8 +32,8 @@ pub struct Recipient<'a> {
 }
 
 impl Recipient<'_> {
-    /// Updates the factor's state by compare-and-set. A code that is stored there is verified, throttled and consumed by
-    /// the engine like any other.
+    /// Updates the factor's state by compare-and-set. A code that is stored there is verified, throttled and consumed
+    /// by the engine like any other.
     ///
     /// # Errors
     /// The refusal of `update`, or [`Refusal::NotEnrolled`] if the factor was removed or suspended.
@@ -43,7 +43,7 @@ impl Recipient<'_> {
         update: impl Fn(&FactorState, Timestamp) -> Answer<FactorState>,
     ) -> Answer<()> {
         let updated = holders.update_account(self.account, |holder, tx| {
-            let factor = holder.factors.iter_mut().find(|it| it.id == self.factor.id).ok_or(Refusal::NotEnrolled)?;
+            let factor = holder.factors.iter_mut().find(|factor| factor.id == self.factor.id).ok_or(Refusal::NotEnrolled)?;
             factor.state = update(&factor.state, tx.now)?;
             Ok(())
         });

@@ -5,7 +5,8 @@
 //! written, then the entry of the earlier address or key is released.
 //!
 //! The addresses of an account with a second factor are *protected*: their entries outlive the account and its changes
-//! of address. Otherwise a mailbox reader could sign up under the address and inherit its access to applications.
+//! of address. Otherwise anyone with mailbox access could sign up under the address and inherit its access to
+//! applications.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -45,7 +46,7 @@ struct Entry {
     is_protected: bool,
 }
 
-/// What at most one account can have.
+/// A value that must be unique across accounts.
 #[derive(Clone, Copy)]
 pub(crate) enum UniqueKey<'a> {
     Address(&'a MailAddress),
@@ -69,7 +70,7 @@ impl UniqueKey<'_> {
     fn belongs_to(self, holder: &Holder) -> Result<bool, Unreadable> {
         match self {
             Self::Address(address) => has_address(holder, address),
-            Self::Credential(id) => Ok(credentials(holder)?.iter().any(|own| own == id)),
+            Self::Credential(id) => Ok(credentials(holder)?.iter().any(|credential| credential == id)),
         }
     }
 
@@ -187,9 +188,9 @@ impl AccountIndex {
         Ok(())
     }
 
-    /// Extends the entries of an account's address and keys to the lifetime that the account has if it is used now.
-    /// Called before the change that uses it: an account whose entry ended earlier could not be found again, and a change
-    /// that is done must not be answered with a fault. Also protects the addresses of an account with a second factor.
+    /// Extends the index entries of an account to its new expiry, and protects its addresses if it has a second factor.
+    /// Call this before updating the account, so that it never outlives its entries and a committed update is never
+    /// reported as failed.
     pub(crate) async fn renew_entries(
         &self,
         id: HolderId,
@@ -206,8 +207,7 @@ impl AccountIndex {
         Ok(())
     }
 
-    /// Adds the entries that accounts lack. A backup of a store that changes meanwhile can have an account without its
-    /// entry. Returns how many were added.
+    /// Adds missing index entries and returns their number. An online backup can contain an account without its entry.
     ///
     /// # Errors
     /// Fails if the store is unavailable or a record is unreadable.
@@ -215,9 +215,9 @@ impl AccountIndex {
         let (now, mut added) = (self.backend.now(), 0);
         let mut scan = self.backend.store.scan(Scope::Named(HOLDER.to_owned()), now).await?;
         while let Some(values) = scan.next().await? {
-            let completed = stream::iter(values).map(|value| self.repair_entries(value, now));
-            let added_here: Vec<usize> = completed.buffer_unordered(WRITES_AT_ONCE).try_collect().await?;
-            added += added_here.into_iter().sum::<usize>();
+            let repairs = stream::iter(values).map(|value| self.repair_entries(value, now));
+            let counts: Vec<usize> = repairs.buffer_unordered(WRITES_AT_ONCE).try_collect().await?;
+            added += counts.into_iter().sum::<usize>();
         }
         Ok(added)
     }
@@ -266,8 +266,8 @@ impl AccountIndex {
         Ok(())
     }
 
-    /// Protects the addresses of the visit's account after it got a factor or an address. A failure is only logged: every
-    /// sign-in, change of address and deletion protects them first.
+    /// Protects the addresses of the visit's account after it got a factor or an address. A failure is only logged:
+    /// every sign-in, change of address and deletion protects them first.
     pub(crate) async fn protect_addresses(&self, visit: &Visit) {
         if visit.is_signed_in() {
             figures::follow_up("address reservation", self.reload_and_renew_entries(visit.session.holder).await);
@@ -351,14 +351,14 @@ impl AccountIndex {
     }
 
     /// Releases those of the given keys that the account does not have any more.
-    pub(crate) async fn release_keys(&self, before: &[Vec<u8>], id: HolderId, now: Timestamp) {
-        figures::follow_up("release of keys", self.try_release_keys(before, id, now).await);
+    pub(crate) async fn release_keys(&self, previous_ids: &[Vec<u8>], id: HolderId, now: Timestamp) {
+        figures::follow_up("release of keys", self.try_release_keys(previous_ids, id, now).await);
     }
 
-    async fn try_release_keys(&self, before: &[Vec<u8>], id: HolderId, now: Timestamp) -> Result<(), InternalError> {
+    async fn try_release_keys(&self, previous_ids: &[Vec<u8>], id: HolderId, now: Timestamp) -> Result<(), InternalError> {
         let holder = self.repository.load_or_default(id, now).await?;
         let current = credentials(&holder)?;
-        for removed in before.iter().filter(|credential| !current.contains(credential)) {
+        for removed in previous_ids.iter().filter(|credential| !current.contains(credential)) {
             self.release(UniqueKey::Credential(removed), id, now).await?;
         }
         Ok(())

@@ -108,14 +108,14 @@ impl Links {
         holder: &Holder,
         id: HolderId,
         origin: &ChangeOrigin,
-        what: EventKind,
+        kind: EventKind,
     ) -> Result<Option<String>, InternalError> {
         let (Some(account), Some(email)) = (&holder.account, holder.only(&EMAIL)) else { return Ok(None) };
         let issued = account.changes.latest();
-        let since = if what.adds_factor() { issued } else { account.changes.upcoming() };
+        let since = if kind.adds_factor() { issued } else { account.changes.upcoming() };
         let ticket = ReportTicket {
             holder: id,
-            what,
+            what: kind,
             at: origin.at,
             source: origin.source.clone(),
             scope: ReportScope { address: email.id, since, issued },
@@ -124,19 +124,19 @@ impl Links {
         self.seal_link("/not-me", &report_ticket_key(), &ticket).map(Some)
     }
 
-    /// Returns one link that reports everything that two links do, for a digest.
-    pub(super) fn merge_report_links(&self, one: &str, other: &str) -> Result<String, InternalError> {
+    /// Merges two report links into one that covers both, for a digest.
+    pub(super) fn merge_report_links(&self, first: &str, second: &str) -> Result<String, InternalError> {
         let open = |link: &str| self.open_ticket::<ReportTicket>(&report_ticket_key(), link.rsplit_once('=')?.1);
-        match (open(one), open(other)) {
-            (Some(one), Some(other)) if one.scope.address == other.scope.address => {
+        match (open(first), open(second)) {
+            (Some(first), Some(second)) if first.scope.address == second.scope.address => {
                 let scope = ReportScope {
-                    since: one.scope.since.min(other.scope.since),
-                    issued: one.scope.issued.max(other.scope.issued),
-                    ..other.scope
+                    since: first.scope.since.min(second.scope.since),
+                    issued: first.scope.issued.max(second.scope.issued),
+                    ..second.scope
                 };
-                self.seal_link("/not-me", &report_ticket_key(), &ReportTicket { scope, ..other })
+                self.seal_link("/not-me", &report_ticket_key(), &ReportTicket { scope, ..second })
             }
-            _ => Ok(other.to_owned()),
+            _ => Ok(second.to_owned()),
         }
     }
 

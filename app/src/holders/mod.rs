@@ -1,4 +1,4 @@
-//! Holders (visitors and accounts): what all features share of them.
+//! Shared logic for holders, the owners of factors: visitors and accounts.
 //!
 //! Verifying a second factor takes two round trips to the store. One counts the attempt and loads the holder; the other
 //! is a compare-and-set that consumes the code, records the proof, resets the count and appends the event.

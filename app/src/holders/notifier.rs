@@ -62,7 +62,8 @@ impl Notifier {
         change: &AccountChange,
     ) -> Result<Notifications, InternalError> {
         let Some(to) = holder.account.as_ref().and(address_of(holder)?) else { return Ok(Notifications::new()) };
-        // A mailbox reader must not be able to undo a recovery, and an owner cannot undo what an operator took away.
+        // An attacker with mailbox access must not be able to undo a recovery, and an owner cannot undo what an
+        // operator took away.
         let is_recovery = origin.session.is_some_and(|session| assurance::is_recovering(holder, session, origin.at));
         let is_reportable = match change {
             AccountChange::Deleted | AccountChange::Reported(_) | AccountChange::AddressRestored(_) => false,
@@ -78,7 +79,7 @@ impl Notifier {
     /// Queues notifications. Failures are logged and not returned, because the change that they report is done.
     pub(crate) async fn send(&self, notifications: Notifications, now: Timestamp) {
         for notification in &notifications {
-            let merge_links = |one: &str, other: &str| self.links.merge_report_links(one, other);
+            let merge_links = |first: &str, second: &str| self.links.merge_report_links(first, second);
             if let Err(error) = self.emails.enqueue_notification(notification, merge_links, now).await {
                 tracing::error!(%error, at = %now, "failed to queue a notification");
             }
@@ -101,8 +102,8 @@ pub(crate) fn deletion_notifications(
 ) -> Result<Notifications, InternalError> {
     let Some(notification) = notifications.first().cloned() else { return Ok(notifications) };
     for to in former_addresses(holder, now)? {
-        let letter = Letter { to, ..notification.letter.clone() };
-        notifications.push(Notification { letter, ..notification.clone() });
+        let email = Letter { to, ..notification.letter.clone() };
+        notifications.push(Notification { letter: email, ..notification.clone() });
     }
     Ok(notifications)
 }

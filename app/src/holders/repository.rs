@@ -40,7 +40,7 @@ impl HolderRepository {
             return Ok(Some((holder, revision)));
         }
         let holder: Holder = self.backend.records.open(&key, &value)?;
-        // Visitors are not kept, because anybody can become one.
+        // Visitors are not cached, because anonymous requests could otherwise evict accounts.
         if holder.account.is_some() {
             self.account_cache.keep(&key, value, &holder);
         }

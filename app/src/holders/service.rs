@@ -31,8 +31,7 @@ pub const NAME_MEMBER: &str = "name";
 /// The maximum length of a factor's name, in characters.
 const MAX_NAME_CHARS: usize = 40;
 
-/// How long, and for how many accounts, a deletion is remembered, so that an older backup does not bring the account
-/// back.
+/// Retention and capacity of the log of deleted accounts, which stops a restore from bringing them back.
 pub(crate) const DELETIONS: (Duration, usize) = (Duration::from_hours(400 * 24), 10_000);
 
 /// Loads, authorises, updates and verifies holders. Every feature that deals with accounts builds on it.
@@ -66,9 +65,9 @@ impl Holders {
     ) -> Answer<T> {
         let now = self.backend.now();
         visit.session.check_live(now)?;
-        let admit = |found: Option<Holder>| {
-            check_admitted(visit, found.as_ref(), now)?;
-            Ok(found.unwrap_or_default())
+        let admit = |stored: Option<Holder>| {
+            check_admitted(visit, stored.as_ref(), now)?;
+            Ok(stored.unwrap_or_default())
         };
         let (session, mut elevated) = (&visit.session, false);
         let change = |holder: &mut Holder, tx: &mut Transaction<'_>| {
@@ -89,7 +88,7 @@ impl Holders {
         id: HolderId,
         change: impl FnMut(&mut Holder, &mut Transaction<'_>) -> Answer<T>,
     ) -> Answer<T> {
-        let admit = |found: Option<Holder>| found.filter(|holder| holder.account.is_some()).ok_or(Refusal::NotEnrolled);
+        let admit = |stored: Option<Holder>| stored.filter(|holder| holder.account.is_some()).ok_or(Refusal::NotEnrolled);
         self.update_record(id, admit, None, change).await
     }
 
@@ -110,8 +109,8 @@ impl Holders {
             holder.factors.retain(|factor| !factor.has_lapsed(now));
             let mut tx = self.transaction(now);
             let outcome = change(&mut holder, &mut tx)?;
-            let ends = if holder.account.is_some() { self.repository.account_expiry(now) } else { visitor_expiry };
-            if update.write(&holder, ends, tx.effects).await?.is_some() {
+            let expires_at = if holder.account.is_some() { self.repository.account_expiry(now) } else { visitor_expiry };
+            if update.write(&holder, expires_at, tx.effects).await?.is_some() {
                 self.notifier.send(tx.notifications, now).await;
                 return Ok(outcome);
             }
@@ -154,9 +153,8 @@ impl Holders {
         if holder.account.is_some() { self.repository.account_expiry(now) } else { Some(visit.session.ends_at) }
     }
 
-    /// Begins the enrolment of a factor of a kind of which a holder may have `limit`. `state` returns the data to store.
-    /// Replaces an enrolment that was not confirmed, and refuses with [`Refusal::AlreadyEnrolled`] if as many were. The
-    /// first right answer confirms the enrolment.
+    /// Begins an enrolment, which the first valid code confirms. `state` returns the data to store. Replaces an
+    /// unconfirmed enrolment, and returns [`Refusal::AlreadyEnrolled`] if `limit` factors of this kind are confirmed.
     ///
     /// # Errors
     /// Also refuses a session that needs a step-up, and a kind whose limit is reached with suspended factors.
@@ -227,7 +225,7 @@ impl Holders {
         .await
     }
 
-    /// Removes a factor, whether unconfirmed, usable or suspended, and every proof made by it. Ends all other sessions that passed it.
+    /// Removes a factor (unconfirmed, usable or suspended) and its proofs. Ends all other sessions that verified it.
     ///
     /// # Errors
     /// Refuses an unknown factor, an account's address, the last required second factor and a session that needs a
@@ -290,7 +288,7 @@ impl Holders {
         assurance::authorize(action, holder, visit.session.handle, now)
     }
 
-    /// Returns whether the portal requires a second factor and an email code alone opens the account.
+    /// Returns whether the portal requires a second factor and the account has none.
     pub(crate) fn lacks_second_factor(&self, holder: &Holder) -> bool {
         self.backend.settings.require_second_factor && !assurance::requires_second_factor(holder)
     }
@@ -308,7 +306,7 @@ impl Holders {
     /// Deletes a holder with its attempt counts and its activity.
     pub(super) async fn purge(&self, holder: HolderId, now: Timestamp) -> Result<(), InternalError> {
         let key = keys::holder(holder);
-        self.repository.account_cache.forget(&key);
+        self.repository.account_cache.remove(&key);
         self.backend.store.delete(&key, Expect::Anything, now).await?;
         for kind in self.factors.kinds() {
             self.backend.store.reset_attempts(&keys::attempts(holder, &kind)).await?;
@@ -321,16 +319,16 @@ impl Holders {
 
     /// Empties a log by appending an entry that has expired: the newest entry decides when the whole log expires.
     pub(super) async fn clear_log(&self, log: Key, now: Timestamp) -> Result<(), InternalError> {
-        let last = LogEntry { log, value: Vec::new(), most: 1, ends: Some(now) };
-        Ok(self.backend.store.append(last, now).await?)
+        let expired_entry = LogEntry { log, value: Vec::new(), most: 1, ends: Some(now) };
+        Ok(self.backend.store.append(expired_entry, now).await?)
     }
 
     /// Returns the record of a visit's holder. Refuses with [`Refusal::NoSession`] if the session has ended or does not
     /// belong to the holder.
     pub(crate) async fn load(&self, visit: &Visit, now: Timestamp) -> Answer<Option<(Holder, Revision)>> {
-        let found = self.repository.load(visit.session.holder, now).await?;
-        check_admitted(visit, found.as_ref().map(|(holder, _)| holder), now)?;
-        Ok(found)
+        let stored = self.repository.load(visit.session.holder, now).await?;
+        check_admitted(visit, stored.as_ref().map(|(holder, _)| holder), now)?;
+        Ok(stored)
     }
 
     /// Deletes the other data of an account, after its record: without the record, that data has no effect.
@@ -341,8 +339,8 @@ impl Holders {
         address: &MailAddress,
         now: Timestamp,
     ) -> Result<(), InternalError> {
-        let ((ttl, most), value) = (DELETIONS, id.to_string().into_bytes());
-        self.backend.store.append(LogEntry { log: deletions(), value, most, ends: Some(now + ttl) }, now).await?;
+        let ((ttl, max_entries), value) = (DELETIONS, id.to_string().into_bytes());
+        self.backend.store.append(LogEntry { log: deletions(), value, most: max_entries, ends: Some(now + ttl) }, now).await?;
         self.purge(id, now).await?;
         self.index.release(UniqueKey::Address(address), id, now).await?;
         for former in former_addresses(holder, now)? {
@@ -358,7 +356,7 @@ impl Holders {
 /// Returns a factor's name as it is stored: 1 to 40 visible characters on one line.
 ///
 /// # Errors
-/// Refuses any other.
+/// [`Refusal::BadSetting`] if the name is invalid.
 pub fn checked_name(name: &str) -> Result<String, Refusal> {
     display_name(name, MAX_NAME_CHARS).map_err(|_| Refusal::BadSetting(NAME_MEMBER.to_owned()))
 }

@@ -27,11 +27,11 @@ const NEW_SESSIONS: Window = Window { limit: 120, span: Duration::from_mins(1) }
 /// A session of an account that is about to be opened.
 pub struct NewAccountSession {
     pub entry: SessionEntry,
-    /// The account's `sign_in_epoch` when the email code was passed. If it has changed, the session is not opened.
+    /// The account's `sign_in_epoch` when the email code was verified. If it has changed, the session is not opened.
     pub epoch: u64,
     /// The id by which the account will recognise the browser.
     pub device: DeviceId,
-    /// Whether a passkey opens the session alone.
+    /// Whether the user signs in with only a passkey.
     pub by_passkey: bool,
     /// Whether an email code is enough in this browser from now on.
     pub trusts_browser: bool,
@@ -40,18 +40,18 @@ pub struct NewAccountSession {
 }
 
 impl NewAccountSession {
-    /// Returns a session that an email code opens, alone or with a second factor.
+    /// Returns a session for a sign-in by email code, with or without a second factor.
     pub const fn new(entry: SessionEntry, epoch: u64, device: DeviceId) -> Self {
         Self { entry, epoch, device, by_passkey: false, trusts_browser: false, restores: None }
     }
 
-    /// Returns whether the session may still be opened: the account has all factors that were passed, and pending
+    /// Returns whether the session may still be opened: the account has all factors that were verified, and pending
     /// sign-ins were not ended.
     pub fn is_valid(&self, holder: &Holder) -> bool {
         let epoch = holder.sign_in_epoch();
         let restored = self.restores.as_ref().map(|former| former.record.id);
-        let is_held = |proof: &Proof| holder.factor(proof.factor).is_some() || Some(proof.factor) == restored;
-        epoch == Some(self.epoch) && self.entry.proofs.iter().all(is_held)
+        let has_factor = |proof: &Proof| holder.factor(proof.factor).is_some() || Some(proof.factor) == restored;
+        epoch == Some(self.epoch) && self.entry.proofs.iter().all(has_factor)
     }
 }
 
@@ -146,11 +146,11 @@ impl Holders {
         let now = self.backend.now();
         let (mut holder, revision) = self.load(visit, now).await?.ok_or(Refusal::NoSession)?;
         let mut sessions = holder.sessions.iter_mut().filter(|session| session.handle == visit.session.handle);
-        if let Some(opened) = sessions.next().and_then(|session| session.opened.as_mut())
-            && opened.seen_at + limits::LAST_SEEN_PRECISION <= now
+        if let Some(origin) = sessions.next().and_then(|session| session.opened.as_mut())
+            && origin.seen_at + limits::LAST_SEEN_PRECISION <= now
         {
-            opened.seen_at = now;
-            opened.network = visit.network.to_string();
+            origin.seen_at = now;
+            origin.network = visit.network.to_string();
             // On a conflict, the next request records it.
             self.write(visit, &holder, Expect::Revision(revision), SideEffects::default(), now).await?;
         }
@@ -164,7 +164,7 @@ impl Holders {
         Ok((holder, now))
     }
 
-    /// Prepares the session that a passkey of this account opens alone. Returns the visit as it will be.
+    /// Prepares the session for a passkey sign-in. Also returns the visit as it will be once signed in.
     pub(crate) async fn prepare_passkey_session(
         &self,
         visit: &Visit,
@@ -172,15 +172,15 @@ impl Holders {
         now: Timestamp,
     ) -> Answer<(Visit, NewAccountSession)> {
         self.index.renew_entries(found.id, &found.holder, now).await?;
-        let as_account = account_visit(visit, found.id, now);
+        let signed_in_visit = account_visit(visit, found.id, now);
         let entry = SessionEntry {
-            handle: as_account.session.handle,
+            handle: signed_in_visit.session.handle,
             proofs: Vec::new(),
-            opened: Some(session_origin(&as_account)),
+            opened: Some(session_origin(&signed_in_visit)),
         };
         let epoch = found.holder.sign_in_epoch().unwrap_or_default();
         let new_session = NewAccountSession::new(entry, epoch, self.new_device(found.id));
-        Ok((as_account, NewAccountSession { by_passkey: true, ..new_session }))
+        Ok((signed_in_visit, NewAccountSession { by_passkey: true, ..new_session }))
     }
 
     /// Returns the pending sign-in of this session with its account. `None` if the account does not have the address
@@ -194,11 +194,11 @@ impl Holders {
         let Some(pending) = pending else { return Ok(None) };
         let Some((holder, _)) = self.repository.load(pending.holder, now).await? else { return Ok(None) };
         let epoch = holder.sign_in_epoch();
-        let is_own = match pending.restores {
+        let owns_address = match pending.restores {
             Some(_) => restored_address(pending, &holder, now).is_some(),
             None => has_address(&holder, &pending.address)?,
         };
-        let is_valid = epoch == Some(pending.epoch) && is_own;
+        let is_valid = epoch == Some(pending.epoch) && owns_address;
         Ok(is_valid.then_some((pending, holder)))
     }
 
@@ -215,45 +215,45 @@ impl Holders {
     pub(crate) fn open_session(
         &self,
         holder: &mut Holder,
-        as_account: &Visit,
+        signed_in_visit: &Visit,
         new_session: &NewAccountSession,
         tx: &mut Transaction<'_>,
     ) -> Answer<()> {
         let now = tx.now;
-        holder.sessions.retain(|session| session.opened.as_ref().is_some_and(|opened| is_live(opened, now)));
+        holder.sessions.retain(|session| session.opened.as_ref().is_some_and(|origin| is_live(origin, now)));
         holder.open(new_session.entry.clone());
         let surplus = holder.sessions.len().saturating_sub(limits::MAX_SESSIONS);
-        holder.sessions.sort_by_key(|session| session.opened.as_ref().map(|opened| opened.seen_at));
+        holder.sessions.sort_by_key(|session| session.opened.as_ref().map(|origin| origin.seen_at));
         holder.sessions.drain(..surplus);
         let Some(account) = &mut holder.account else { return Ok(()) };
         account.last_sign_in = now;
-        account.trusted_browsers.renew(&as_account.browser.devices, new_session.device, now);
+        account.trusted_browsers.renew(&signed_in_visit.browser.devices, new_session.device, now);
         if let Some(ttl) = self.backend.settings.browser_trust.filter(|_| new_session.trusts_browser) {
             account.trusted_browsers.add(TrustedBrowser {
                 session: new_session.entry.handle,
                 device: new_session.device,
-                browser: as_account.browser.name.clone(),
+                browser: signed_in_visit.browser.name.clone(),
                 since: now,
                 last_used: now,
                 ends: now + ttl,
             });
         }
-        let is_new = account.renew_device(&as_account.browser.devices, new_session.device);
-        if is_new { tx.notify(holder, as_account, &AccountChange::SignedIn) } else { Ok(()) }
+        let is_new = account.renew_device(&signed_in_visit.browser.devices, new_session.device);
+        if is_new { tx.notify(holder, signed_in_visit, &AccountChange::SignedIn) } else { Ok(()) }
     }
 
     /// Deletes the holder that the visitor had before the sign-in. Returns the new session, and the ids for the device
     /// cookie.
     pub(crate) async fn complete_sign_in(
         &self,
-        before: &Visit,
-        as_account: &Visit,
+        visit: &Visit,
+        signed_in_visit: &Visit,
         device: DeviceId,
         now: Timestamp,
     ) -> SignedIn {
-        if before.session.holder != as_account.session.holder && !before.is_signed_in() {
+        if visit.session.holder != signed_in_visit.session.holder && !visit.is_signed_in() {
             // Most visitors have enrolled nothing; only if there was a record is there more to delete.
-            let visitor = before.session.holder;
+            let visitor = visit.session.holder;
             let purged = match self.backend.store.delete(&keys::holder(visitor), Expect::Anything, now).await {
                 Ok(true) => self.purge(visitor, now).await,
                 Ok(false) => Ok(()),
@@ -261,9 +261,9 @@ impl Holders {
             };
             figures::follow_up("visitor cleanup", purged);
         }
-        let others = as_account.browser.devices.iter().filter(|other| !other.is_of_same_account(&device));
+        let others = signed_in_visit.browser.devices.iter().filter(|other| !other.is_of_same_account(&device));
         let devices = std::iter::once(device).chain(others.copied()).collect();
-        SignedIn { session: as_account.session.clone(), devices, is_new: false }
+        SignedIn { session: signed_in_visit.session.clone(), devices, is_new: false }
     }
 
     /// Removes this session from the account. The caller deletes the session's own record.
@@ -302,9 +302,9 @@ pub(crate) fn account_visit(visit: &Visit, holder: HolderId, now: Timestamp) -> 
     Visit { session, ..visit.clone() }
 }
 
-/// Returns what the account's record says about the beginning of a session.
-pub(crate) fn session_origin(as_account: &Visit) -> SessionOrigin {
+/// Returns the start time, browser and network of a session, for the account's record.
+pub(crate) fn session_origin(signed_in_visit: &Visit) -> SessionOrigin {
     let (at, browser, network) =
-        (as_account.session.begun_at, as_account.browser.name.clone(), as_account.network.to_string());
+        (signed_in_visit.session.begun_at, signed_in_visit.browser.name.clone(), signed_in_visit.network.to_string());
     SessionOrigin { at, seen_at: at, browser, network, is_remembered: false, is_recovery: false }
 }

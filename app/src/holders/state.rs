@@ -25,7 +25,8 @@ pub struct VisitState {
 }
 
 impl VisitState {
-    /// Factors that are confirmed or that this session is enrolling, oldest first, without enrolments that have expired.
+    /// Factors that are confirmed or that this session is enrolling, oldest first, without enrolments that have
+    /// expired.
     pub fn factors(&self) -> impl Iterator<Item = &FactorRecord> {
         self.holder
             .factors
@@ -85,13 +86,13 @@ impl VisitState {
         Ok(set.map(|set| (set.remaining(), set.entries.len())))
     }
 
-    /// When this session last passed a factor.
+    /// When this session last verified a factor.
     pub fn proved_at(&self, factor: FactorId) -> Option<Timestamp> {
         let proofs = self.holder.proofs(self.session.handle).iter();
         proofs.filter(|proof| proof.factor == factor).map(|proof| proof.at).max()
     }
 
-    /// Returns whether the session has passed this factor and no other, except the email code.
+    /// Returns whether the session has verified this factor and no other, except the email code.
     pub fn is_opened_by(&self, factor: FactorId) -> bool {
         let mut second_factors =
             self.holder.proofs(self.session.handle).iter().filter(|proof| proof.grade > Grade::Mail);
@@ -100,20 +101,20 @@ impl VisitState {
 
     /// The live sessions of the account, the most recently used first.
     pub fn sessions(&self) -> Vec<(&SessionEntry, &SessionOrigin)> {
-        let all = self.holder.sessions.iter().filter_map(|session| Some((session, session.opened.as_ref()?)));
-        let mut live: Vec<_> = all.filter(|(_, opened)| is_live(opened, self.now)).collect();
-        live.sort_by_key(|(_, opened)| std::cmp::Reverse(opened.seen_at));
+        let entries = self.holder.sessions.iter().filter_map(|session| Some((session, session.opened.as_ref()?)));
+        let mut live: Vec<_> = entries.filter(|(_, origin)| is_live(origin, self.now)).collect();
+        live.sort_by_key(|(_, origin)| std::cmp::Reverse(origin.seen_at));
         live
     }
 }
 
 /// Returns whether a session of an account is live: it was used within the idle limit and is not too old. A session
 /// whose times are in the future was written by a clock that was ahead, and is not live.
-pub fn is_live(opened: &SessionOrigin, now: Timestamp) -> bool {
-    let is_ahead = opened.at.max(opened.seen_at) > now + limits::CLOCK_SKEW;
+pub fn is_live(origin: &SessionOrigin, now: Timestamp) -> bool {
+    let is_ahead = origin.at.max(origin.seen_at) > now + limits::CLOCK_SKEW;
     !is_ahead
-        && now < opened.seen_at + limits::SESSION_IDLE_TIMEOUT
-        && now < opened.at + limits::ACCOUNT_SESSION_LIFETIME
+        && now < origin.seen_at + limits::SESSION_IDLE_TIMEOUT
+        && now < origin.at + limits::ACCOUNT_SESSION_LIFETIME
 }
 
 /// Refuses with [`Refusal::NoSession`] if the session has ended or does not belong to the holder.
@@ -121,9 +122,9 @@ pub fn check_admitted(visit: &Visit, holder: Option<&Holder>, now: Timestamp) ->
     visit.session.check_live(now)?;
     let has_ended = |holder: &Holder| {
         let handle = visit.session.handle;
-        let is_proved =
+        let is_authenticated =
             || assurance::level(holder, handle) > Level::NONE || assurance::is_recovering(holder, handle, now);
-        holder.session_origin(handle).is_some_and(|opened| !is_live(opened, now) || !is_proved())
+        holder.session_origin(handle).is_some_and(|origin| !is_live(origin, now) || !is_authenticated())
     };
     match holder {
         None if !visit.is_signed_in() => Ok(()),
@@ -132,21 +133,21 @@ pub fn check_admitted(visit: &Visit, holder: Option<&Holder>, now: Timestamp) ->
     }
 }
 
-/// What a session can do. When that grows, the session needs a new id, so that a copied cookie gains nothing.
+/// The privileges of a session. An increase rotates the session id, which prevents session fixation.
 #[derive(Clone, Copy)]
 pub struct Privileges {
     pub level: Level,
-    fresh: Option<Grade>,
+    fresh_grade: Option<Grade>,
 }
 
 impl Privileges {
     pub fn of(holder: &Holder, session: SessionHandle, now: Timestamp) -> Self {
-        let fresh = holder.account.as_ref().and_then(|_| assurance::fresh_grade(holder, session, now));
-        Self { level: assurance::level(holder, session), fresh }
+        let fresh_grade = holder.account.as_ref().and_then(|_| assurance::fresh_grade(holder, session, now));
+        Self { level: assurance::level(holder, session), fresh_grade }
     }
 
     pub fn exceed(self, before: Self) -> bool {
-        self.level > before.level || self.fresh > before.fresh
+        self.level > before.level || self.fresh_grade > before.fresh_grade
     }
 }
 
@@ -158,7 +159,7 @@ pub fn address_of(holder: &Holder) -> Result<Option<MailAddress>, Unreadable> {
 
 /// Returns whether a holder has this address. Two spellings of one mailbox count as the same address.
 pub fn has_address(holder: &Holder, address: &MailAddress) -> Result<bool, Unreadable> {
-    Ok(address_of(holder)?.is_some_and(|own| own.lookup_form() == address.lookup_form()))
+    Ok(address_of(holder)?.is_some_and(|current| current.lookup_form() == address.lookup_form()))
 }
 
 /// Returns the email factor for a confirmed address.
@@ -170,13 +171,13 @@ pub fn address_factor(address: &MailAddress, id: FactorId, now: Timestamp) -> Fa
 }
 
 /// Makes this the only address of a holder and returns the id of its email factor. An address that the holder already
-/// has keeps its id. Another one gets the id `fresh` and replaces the earlier factor: proofs made by that are removed,
-/// and all sessions that passed it end, except `by`.
+/// has keeps its id. Another one gets the id `new_id` and replaces the earlier factor: proofs made by that are removed,
+/// and all sessions that verified it end, except `current_session`.
 pub fn set_address(
     holder: &mut Holder,
     address: &MailAddress,
-    by: Option<SessionHandle>,
-    fresh: FactorId,
+    current_session: Option<SessionHandle>,
+    new_id: FactorId,
     now: Timestamp,
 ) -> Result<FactorId, Unreadable> {
     if has_address(holder, address)?
@@ -186,14 +187,14 @@ pub fn set_address(
         return Ok(record.id);
     }
     if let Some(previous) = holder.only(&KIND).map(|record| record.id) {
-        holder.remove(previous, by);
+        holder.remove(previous, current_session);
     }
-    holder.factors.insert(0, address_factor(address, fresh, now));
-    Ok(fresh)
+    holder.factors.insert(0, address_factor(address, new_id, now));
+    Ok(new_id)
 }
 
 /// Returns the replaced addresses that an account can still restore.
 pub(super) fn former_addresses(holder: &Holder, now: Timestamp) -> Result<Vec<MailAddress>, Unreadable> {
-    let all = holder.account.iter().flat_map(|account| account.former_addresses(now));
-    all.map(|former| Ok(State::read(&former.record.state)?.address)).collect()
+    let entries = holder.account.iter().flat_map(|account| account.former_addresses(now));
+    entries.map(|former| Ok(State::read(&former.record.state)?.address)).collect()
 }

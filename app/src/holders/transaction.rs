@@ -48,8 +48,8 @@ impl<'a> Transaction<'a> {
     }
 }
 
-/// Reports the change that replaced an address, restores the address and notifies the displaced one. The account forgets
-/// the later addresses, which voids their links.
+/// Reports the change that replaced an address, restores the address and notifies the displaced one. The account
+/// forgets the later addresses, which voids their links.
 pub(crate) fn restore_address(
     holder: &mut Holder,
     id: FactorId,

@@ -28,7 +28,7 @@ use postern_core::rules::level::Level;
 use postern_core::rules::limits;
 use postern_core::rules::throttle::{Policy, ThrottleState};
 
-/// The result of a right answer.
+/// The result of a successful verification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Passed {
     pub factor: FactorId,
@@ -52,7 +52,7 @@ impl FactorAnswer {
     }
 }
 
-/// A kind of factor with the verification of its answers.
+/// A kind of factor that can parse and verify submitted answers.
 #[async_trait]
 pub trait FactorMethod: Factor {
     /// Returns the hook that sends a code, if the user needs one before they can answer.
@@ -61,13 +61,16 @@ pub trait FactorMethod: Factor {
     }
 
     /// Parses an answer and verifies it. Refuses a malformed answer before an attempt is counted.
+    ///
+    /// # Errors
+    /// Refuses a malformed, wrong or replayed answer, and a throttled or locked factor.
     async fn verify(&self, holders: &Holders, request: VerificationRequest<'_>, answer: &str) -> Answer<Passed> {
         let code: Code = answer.parse().map_err(|_| Refusal::NotACode)?;
         holders.verify(request, &self.kind(), &Submission::Code(&code)).await
     }
 }
 
-/// Who answers, and the session of an account that a right answer opens, if it opens one.
+/// The visit that submits an answer and, for a sign-in, the account session to create on success.
 #[derive(Clone, Copy)]
 pub struct VerificationRequest<'a> {
     /// The current visit or, if a session is to be opened, the visit as it will be.
@@ -82,33 +85,33 @@ impl<'a> From<&'a Visit> for VerificationRequest<'a> {
 }
 
 impl<'a> VerificationRequest<'a> {
-    /// Returns the request of a sign-in, whose right answer opens a session.
-    pub(crate) const fn opening(as_account: &'a Visit, opens: &'a NewAccountSession) -> Self {
-        Self { visit: as_account, opens: Some(opens) }
+    /// Returns a request that creates an account session on success.
+    pub(crate) const fn opening(signed_in_visit: &'a Visit, opens: &'a NewAccountSession) -> Self {
+        Self { visit: signed_in_visit, opens: Some(opens) }
     }
 
-    /// Returns whether the answer opens a session alone, so that the key must verify its user.
+    /// Returns whether this is a passkey sign-in, which requires user verification.
     pub(crate) fn is_by_passkey(&self) -> bool {
-        self.opens.is_some_and(|opening| opening.by_passkey)
+        self.opens.is_some_and(|new_session| new_session.by_passkey)
     }
 
-    /// Checks that the sender may answer for this holder.
+    /// Checks that the session or pending sign-in is still valid for this holder.
     fn check(self, holder: &Holder, now: Timestamp) -> Result<(), Refusal> {
         match self.opens {
             None => check_admitted(self.visit, Some(holder), now),
-            Some(opening) if opening.is_valid(holder) => Ok(()),
+            Some(new_session) if new_session.is_valid(holder) => Ok(()),
             Some(_) => Err(Refusal::NoSignIn),
         }
     }
 }
 
-/// A factor that the owner can choose to pass.
+/// A factor offered at sign-in or step-up.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
     pub kind: FactorKind,
     /// The name that its owner gave it, if it is the only one of its kind.
     pub name: Option<String>,
-    /// The number of digits of its codes, if it has codes and, of several, all have as many.
+    /// The code length, if all factors of this kind have the same one.
     pub digits: Option<u8>,
     /// Present if the kind has a [`ChallengeSender`].
     pub delivery: Option<Delivery>,
@@ -117,12 +120,12 @@ pub struct Choice {
 
 impl Holders {
     /// Returns the context in which the verification engine handles a request. Kinds of factor that do something
-    /// between counting an attempt and judging it pass the context to the engine themselves.
+    /// between counting an attempt and verifying it pass the context to the engine themselves.
     pub(crate) fn verification<'a>(&'a self, request: VerificationRequest<'a>) -> HolderVerification<'a> {
-        HolderVerification { holders: self, request, place: keys::holder(request.visit.session.holder) }
+        HolderVerification { holders: self, request, key: keys::holder(request.visit.session.holder) }
     }
 
-    /// Counts an attempt at a factor, then judges what was submitted.
+    /// Counts an attempt, then verifies the submission.
     pub(crate) async fn verify(
         &self,
         request: VerificationRequest<'_>,
@@ -137,7 +140,7 @@ impl Holders {
         logged(request.visit, kind, AuthEvent::Verified, outcome)
     }
 
-    /// Judges an answer whose attempt was counted. Then notifies the owner if necessary.
+    /// Verifies an answer whose attempt was counted. Then notifies the owner if necessary.
     pub(crate) async fn verify_counted(
         &self,
         request: VerificationRequest<'_>,
@@ -169,7 +172,7 @@ impl Holders {
     }
 
     /// Notifies the owner when failed attempts start to be throttled, and when they lock the factor. Whoever made them
-    /// had already passed the email code.
+    /// had already verified the email code.
     async fn notify_of_failures(
         &self,
         visit: &Visit,
@@ -189,8 +192,8 @@ impl Holders {
             return Ok(());
         }
         // Attempts are counted by kind, and an account may have several security keys.
-        let of_kind = holder.factors.iter().filter(|factor| factor.kind == *kind);
-        let name = of_kind.map(|factor| factor.name.as_str()).collect::<Vec<_>>().join(", ");
+        let factors = holder.factors.iter().filter(|factor| factor.kind == *kind);
+        let name = factors.map(|factor| factor.name.as_str()).collect::<Vec<_>>().join(", ");
         log(visit, kind, event);
         self.record(&holder, visit, kind, &change(name)).await
     }
@@ -214,8 +217,8 @@ impl Holders {
             limits::FACTOR.bounded(self.backend.store.throttle_state(&keys::attempts(id, kind), now).await?, now);
         Ok(if throttle.failures >= limits::FACTOR.blocked_at {
             let holder = self.repository.load_or_default(id, now).await?;
-            let opens = passed_another_since(&holder, kind, throttle);
-            if opens { NextTry::Left(limits::FACTOR.free_attempts) } else { NextTry::Never }
+            let is_unlocked = other_factor_verified_since_failure(&holder, kind, throttle);
+            if is_unlocked { NextTry::Left(limits::FACTOR.free_attempts) } else { NextTry::Never }
         } else if now < throttle.not_before {
             NextTry::At(throttle.not_before)
         } else {
@@ -228,12 +231,12 @@ impl Holders {
 pub(crate) struct HolderVerification<'a> {
     holders: &'a Holders,
     request: VerificationRequest<'a>,
-    place: Key,
+    key: Key,
 }
 
 #[async_trait]
 impl VerificationContext for HolderVerification<'_> {
-    /// What the session could do, and the grade with which it could authorise a new factor.
+    /// The session's privileges before verification, and the grade with which it could authorise a new factor.
     type Before = (Privileges, Result<Grade, Refusal>);
     /// Includes the notifications for the owner.
     type Passed = (Passed, Notifications);
@@ -248,7 +251,7 @@ impl VerificationContext for HolderVerification<'_> {
     }
 
     fn place(&self) -> &Key {
-        &self.place
+        &self.key
     }
 
     fn policy(&self, now: Timestamp) -> Policy {
@@ -259,22 +262,22 @@ impl VerificationContext for HolderVerification<'_> {
         self.holders.expiry(self.request.visit, holder, now)
     }
 
-    /// Unlocks a factor if its owner has passed another one since it was locked. The write that resets the count is
+    /// Unlocks a factor if its owner has verified another one since it was locked. The write that resets the count is
     /// conditional on the record whose proofs were read *before* the count. So one proof unlocks the factor once, even
     /// if several requests find it locked at the same time.
     async fn reopen(&self, kind: &FactorKind, now: Timestamp) -> Answer<bool> {
-        let Some((holder, revision)) = self.records().load::<Holder>(&self.place, now).await? else {
+        let Some((holder, revision)) = self.records().load::<Holder>(&self.key, now).await? else {
             return Ok(false);
         };
-        let count = engine::tries(&self.place, kind);
-        let throttle = limits::FACTOR.bounded(self.records().store.throttle_state(&count, now).await?, now);
+        let attempts_key = engine::tries(&self.key, kind);
+        let throttle = limits::FACTOR.bounded(self.records().store.throttle_state(&attempts_key, now).await?, now);
         if throttle.failures < limits::FACTOR.blocked_at {
             return Ok(true);
         }
-        if !passed_another_since(&holder, kind, throttle) {
+        if !other_factor_verified_since_failure(&holder, kind, throttle) {
             return Ok(false);
         }
-        let effects = SideEffects { reset: Some(count), ..SideEffects::default() };
+        let effects = SideEffects { reset: Some(attempts_key), ..SideEffects::default() };
         engine::write_holder(self, &holder, Expect::Revision(revision), effects, now).await?;
         Ok(true)
     }
@@ -331,7 +334,7 @@ impl VerificationContext for HolderVerification<'_> {
         let Verified { id, name, kind, confirmed_now, .. } = verified;
         let handle = visit.session.handle;
         let event = match opens {
-            Some(opening) if opening.restores.is_some() => EventKind::AddressRestored,
+            Some(new_session) if new_session.restores.is_some() => EventKind::AddressRestored,
             Some(_) => EventKind::SignedIn,
             None if *confirmed_now => EventKind::Enrolled,
             None => EventKind::Passed,
@@ -345,11 +348,11 @@ impl VerificationContext for HolderVerification<'_> {
         };
         let mut tx = holders.transaction(now);
         tx.log(visit, kind, event)?;
-        if let Some(opening) = opens {
-            if let Some(former) = &opening.restores {
+        if let Some(new_session) = opens {
+            if let Some(former) = &new_session.restores {
                 restore_address(holder, former.record.id, visit, &mut tx)?;
             }
-            holders.open_session(holder, visit, opening, &mut tx)?;
+            holders.open_session(holder, visit, new_session, &mut tx)?;
         }
         if *kind == recovery_codes::KIND
             && let Some(account) = &mut holder.account
@@ -361,8 +364,8 @@ impl VerificationContext for HolderVerification<'_> {
         holder.record_proof(handle, proof);
         assurance::record_user_verification(holder, *id, handle)?;
         if let Some(codes) = holder.factor(*id).filter(|record| record.kind == recovery_codes::KIND) {
-            let left = recovery_codes::State::read(&codes.state)?.remaining();
-            tx.notify(holder, visit, &AccountChange::RecoveryCodeUsed(left))?;
+            let remaining = recovery_codes::State::read(&codes.state)?.remaining();
+            tx.notify(holder, visit, &AccountChange::RecoveryCodeUsed(remaining))?;
         } else if event == EventKind::Enrolled {
             tx.notify(holder, visit, &AccountChange::FactorAdded(name.clone()))?;
         }
@@ -373,14 +376,14 @@ impl VerificationContext for HolderVerification<'_> {
     }
 }
 
-/// Returns whether the holder has passed a factor of another kind since the last wrong answer to this one. An
-/// account's email code does not count, because whoever guesses has passed it already.
-fn passed_another_since(holder: &Holder, kind: &FactorKind, throttle: ThrottleState) -> bool {
+/// Returns whether the holder has verified a factor of another kind since the last wrong answer to this one. An
+/// account's email code does not count, because whoever guesses has verified it already.
+fn other_factor_verified_since_failure(holder: &Holder, kind: &FactorKind, throttle: ThrottleState) -> bool {
     let last_failure = throttle.not_before - limits::FACTOR.wait_after(throttle.failures);
-    let other = |proof: &Proof| holder.factor(proof.factor).is_some_and(|factor| factor.kind != *kind);
+    let is_other_kind = |proof: &Proof| holder.factor(proof.factor).is_some_and(|factor| factor.kind != *kind);
     let mut proofs = holder.sessions.iter().flat_map(|session| &session.proofs);
     proofs
-        .any(|proof| proof.at > last_failure && other(proof) && (holder.account.is_none() || proof.grade > Grade::Mail))
+        .any(|proof| proof.at > last_failure && is_other_kind(proof) && (holder.account.is_none() || proof.grade > Grade::Mail))
 }
 
 /// Returns the throttle policy of a visit. A visitor's counts expire with the session.

@@ -24,7 +24,7 @@ pub fn current() -> Language {
     CURRENT.with_borrow(|locale| locale.language)
 }
 
-/// Returns path and query of the page that is being answered, if it can be opened again in another language.
+/// Returns the path and query of the current page, if it can be reloaded in another language.
 pub fn page() -> Option<String> {
     CURRENT.with_borrow(|locale| locale.page.clone())
 }
@@ -67,15 +67,15 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn language_of_a_request_is_current_while_it_is_answered_and_no_longer() {
+    async fn request_language_applies_only_within_its_scope() {
         let german = Locale { language: Language::German, page: None };
-        let seen = scope(german, async {
+        let inside = scope(german, async {
             let before = current();
             tokio::task::yield_now().await;
             (before, write_in(Language::English, current), current())
         });
-        let (seen, outside) = tokio::join!(seen, async { current() });
-        assert_eq!(seen, (Language::German, Language::English, Language::German));
+        let (inside, outside) = tokio::join!(inside, async { current() });
+        assert_eq!(inside, (Language::German, Language::English, Language::German));
         assert_eq!((outside, current()), (Language::English, Language::English));
     }
 }

@@ -92,7 +92,7 @@ mod tests {
     use postern_core::model::Language;
 
     #[test]
-    fn days_are_written_out() {
+    fn dates_are_formatted_with_month_names() {
         let at = Timestamp::from_secs(1_790_000_000);
         assert_eq!(day(at), "21 September 2026");
         assert_eq!(day(Timestamp::from_secs(0)), "1 January 1970");
@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_near_is_told_by_how_long_ago_it_was() {
+    fn times_under_one_day_old_are_formatted_as_relative() {
         let ago = |secs: i64| ago(Timestamp::from_secs(0), Timestamp::from_secs(secs));
         assert_eq!(ago(59).as_deref(), Some("just now"));
         assert_eq!(ago(60).as_deref(), Some("1 minute ago"));
@@ -111,7 +111,7 @@ mod tests {
     }
 
     #[test]
-    fn short_spans_are_told_in_seconds_and_long_ones_in_minutes_rounded_up() {
+    fn durations_over_90_seconds_round_up_to_minutes() {
         assert_eq!(duration(1), "1 second");
         assert_eq!(duration(90), "90 seconds");
         assert_eq!(duration(91), "2 minutes");

@@ -1,5 +1,5 @@
-//! The certificate that the portal orders itself, by ACME (RFC 8555). It is in the store, so that all instances have the same
-//! one, and each of them can answer the authority.
+//! Storage for the TLS certificate obtained by ACME (RFC 8555). All instances share it through the store, and any of
+//! them can respond to a challenge.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,18 +12,18 @@ use postern_core::model::{Secret, Timestamp};
 use postern_core::port::{Expect, Key, SideEffects};
 use postern_core::rules::limits::CLOCK_SKEW;
 
-/// How long the answer to a challenge is kept.
-const CHALLENGE_LASTS: Duration = Duration::from_mins(15);
+/// How long the response to an HTTP-01 challenge is stored.
+const CHALLENGE_TTL: Duration = Duration::from_mins(15);
 
 /// The maximum length of the token in a challenge. Authorities use 43 characters.
-const LONGEST_TOKEN: usize = 128;
+const MAX_TOKEN_LEN: usize = 128;
 
 /// A certificate as it was issued.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OrderedCertificate {
     /// The host that it is for.
     pub host: String,
-    /// The address of the authority's directory.
+    /// The ACME directory URL.
     pub directory: String,
     /// The certificate and its chain, as PEM.
     pub chain: String,
@@ -34,9 +34,9 @@ pub struct OrderedCertificate {
 /// The portal's account at a certificate authority.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AuthorityAccount {
-    /// The address of the authority's directory.
+    /// The ACME directory URL.
     pub directory: String,
-    /// The credentials, in the form of the ACME client.
+    /// The credentials, as serialised by the ACME client.
     pub credentials: Secret<String>,
 }
 
@@ -52,56 +52,77 @@ impl Certificates {
     }
 
     /// Returns the certificate that was ordered last.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn load(&self) -> Result<Option<OrderedCertificate>, InternalError> {
         self.load_record("certificate").await
     }
 
-    /// Saves a new certificate. The next one may be ordered after `pause`.
-    pub async fn save(&self, certificate: &OrderedCertificate, pause: Duration) -> Result<(), InternalError> {
+    /// Saves a new certificate. The next one may be ordered after `cooldown`.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn save(&self, certificate: &OrderedCertificate, cooldown: Duration) -> Result<(), InternalError> {
         self.save_record("certificate", certificate, None).await?;
-        self.save_record("certificate-order", &self.backend.now(), Some(pause)).await
+        self.save_record("certificate-order", &self.backend.now(), Some(cooldown)).await
     }
 
     /// Returns the account at a certificate authority, if there is one.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn authority_account(&self) -> Result<Option<AuthorityAccount>, InternalError> {
         self.load_record("certificate-authority").await
     }
 
     /// Saves the account at a certificate authority.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn save_authority_account(&self, account: &AuthorityAccount) -> Result<(), InternalError> {
         self.save_record("certificate-authority", account, None).await
     }
 
-    /// Returns whether this instance may order a certificate. Nobody else may for as long as `lasts`, also if it fails,
-    /// because authorities limit how often they are asked.
-    pub async fn begin_order(&self, lasts: Duration) -> Result<bool, InternalError> {
-        let (now, place, records) = (self.backend.now(), place("certificate-order"), &self.backend.records);
-        let expect = match records.load::<Timestamp>(&place, now).await? {
+    /// Tries to take the lease for ordering a certificate. It is held for `ttl` even if the order fails, because
+    /// certificate authorities rate limit orders.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn begin_order(&self, ttl: Duration) -> Result<bool, InternalError> {
+        let (now, key, records) = (self.backend.now(), record_key("certificate-order"), &self.backend.records);
+        let expect = match records.load::<Timestamp>(&key, now).await? {
             None => Expect::Absent,
-            // A clock was wrong.
-            Some((begun, revision)) if begun > now + CLOCK_SKEW => Expect::Revision(revision),
+            // A lease from the future was written by a skewed clock: take it over.
+            Some((started_at, revision)) if started_at > now + CLOCK_SKEW => Expect::Revision(revision),
             Some(_) => return Ok(false),
         };
-        Ok(records.write(&place, expect, &now, Some(now + lasts), SideEffects::default(), now).await?.is_some())
+        Ok(records.write(&key, expect, &now, Some(now + ttl), SideEffects::default(), now).await?.is_some())
     }
 
-    /// Saves what the authority must find under a token (RFC 8555 8.3).
-    pub async fn save_challenge(&self, token: &str, answer: &str) -> Result<(), InternalError> {
-        self.save_record(&format!("certificate-challenge/{token}"), &answer, Some(CHALLENGE_LASTS)).await
+    /// Saves the key authorization for an HTTP-01 token (RFC 8555 §8.3).
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
+    pub async fn save_challenge(&self, token: &str, key_authorization: &str) -> Result<(), InternalError> {
+        self.save_record(&format!("certificate-challenge/{token}"), &key_authorization, Some(CHALLENGE_TTL)).await
     }
 
-    /// Returns what the authority must find under a token. Anybody can ask for it.
+    /// Returns the key authorization for an HTTP-01 token. `token` is untrusted input.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     pub async fn challenge(&self, token: &str) -> Result<Option<String>, InternalError> {
         let is_token = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_');
-        if token.len() > LONGEST_TOKEN || !token.bytes().all(is_token) {
+        if token.len() > MAX_TOKEN_LEN || !token.bytes().all(is_token) {
             return Ok(None);
         }
         self.load_record(&format!("certificate-challenge/{token}")).await
     }
 
     async fn load_record<T: serde::de::DeserializeOwned>(&self, name: &str) -> Result<Option<T>, InternalError> {
-        let found = self.backend.records.load(&place(name), self.backend.now()).await;
-        // What no master key opens any more is ordered again.
+        let found = self.backend.records.load(&record_key(name), self.backend.now()).await;
+        // A record that cannot be decrypted counts as missing, so that it is created again.
         Ok(InternalError::skip_unreadable(found)?.map(|(value, _)| value))
     }
 
@@ -109,15 +130,15 @@ impl Certificates {
         &self,
         name: &str,
         value: &T,
-        lasts: Option<Duration>,
+        ttl: Option<Duration>,
     ) -> Result<(), InternalError> {
-        let (now, place) = (self.backend.now(), place(name));
-        let ends = lasts.map(|lasts| now + lasts);
-        self.backend.records.write(&place, Expect::Anything, value, ends, SideEffects::default(), now).await?;
+        let (now, key) = (self.backend.now(), record_key(name));
+        let expires_at = ttl.map(|ttl| now + ttl);
+        self.backend.records.write(&key, Expect::Anything, value, expires_at, SideEffects::default(), now).await?;
         Ok(())
     }
 }
 
-fn place(name: &str) -> Key {
+fn record_key(name: &str) -> Key {
     Key::new("certificates", name)
 }

@@ -11,7 +11,7 @@ use postern_core::port::{Expect, Key, Store, StoreFault, Write, WriteOutcome};
 use postern_core::rules::record_sizes;
 use postern_core::seal::Sealer;
 
-/// The usual grace period of older keys, for sessions, emails and their links, which are not sealed again. It is
+/// The usual grace period of older keys, for sessions, emails and their links, which are not re-encrypted. It is
 /// a day longer than the link that restores a replaced address.
 pub const OLD_KEY_GRACE_PERIOD: Duration = Duration::from_hours(8 * 24);
 
@@ -57,7 +57,7 @@ pub(super) async fn check_keys(store: &dyn Store, sealer: &Sealer, now: Timestam
     if missing.is_empty() { Ok(()) } else { Err(OpenError::MasterKeyMissing(missing.join(", "))) }
 }
 
-/// Changes the list of keys until no other instance interferes.
+/// Updates the list of keys by compare-and-set, retrying on conflict.
 pub(super) async fn update(
     store: &dyn Store,
     now: Timestamp,

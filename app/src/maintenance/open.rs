@@ -49,7 +49,7 @@ pub(crate) async fn open_store(
 /// The key and the value of a record.
 type StoredRecord = (Key, Vec<u8>);
 
-/// Returns a sealed identity record and its plaintext, which is `initial` at the first start. Seals the record again if
+/// Returns a sealed identity record and its plaintext, which is `initial` at the first start. Re-encrypts the record if
 /// an older master key was used.
 async fn open_secret(
     adapters: &Adapters,
@@ -73,18 +73,19 @@ fn lookup_key(bytes: &[u8]) -> Option<LookupKey> {
     Some(LookupKey::new(Secret::new(bytes.try_into().ok()?)))
 }
 
-/// Returns the record at `key`, or writes what `make` returns. If several instances start at once, one of them writes.
+/// Returns the record at `key`, or writes what `create` returns. If several instances start at once, one of them
+/// writes.
 async fn load_or_create(
     store: &dyn Store,
     key: &Key,
-    make: impl Fn() -> Vec<u8>,
+    create: impl Fn() -> Vec<u8>,
     now: Timestamp,
 ) -> Result<LoadedRecord, StoreFault> {
     loop {
         if let Some(stored) = store.load(key, now).await? {
             return Ok(stored);
         }
-        store.write(Write::new(key.clone(), Expect::Absent, make(), None), now).await?;
+        store.write(Write::new(key.clone(), Expect::Absent, create(), None), now).await?;
     }
 }
 
@@ -97,7 +98,8 @@ pub enum StoreState {
     Initialized { identity: String },
 }
 
-/// Checks a store before it is opened. `expected` is the identity of the store that was in use before, if that is known.
+/// Checks a store before it is opened. `expected` is the identity of the store that was in use before, if that is
+/// known.
 ///
 /// # Errors
 ///
@@ -117,12 +119,12 @@ pub async fn check(
         if let Some(expected) = expected {
             return Err(OpenError::StoreEmptied(expected.to_owned()));
         }
-        let initial_keys = IDENTITY.into_iter().map(identity_key).chain([master_keys::list_key()]);
+        let initial_keys = IDENTITY_RECORDS.into_iter().map(identity_key).chain([master_keys::list_key()]);
         if store.is_vacant(&initial_keys.collect::<Vec<_>>(), now).await? {
             return Ok(StoreState::Empty);
         }
-        // Another instance may have created them in the meantime. Creating them anew beside other data would give every
-        // address a second account.
+        // Another instance may have created them in the meantime. Creating them again beside other data would give
+        // every address a second account.
         found = load_identity(store, now).await?;
     }
     let [_, canary, lookup] = found.map_err(|missing| OpenError::IdentityLost(missing.to_owned()))?;
@@ -142,7 +144,7 @@ pub async fn check(
 /// Loads the records that identify a store, or returns the name of the first one that is missing.
 async fn load_identity(store: &dyn Store, now: Timestamp) -> Result<Result<[Vec<u8>; 3], &'static str>, StoreFault> {
     let mut records = [const { Vec::new() }; 3];
-    for (name, record) in IDENTITY.into_iter().zip(&mut records) {
+    for (name, record) in IDENTITY_RECORDS.into_iter().zip(&mut records) {
         match store.load(&identity_key(name), now).await? {
             Some(stored) => *record = stored.value,
             None => return Ok(Err(name)),
@@ -151,8 +153,8 @@ async fn load_identity(store: &dyn Store, now: Timestamp) -> Result<Result<[Vec<
     Ok(Ok(records))
 }
 
-/// Returns a sealed text that proves possession of the master key to `Maintenance::opens_canary`; `None` without a master
-/// key.
+/// Returns a sealed text that proves possession of the master key to `Maintenance::opens_canary`; `None` without a
+/// master key.
 pub fn seal_canary(masters: &[MasterBytes], entropy: &dyn Entropy) -> Option<Vec<u8>> {
     Sealer::new(masters).map(|sealer| sealer.seal(&identity_key("canary"), CANARY, entropy))
 }
@@ -162,7 +164,7 @@ pub(super) fn is_canary(sealer: &Sealer, sealed: &[u8]) -> bool {
 }
 
 /// The records that identify the store of a portal.
-const IDENTITY: [&str; 3] = ["version", "canary", "lookup-key"];
+const IDENTITY_RECORDS: [&str; 3] = ["version", "canary", "lookup-key"];
 
 /// Returns a text that identifies a store. It is not secret.
 fn identity_text(lookup: &LookupKey) -> String {
@@ -178,13 +180,13 @@ pub(crate) struct StoreIdentity {
 }
 
 /// The record that exists while codes from before a restore could be accepted again.
-pub(super) fn restored() -> Key {
+pub(super) fn restored_key() -> Key {
     identity_key("restored")
 }
 
 /// Returns when the store was restored, if that was within the last minutes.
 async fn restored_at(store: &dyn Store, now: Timestamp) -> Result<Option<Timestamp>, StoreFault> {
-    let found = store.load(&restored(), now).await?;
+    let found = store.load(&restored_key(), now).await?;
     let millis = found.and_then(|found| String::from_utf8_lossy(&found.value).parse().ok());
     Ok(millis.map(Timestamp::from_millis))
 }

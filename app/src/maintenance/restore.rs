@@ -1,8 +1,8 @@
 //! Restores a backup without undoing revocations.
 //!
-//! If the store that is replaced contains the backup's checkpoint, it is newer than the backup, and each of its readable
-//! values wins. The backup supplies whatever that store has lost. A store without the checkpoint, such as a standby
-//! copy or a Redis that was emptied, must not be replaced if it is in use.
+//! If the store that is replaced contains the backup's checkpoint, it is newer than the backup, and each of its
+//! readable values wins. The backup supplies whatever that store has lost. A store without the checkpoint, such as a
+//! standby copy or a Redis that was emptied, must not be replaced if it is in use.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -12,7 +12,7 @@ use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 
 use super::backup::{MAX_CHECKPOINTS, backup_seal_key, checkpoints, new_checkpoint, position_before};
 use super::master_keys;
-use super::open::restored;
+use super::open::restored_key;
 use super::service::Maintenance;
 use super::version::{MOVED, RESTORING, STORE_VERSION, write_version};
 use crate::backend::{CODES_LAST, WRITES_AT_ONCE, identity_key};
@@ -120,9 +120,9 @@ impl Merge {
             return false;
         };
         // The journal extends a snapshot beyond its checkpoint, and the store may have branched off in between.
-        let reached = history[..index].last().map_or(last_commit, |next| position_before(next));
+        let shared_position = history[..index].last().map_or(last_commit, |next| position_before(next));
         self.position
-            .is_none_or(|position| reached.is_some_and(|reached| reached.wrapping_sub(position) < MAX_COMMIT_DISTANCE))
+            .is_none_or(|position| shared_position.is_some_and(|shared| shared.wrapping_sub(position) < MAX_COMMIT_DISTANCE))
     }
 
     fn drop_deleted_accounts(&mut self) {
@@ -168,7 +168,7 @@ impl Restorer {
     pub async fn plan(&self, snapshot: Snapshot, replaced: Option<&dyn Store>) -> RestorePlan {
         let age = snapshot.as_of.until(self.now);
         let mut backup: Values = snapshot.values.into_iter().map(map_entry).collect();
-        // These are written anew. Unused vaults are counted from the restore.
+        // These are written again. Unused vaults are counted from the restore.
         let obsolete = [identity_key("version"), master_keys::list_key(), Key::new(SHARED_VAULT_SLOT, "unused-began")];
         backup.retain(|(key, _), _| !obsolete.contains(key));
         let mut merge = Merge {
@@ -201,8 +201,8 @@ impl Restorer {
                 }
             }
             // Use after the backup would have extended the lifetime, and is unknown.
-            if let Content::Record(_, Some(ends)) = &mut content {
-                *ends = *ends + age;
+            if let Content::Record(_, Some(expires_at)) = &mut content {
+                *expires_at = *expires_at + age;
             }
             merged.insert((key, kind), content);
         }
@@ -256,7 +256,7 @@ impl Restorer {
 
     /// Keeps each vault whose record and pages are all readable. `vaults` has the newer store's values by slot.
     fn keep_newer_vaults(&self, merge: &mut Merge, vaults: BTreeMap<String, Values>) {
-        let mut kept = BTreeSet::new();
+        let mut kept_slots = BTreeSet::new();
         for (slot, mut values) in vaults {
             let id = (Key::new(&slot, VAULT), ValueKind::Record);
             if slot == SHARED_VAULT_SLOT {
@@ -271,9 +271,9 @@ impl Restorer {
                 continue;
             }
             merge.merged.extend(values);
-            kept.insert(slot);
+            kept_slots.insert(slot);
         }
-        merge.backup.retain(|(key, _), _| !(is_vault_data(key) && kept.contains(key.slot())));
+        merge.backup.retain(|(key, _), _| !(is_vault_data(key) && kept_slots.contains(key.slot())));
     }
 
     fn is_intact_vault(&self, vault: &Key, values: &Values) -> bool {
@@ -315,21 +315,21 @@ impl Restorer {
 
     /// Drops the backup's values that were deleted in the newer store, or expired there.
     ///
-    /// Only accounts leave a trace when they are deleted. If one is missing without that trace, the store has lost data,
-    /// and the absence of other values does not prove that they were deleted.
+    /// Only accounts leave a trace when they are deleted. If one is missing without that trace, the store has lost
+    /// data, and the absence of other values does not prove that they were deleted.
     async fn drop_deleted(&self, merge: &mut Merge, store: &dyn Store, with_vaults: bool) {
         let is_merged = |key: &Key| is_carried_over(key) || (with_vaults && record_kind(key) == VAULT);
         let mut absent = Vec::new();
         for (id @ (key, _), content) in merge.backup.iter().filter(|((key, _), _)| is_merged(key)) {
             match content {
-                Content::Record(_, ends) => {
+                Content::Record(_, expires_at) => {
                     // Pages are dropped only together with their vault.
                     let owner = if is_vault_data(key) { Key::new(key.slot(), VAULT) } else { key.clone() };
                     // The scan skips damaged records, whereas loading one fails.
                     if !matches!(store.load(&owner, self.now).await, Ok(None)) {
                         continue;
                     }
-                    if key.name() == HOLDER && ends.is_none_or(|ends| ends > self.now) {
+                    if key.name() == HOLDER && expires_at.is_none_or(|expires_at| expires_at > self.now) {
                         return;
                     }
                     absent.push(id.clone());
@@ -364,9 +364,9 @@ impl Restorer {
             Content::Attempts(..) | Content::Sum(_) => &[],
         };
         if master_keys::is_sealed_by_portal(key.name())
-            && let Some(why) = sealed.iter().find_map(|sealed| self.sealer.open(key, sealed).err())
+            && let Some(error) = sealed.iter().find_map(|sealed| self.sealer.open(key, sealed).err())
         {
-            return Err(InternalError::Unreadable { place: record_kind(key).to_owned(), why: why.to_string() });
+            return Err(InternalError::Unreadable { place: record_kind(key).to_owned(), why: error.to_string() });
         }
         Ok(None)
     }
@@ -398,8 +398,8 @@ pub struct RestorePlan {
 impl RestorePlan {
     /// Makes a store contain exactly the planned values. Call [`Maintenance::complete_restore`] afterwards.
     ///
-    /// The store is empty or is the one that is replaced. Records that are carried over are never deleted from it, so an
-    /// interrupted restore can be repeated. No portal opens the store until the last write.
+    /// The store is empty or is the one that is replaced. Records that are carried over are never deleted from it, so
+    /// an interrupted restore can be repeated. No portal opens the store until the last write.
     ///
     /// # Errors
     ///
@@ -433,7 +433,7 @@ impl RestorePlan {
         }
         if !report.is_move {
             let at = now.as_millis().to_string().into_bytes();
-            store.write(Write::new(restored(), Expect::Anything, at, Some(now + CODES_LAST)), now).await?;
+            store.write(Write::new(restored_key(), Expect::Anything, at, Some(now + CODES_LAST)), now).await?;
         }
         write_version(store, &STORE_VERSION.to_string(), now).await?;
         Ok(report)

@@ -13,28 +13,28 @@ use postern_core::model::Timestamp;
 use postern_core::port::{Content, Expect, Key, LoadedRecord, Scope, StoredValue, Write, WriteOutcome};
 use postern_core::seal::KeyAge;
 
-/// What a part of a rotation did.
+/// Counts of the values processed by a key rotation.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RotationCounts {
-    /// Records and logs that were sealed again.
+    /// Records and logs that were re-encrypted.
     pub changed: u64,
-    /// Those that the newest key had sealed already.
+    /// Values already sealed with the newest key.
     pub newest: u64,
-    /// Those that are sealed with the API secret of a client, which only a rotation of that key changes.
+    /// Values sealed with a client's API secret, which only an API key rotation re-encrypts.
     pub of_clients: u64,
-    /// Those that changed meanwhile. Another pass finds them.
+    /// Values modified concurrently. The next pass retries them.
     pub contended: u64,
-    /// Those that none of the portal's keys opens.
+    /// Values that no master key can decrypt.
     pub unreadable: u64,
 }
 
 impl std::ops::AddAssign for RotationCounts {
-    fn add_assign(&mut self, more: Self) {
-        self.changed += more.changed;
-        self.newest += more.newest;
-        self.of_clients += more.of_clients;
-        self.contended += more.contended;
-        self.unreadable += more.unreadable;
+    fn add_assign(&mut self, other: Self) {
+        self.changed += other.changed;
+        self.newest += other.newest;
+        self.of_clients += other.of_clients;
+        self.contended += other.contended;
+        self.unreadable += other.unreadable;
     }
 }
 
@@ -84,8 +84,8 @@ impl Maintenance {
             let mut resealed =
                 stream::iter(values).map(|value| self.reseal_one(value, grace)).buffer_unordered(WRITES_AT_ONCE);
             let mut counts = RotationCounts::default();
-            while let Some(one) = resealed.try_next().await? {
-                counts += one;
+            while let Some(value_counts) = resealed.try_next().await? {
+                counts += value_counts;
             }
             Ok(Some((counts, scan)))
         }))
@@ -111,13 +111,13 @@ impl Maintenance {
     async fn reseal_one(&self, value: StoredValue, grace: Duration) -> Result<RotationCounts, InternalError> {
         let mut counts = RotationCounts::default();
         let StoredValue { key, content } = value;
-        let (sealed, ends) = match &content {
-            Content::Record(record, ends) => (&record.value, *ends),
-            // One entry that an older key has sealed is enough.
-            Content::Log(entries, ends) => {
+        let (sealed, expires_at) = match &content {
+            Content::Record(record, expires_at) => (&record.value, *expires_at),
+            // A log is re-encrypted if any of its entries uses an older key.
+            Content::Log(entries, expires_at) => {
                 let is_newest = |entry: &&Vec<u8>| self.backend.records.sealer.is_newest(entry);
                 match entries.iter().find(|entry| !is_newest(entry)).or(entries.first()) {
-                    Some(entry) => (entry, *ends),
+                    Some(entry) => (entry, *expires_at),
                     None => return Ok(counts),
                 }
             }
@@ -125,7 +125,7 @@ impl Maintenance {
         };
         let now = self.backend.now();
         let is_sealed = is_sealed_by_portal(key.name()) || is_sealed_by_client(key.name());
-        if !is_sealed || ends.is_some_and(|ends| ends <= now + grace) {
+        if !is_sealed || expires_at.is_some_and(|expires_at| expires_at <= now + grace) {
             return Ok(counts);
         }
         match self.backend.records.sealer.age(sealed) {
@@ -146,9 +146,9 @@ impl Maintenance {
     async fn reseal_content(&self, key: &Key, content: Content, now: Timestamp) -> Result<bool, InternalError> {
         let (records, store) = (&self.backend.records, &self.backend.store);
         match content {
-            Content::Record(LoadedRecord { value, revision }, ends) => {
+            Content::Record(LoadedRecord { value, revision }, expires_at) => {
                 let sealed = records.seal_again(key, &value)?;
-                let write = Write::new(key.clone(), Expect::Revision(revision), sealed, ends);
+                let write = Write::new(key.clone(), Expect::Revision(revision), sealed, expires_at);
                 Ok(matches!(store.write(write, now).await?, WriteOutcome::Done(_)))
             }
             Content::Log(entries, _) => {

@@ -26,7 +26,7 @@ const LOSS_REPORT_PERIOD: Duration = Duration::from_mins(1);
 /// How long the record of a readiness check is kept if it cannot be deleted.
 const PROBE_TTL: Duration = Duration::from_mins(1);
 
-/// For how long no process backs up a store that was emptied, unless it is restored.
+/// How long backups are suspended after the store was emptied, unless it is restored.
 const BACKUP_PAUSE: Duration = Duration::from_hours(24);
 
 /// Why the portal cannot serve requests. The texts name no host and no person.

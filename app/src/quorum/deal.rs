@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::drill::DrillKey;
 use super::error::QuorumRefusal;
-use super::recipient::read_recipients;
+use super::recipient::parse_recipients;
 use super::shamir;
 use super::shared_secret::SharedSecret;
 
@@ -38,7 +38,7 @@ pub struct Dealt {
 }
 
 impl Deal {
-    /// Splits the secret without a portal, so that the number of shares is limited only by their format.
+    /// Splits the secret offline, so the number of shares is limited only by their format.
     ///
     /// # Errors
     ///
@@ -56,13 +56,13 @@ pub(super) fn create_shares(
     recipients: &[String],
     entropy: &dyn Entropy,
 ) -> Result<Dealt, QuorumRefusal> {
-    let recipients = read_recipients(recipients, size)?;
+    let recipients = parse_recipients(recipients, size)?;
     let shares = shamir::split(secret, (threshold, size), entropy.id(), &entropy.id());
     let prefix = shares.first().map(|share| share.group.prefix()).unwrap_or_default();
     let public_keys = shares.iter().map(|share| DrillKey::of(share).public_key()).collect();
-    let shares = shares.iter().enumerate().map(|(at, share)| match recipients.get(at) {
+    let shares = shares.iter().enumerate().map(|(i, share)| match recipients.get(i) {
         None => Ok(share.line()),
-        Some(recipient) => recipient.encrypt(&share.line()).ok_or(QuorumRefusal::InvalidRecipient(at + 1)),
+        Some(recipient) => recipient.encrypt(&share.line()).ok_or(QuorumRefusal::InvalidRecipient(i + 1)),
     });
     Ok(Dealt { prefix, shares: shares.collect::<Result<_, _>>()?, public_keys })
 }

@@ -11,7 +11,7 @@ use zeroize::Zeroizing;
 use super::share::Share;
 use postern_core::model::{DrillId, Timestamp};
 
-/// Separates these keys and signatures from all others.
+/// Domain separator for drill keys and signatures.
 const CONTEXT: &str = "postern quorum drill v1";
 
 /// The last drill of a group.
@@ -20,7 +20,7 @@ pub struct Drill {
     pub prefix: String,
     pub threshold: u8,
     pub custodians: Vec<DrillCustodian>,
-    /// What the custodians sign. It is random, and new in each drill.
+    /// Random nonce that the custodians sign, new for each drill.
     pub challenge: String,
     pub began_at: Timestamp,
 }
@@ -42,8 +42,8 @@ pub struct DrillKey(Ed25519KeyPair);
 impl DrillKey {
     pub fn of(share: &Share) -> Self {
         let mut seed = Zeroizing::new([0; 32]);
-        let derive = Hkdf::<Sha256>::new(Some(&share.group.id), share.bytes.expose());
-        derive.expand(CONTEXT.as_bytes(), &mut *seed).expect("HKDF yields 32 bytes");
+        let hkdf = Hkdf::<Sha256>::new(Some(&share.group.id), share.bytes.expose());
+        hkdf.expand(CONTEXT.as_bytes(), &mut *seed).expect("HKDF yields 32 bytes");
         Self(Ed25519KeyPair::from_seed_unchecked(&*seed).expect("32 bytes are a seed"))
     }
 
@@ -80,13 +80,13 @@ mod tests {
 
     /// `public/tests/quorum-drill.test.js` has the same example.
     #[test]
-    fn key_and_signature_of_a_share_are_those_of_the_page() {
+    fn key_and_signature_match_javascript_test_vector() {
         let example: serde_json::Value =
             serde_json::from_str(include_str!("../../tests/integration/quorum/shares.json")).expect("JSON");
         let text = |value: &serde_json::Value| value.as_str().expect("text").to_owned();
-        let key = DrillKey::of(&text(&example["shares"][0]).parse().expect("a share"));
+        let key = DrillKey::of(&text(&example["shares"][0]).parse().expect("valid share"));
         let drill = &example["drill"];
-        let (id, challenge) = (text(&drill["id"]).parse().expect("an id"), text(&drill["challenge"]));
+        let (id, challenge) = (text(&drill["id"]).parse().expect("valid id"), text(&drill["challenge"]));
         assert_eq!(key.public_key(), text(&drill["public_key"]));
         assert_eq!(key.sign(&id, &challenge), text(&drill["signature"]));
         let verified = |challenge| verify(&key.public_key(), &id, challenge, &text(&drill["signature"]));

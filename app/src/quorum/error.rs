@@ -7,7 +7,7 @@ use super::shared_secret::SecretError;
 use postern_core::engine;
 use postern_core::model::Timestamp;
 
-/// The reason why a use case of quorums was refused. Sessions store it for shares that did not count.
+/// Why a quorum operation was rejected. Sessions store it for dropped shares.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum QuorumRefusal {
     #[error(transparent)]
@@ -76,10 +76,8 @@ pub enum QuorumRefusal {
     TooManyWrongKeys { until: Timestamp },
 }
 
-/// The error of a use case of quorums.
 pub type UseCaseError = engine::UseCaseError<QuorumRefusal>;
 
-/// The result of a use case of quorums.
 pub type Answer<T> = engine::Answer<T, QuorumRefusal>;
 
 impl From<QuorumRefusal> for UseCaseError {

@@ -1,4 +1,4 @@
-//! Shares as people paste them from emails, chats and paper: wrapped, quoted, in quotation marks, with invisible
+//! Cleans up shares pasted from emails and chats: wrapped, quoted, in quotation marks, with invisible
 //! characters.
 
 use zeroize::Zeroizing;
@@ -27,17 +27,17 @@ fn is_filler(c: char) -> bool {
     c.is_whitespace() || is_invisible(c) || is_quote(c)
 }
 
-/// Returns a text without the characters that emails and chats add within the line of a share, and with the original
-/// dashes and dollar signs. Returns `None` if the text is too long.
-pub(super) fn without_fillers(text: &str) -> Option<Zeroizing<String>> {
-    let plain = |c: char| match c {
+/// Strips white space, quotes and invisible characters, and normalises dashes, digits and dollar signs. Returns `None`
+/// if the text is too long.
+pub(super) fn clean_pasted(text: &str) -> Option<Zeroizing<String>> {
+    let normalize = |c: char| match c {
         '\u{ff04}' | '\u{fe69}' => '$',
         // Word processors replace hyphens with other dashes.
         c if is_dash(c) => '-',
         c => ascii_digit(c),
     };
-    let kept = |text: &str| Zeroizing::new(text.chars().filter(|c| !is_filler(*c)).map(plain).collect::<String>());
-    (text.len() <= MAX_PASTED_BYTES).then(|| kept(text))
+    let clean = |text: &str| Zeroizing::new(text.chars().filter(|c| !is_filler(*c)).map(normalize).collect::<String>());
+    (text.len() <= MAX_PASTED_BYTES).then(|| clean(text))
 }
 
 /// Returns whether a text is meant as an armored age file rather than as the line of a share.
@@ -47,14 +47,14 @@ pub fn is_armored(text: &str) -> bool {
 
 /// Returns an armored age file in its strict form, with only base64 between its two markers, 64 characters per line. A
 /// text without the markers, or with one of them twice, is returned unchanged.
-pub(super) fn armored_file(text: &str) -> String {
+pub(super) fn normalize_armor(text: &str) -> String {
     let (begin, end) = (format!("BEGIN {ARMOR_LABEL}"), format!("END {ARMOR_LABEL}"));
-    let [once_begun, once_ended] = [&begin, &end].map(|mark| text.matches(mark.as_str()).count() == 1);
-    let inside = text.split_once(&begin).and_then(|(_, rest)| rest.split_once(&end)).map(|(inside, _)| inside);
-    let Some(inside) = inside.filter(|_| once_begun && once_ended && text.len() <= MAX_PASTED_BYTES) else {
+    let [has_one_begin, has_one_end] = [&begin, &end].map(|marker| text.matches(marker.as_str()).count() == 1);
+    let content = text.split_once(&begin).and_then(|(_, rest)| rest.split_once(&end)).map(|(content, _)| content);
+    let Some(content) = content.filter(|_| has_one_begin && has_one_end && text.len() <= MAX_PASTED_BYTES) else {
         return text.to_owned();
     };
-    let body: Vec<char> = inside.chars().filter(|c| !is_filler(*c) && !is_dash(*c)).collect();
+    let body: Vec<char> = content.chars().filter(|c| !is_filler(*c) && !is_dash(*c)).collect();
     let lines: Vec<String> = body.chunks(COLUMNS).map(|line| line.iter().collect()).collect();
     format!("-----{begin}-----\n{}\n-----{end}-----", lines.join("\n"))
 }
@@ -66,12 +66,12 @@ mod tests {
     #[test]
     fn email_quoting_is_removed_and_dashes_are_kept() {
         let pasted = "> \u{201c}LJNFUWS2$2$AVpa\u{200b}\r\n> Wlpa\u{2011}Wl_pa\u{201d}\n";
-        assert_eq!(without_fillers(pasted).expect("a line").as_str(), "LJNFUWS2$2$AVpaWlpa-Wl_pa");
-        assert!(without_fillers(&" ".repeat(MAX_PASTED_BYTES + 1)).is_none());
+        assert_eq!(clean_pasted(pasted).expect("within the length limit").as_str(), "LJNFUWS2$2$AVpaWlpa-Wl_pa");
+        assert!(clean_pasted(&" ".repeat(MAX_PASTED_BYTES + 1)).is_none());
     }
 
     #[test]
-    fn armored_file_is_wrapped_anew() {
+    fn armored_file_is_rewrapped() {
         let body = "A".repeat(100);
         let expected = format!(
             "-----BEGIN {ARMOR_LABEL}-----\n{}\n{}\n-----END {ARMOR_LABEL}-----",
@@ -88,10 +88,10 @@ mod tests {
             format!("\"-----BEGIN {ARMOR_LABEL}----- {body} -----END {ARMOR_LABEL}-----\""),
         ] {
             assert!(is_armored(&pasted));
-            assert_eq!(armored_file(&pasted), expected);
+            assert_eq!(normalize_armor(&pasted), expected);
         }
         for other in ["", "AAAA", &format!("-----BEGIN {ARMOR_LABEL}-----"), &format!("{expected}{expected}")] {
-            assert_eq!(armored_file(other), other);
+            assert_eq!(normalize_armor(other), other);
         }
     }
 }

@@ -1,4 +1,4 @@
-//! The public keys to which shares are encrypted: of age and of SSH, as people paste them.
+//! Parses the age and SSH public keys to which shares are encrypted.
 
 use std::str::FromStr;
 
@@ -14,9 +14,9 @@ use postern_core::model::typed_text::{is_invisible, token_chars};
 pub(super) enum Recipient {
     /// `age1…`
     Age(x25519::Recipient),
-    /// `age1tag1…`: in hardware.
+    /// `age1tag1…`: hardware-backed.
     Hardware(tag::Recipient),
-    /// `age1tagpq1…`: in hardware, also against quantum computers.
+    /// `age1tagpq1…`: hardware-backed, post-quantum.
     PostQuantum(Box<tagpq::Recipient>),
     /// `ssh-ed25519 …` and `ssh-rsa …`
     Ssh(ssh::Recipient),
@@ -31,7 +31,7 @@ pub(super) enum RecipientError {
 }
 
 impl Recipient {
-    /// Returns a text as an armored age file that only this recipient can decrypt.
+    /// Encrypts `text` to this recipient as an armored age file.
     pub fn encrypt(&self, text: &Secret<String>) -> Option<Secret<String>> {
         let text = text.expose().as_bytes();
         let file = match self {
@@ -52,16 +52,16 @@ impl FromStr for Recipient {
         if key.starts_with("ssh-") {
             return key.parse().map(Self::Ssh).map_err(|_| RecipientError::Form);
         }
-        let read = key.parse().map(Self::Age).or_else(|_| key.parse().map(Self::Hardware));
-        read.or_else(|_| key.parse().map(|key| Self::PostQuantum(Box::new(key)))).map_err(|_| {
-            // The data of a key has no 1 (BIP 173), so a second one ends the name of another type.
+        let parsed = key.parse().map(Self::Age).or_else(|_| key.parse().map(Self::Hardware));
+        parsed.or_else(|_| key.parse().map(|key| Self::PostQuantum(Box::new(key)))).map_err(|_| {
+            // Bech32 data contains no `1` (BIP 173), so a second `1` ends the prefix of another key type.
             let has_type = key.strip_prefix("age1").is_some_and(|rest| rest.contains('1'));
             if has_type { RecipientError::AgeType } else { RecipientError::Form }
         })
     }
 }
 
-/// Returns a key without what people paste around it, and without the comment of an SSH key.
+/// Strips white space, invisible characters and the comment of an SSH key.
 pub(super) fn normalize_key(text: &str) -> String {
     let visible: String = text.chars().filter(|c| !is_invisible(*c)).collect();
     // Type, key and comment of an SSH key are separated by white space.
@@ -82,21 +82,21 @@ pub(super) fn fingerprint(key: &str) -> String {
 }
 
 /// Reads a public key for each of `size` shares, or none at all.
-pub(super) fn read_recipients(texts: &[String], size: u8) -> Result<Vec<Recipient>, QuorumRefusal> {
-    // First of all, because an armored PGP key has many lines, which would be counted as keys.
+pub(super) fn parse_recipients(texts: &[String], size: u8) -> Result<Vec<Recipient>, QuorumRefusal> {
+    // Checked first, because an armored PGP key has many lines, which would be counted as keys.
     if texts.iter().any(|text| is_pgp(text)) {
         return Err(QuorumRefusal::PgpKey);
     }
     if !texts.is_empty() && texts.len() != usize::from(size) {
         return Err(QuorumRefusal::RecipientCount);
     }
-    let read = |(at, text): (usize, &String)| {
+    let parse = |(i, text): (usize, &String)| {
         text.parse().map_err(|error| match error {
-            RecipientError::Form => QuorumRefusal::InvalidRecipient(at + 1),
-            RecipientError::AgeType => QuorumRefusal::UnsupportedAgeKey(at + 1),
+            RecipientError::Form => QuorumRefusal::InvalidRecipient(i + 1),
+            RecipientError::AgeType => QuorumRefusal::UnsupportedAgeKey(i + 1),
         })
     };
-    texts.iter().enumerate().map(read).collect()
+    texts.iter().enumerate().map(parse).collect()
 }
 
 /// Whether a text is a PGP key, or the fingerprint of one: 40 hex digits, in groups or not.
@@ -125,7 +125,7 @@ mod tests {
 
     fn refusal(texts: &[&str]) -> Option<QuorumRefusal> {
         let texts: Vec<String> = texts.iter().map(|text| (*text).to_owned()).collect();
-        read_recipients(&texts, 2).err()
+        parse_recipients(&texts, 2).err()
     }
 
     #[test]
@@ -141,7 +141,7 @@ mod tests {
             (&post_quantum(), "-> mlkem768p256tag "),
         ] {
             let recipient: Recipient = key.parse().unwrap_or_else(|error| panic!("{key}: {error:?}"));
-            let file = recipient.encrypt(&Secret::new("a share".to_owned())).expect("a file");
+            let file = recipient.encrypt(&Secret::new("a share".to_owned())).expect("encrypts");
             let armor = file.expose().lines().filter(|line| !line.starts_with("-----")).collect::<String>();
             let bytes = data_encoding::BASE64.decode(armor.as_bytes()).expect("base64");
             assert!(String::from_utf8_lossy(&bytes).contains(stanza), "{key}");
@@ -150,7 +150,7 @@ mod tests {
 
     /// The expected values were printed by `ssh-keygen` and `sha256sum`.
     #[test]
-    fn fingerprints_are_those_of_the_usual_programs() {
+    fn fingerprints_match_ssh_keygen_and_sha256sum() {
         assert_eq!(
             fingerprint(&normalize_key(&format!(" {ED25519} ada@home"))),
             "SHA256:pH0Tg7O+PcUZ1q4U5CuK4ZSMTtVHfFwtX1eaBNNW+0k"
@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn other_keys_are_refused_by_name() {
+    fn unsupported_keys_fail_with_specific_error() {
         let pgp = "-----BEGIN PGP PUBLIC KEY BLOCK-----";
         for (texts, expected) in [
             (&[AGE][..], QuorumRefusal::RecipientCount),

@@ -1,4 +1,4 @@
-//! The record of a session, and the rules that decide which shares count. It contains the shares that were read, each
+//! The record of a session, and the rules that decide which shares count. It contains the validated shares, each
 //! encrypted to the session's own key, and encrypted shares that wait to be read.
 //!
 //! A valid share may still be forged by a custodian, because each custodian knows the data that all shares of the group
@@ -28,9 +28,9 @@ use postern_core::model::{Secret, Timestamp};
 const MAX_WAITING_PER_NETWORK: usize = 3;
 /// The maximum number of candidates for one index.
 const MAX_CANDIDATES_PER_INDEX: usize = 4;
-/// The maximum number of stored reasons why shares did not count.
+/// The maximum number of stored reasons why shares were dropped.
 const MAX_DROPPED: usize = 20;
-/// The maximum number of forged shares that are recognized.
+/// The maximum number of stored fingerprints of forged shares.
 const MAX_FORGED: usize = 64;
 
 /// The record of a session. With 32 custodians it stays below 256 KiB: 32 waiting shares of 4 KiB, and 4 candidates of
@@ -38,7 +38,7 @@ const MAX_FORGED: usize = 64;
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Session {
     pub group: Group,
-    /// The public half of the session's key.
+    /// The session's age public key, to which shares are encrypted.
     pub tek: String,
     pub reason: String,
     /// The new custodians, if the session replaces the shares of its group instead of giving codes.
@@ -47,7 +47,7 @@ pub(super) struct Session {
     /// The requester's own share first, then the others in the order of submission.
     shares: Vec<StoredShare>,
     pub waiting: Vec<WaitingShare>,
-    /// The reasons why shares did not count, newest last.
+    /// The reasons why shares were dropped, newest last.
     pub dropped: Vec<QuorumRefusal>,
     /// The fingerprints of forged shares, newest last.
     forged: Vec<Fingerprint>,
@@ -77,13 +77,13 @@ pub struct NewCustodian {
 struct Fingerprint(ByteArray<16>);
 
 impl Fingerprint {
-    fn of(share: &Share) -> Self {
+    fn new(share: &Share) -> Self {
         let digest = Sha256::new().chain_update(b"postern quorum share").chain_update(share.line().expose()).finalize();
         Self(std::array::from_fn(|index| digest[index]).into())
     }
 }
 
-/// A share that was read, then encrypted to the session's key.
+/// A validated share, encrypted to the session's key.
 #[derive(Clone, Serialize, Deserialize)]
 struct StoredShare {
     index: u8,
@@ -126,8 +126,8 @@ impl Session {
         })
     }
 
-    /// Keeps the new shares until `ends_at`, and deletes the old ones. New shares that are there already stay.
-    pub(super) fn keep_new_shares(&mut self, dealt: &Dealt, ends_at: Timestamp) {
+    /// Keeps the new shares until `ends_at`, and deletes the old ones. Does nothing if new shares exist.
+    pub(super) fn store_new_shares(&mut self, dealt: &Dealt, ends_at: Timestamp) {
         if let Some(redeal) = self.redeal.as_mut().filter(|redeal| redeal.dealt.is_none()) {
             redeal.dealt = Some(dealt.clone());
             self.shares.clear();
@@ -136,7 +136,7 @@ impl Session {
         }
     }
 
-    /// Returns how many custodians have apverified: the number of different indexes among the shares.
+    /// Returns how many custodians have approved: the number of different indexes among the shares.
     pub(super) fn provided(&self) -> usize {
         self.shares.iter().map(|stored| stored.index).collect::<BTreeSet<_>>().len()
     }
@@ -151,12 +151,12 @@ impl Session {
         if share.group != self.group {
             return Err(QuorumRefusal::OtherGroup.into());
         }
-        let fingerprint = Fingerprint::of(share);
+        let fingerprint = Fingerprint::new(share);
         if self.forged.contains(&fingerprint) {
             return Err(QuorumRefusal::ForgedShare(share.index).into());
         }
-        let is_duplicate = |(at, stored): (usize, &StoredShare)| {
-            stored.index == share.index && (at == 0 || stored.verified || stored.fingerprint == fingerprint)
+        let is_duplicate = |(i, stored): (usize, &StoredShare)| {
+            stored.index == share.index && (i == 0 || stored.verified || stored.fingerprint == fingerprint)
         };
         if self.shares.iter().enumerate().any(is_duplicate) {
             return Err(QuorumRefusal::DuplicateShare(share.index).into());
@@ -173,14 +173,14 @@ impl Session {
     /// most shares to this session. Forging the shares of others takes more submissions than submitting one's own
     /// share.
     fn evict_candidate(&mut self, index: u8) {
-        let of_index: Vec<usize> = (0..self.shares.len()).filter(|at| self.shares[*at].index == index).collect();
-        if of_index.len() < MAX_CANDIDATES_PER_INDEX {
+        let candidates: Vec<usize> = (0..self.shares.len()).filter(|i| self.shares[*i].index == index).collect();
+        if candidates.len() < MAX_CANDIDATES_PER_INDEX {
             return;
         }
-        let sent = |at: usize| self.shares.iter().filter(|other| other.network == self.shares[at].network).count();
+        let submissions = |i: usize| self.shares.iter().filter(|other| other.network == self.shares[i].network).count();
         // `max_by_key` returns the last of equal elements. The order is reversed, so that this is the oldest.
-        if let Some(at) = of_index.into_iter().rev().max_by_key(|at| sent(*at)) {
-            self.shares.remove(at);
+        if let Some(i) = candidates.into_iter().rev().max_by_key(|i| submissions(*i)) {
+            self.shares.remove(i);
         }
     }
 
@@ -197,7 +197,7 @@ impl Session {
         Ok(())
     }
 
-    /// Reads the session's private key. Returns `None` if `private` is another text.
+    /// Parses the session's private key. Returns `None` if it is malformed or does not match.
     pub(super) fn parse_private_key(&self, private: &str) -> Option<Identity> {
         let private: Zeroizing<String> = Zeroizing::new(token_chars(private).collect());
         let identity = Identity::from_str(&private).ok()?;
@@ -224,14 +224,14 @@ impl Session {
     }
 
     /// Decrypts the waiting shares. Each is added, or dropped with a reason.
-    pub(super) fn read_waiting(&mut self, identity: &Identity) -> Answer<()> {
+    pub(super) fn decrypt_waiting(&mut self, identity: &Identity) -> Answer<()> {
         for WaitingShare { encrypted, network } in std::mem::take(&mut self.waiting) {
-            let read = decrypt(identity, &encrypted).ok_or(QuorumRefusal::NotEncrypted);
-            let share = read.and_then(|text| text.expose().parse::<Share>().map_err(QuorumRefusal::from));
+            let decrypted = decrypt(identity, &encrypted).ok_or(QuorumRefusal::NotEncrypted);
+            let share = decrypted.and_then(|text| text.expose().parse::<Share>().map_err(QuorumRefusal::from));
             match share.map_err(UseCaseError::from).and_then(|share| self.add_share(&share, &network)) {
                 Ok(()) => {}
                 Err(UseCaseError::Refused(refusal)) => self.record_dropped(refusal),
-                Err(fault) => return Err(fault),
+                Err(error) => return Err(error),
             }
         }
         Ok(())
@@ -294,7 +294,7 @@ fn encrypt_share(tek: &Recipient, share: &Share, network: &str) -> Result<Stored
     Ok(StoredShare {
         index: share.index,
         encrypted: ByteBuf::from(encrypted),
-        fingerprint: Fingerprint::of(share),
+        fingerprint: Fingerprint::new(share),
         network: network.to_owned(),
         verified: false,
     })
@@ -311,6 +311,6 @@ fn decrypt(identity: &Identity, file: &[u8]) -> Option<Secret<String>> {
     String::from_utf8(plain).ok().map(Secret::new)
 }
 
-fn unreadable(what: &str) -> InternalError {
-    InternalError::Unreadable { place: "quorum".to_owned(), why: format!("{what} cannot be read") }
+fn unreadable(subject: &str) -> InternalError {
+    InternalError::Unreadable { place: "quorum".to_owned(), why: format!("{subject} cannot be read") }
 }

@@ -27,11 +27,11 @@ pub(super) struct SearchResult {
     pub verdicts: Vec<Option<bool>>,
 }
 
-/// Finds a set of `threshold` candidates that yields the secret, then classifies the others with it. The candidates are in
-/// the order of submission, and no two are equal.
+/// Finds a set of `threshold` candidates that yields the secret, then classifies the others with it. The candidates are
+/// in the order of submission, and no two are equal.
 pub(super) fn find(group: &Group, candidates: &[Candidate<'_>]) -> Option<SearchResult> {
     let mut search = Search { group, candidates, remaining_sets: budget(group) };
-    let set = search.set()?;
+    let set = search.find_set()?;
     let secret = search.combine(&set).ok()?;
     Some(SearchResult { verdicts: search.classify(&set), secret })
 }
@@ -53,7 +53,7 @@ struct Search<'c> {
 
 impl Search<'_> {
     fn combine(&self, set: &[usize]) -> Result<SharedSecret, CombineError> {
-        let shares: Vec<Share> = set.iter().map(|at| self.candidates[*at].share.clone()).collect();
+        let shares: Vec<Share> = set.iter().map(|i| self.candidates[*i].share.clone()).collect();
         shamir::combine(self.group, &shares)
     }
 
@@ -65,24 +65,24 @@ impl Search<'_> {
 
     /// Returns a set that yields the secret. A custodian who forges the shares of others most likely uses one network,
     /// so a few sets are tried without each source in turn before all sets are tried.
-    fn set(&mut self) -> Option<Vec<usize>> {
+    fn find_set(&mut self) -> Option<Vec<usize>> {
         let candidates = self.candidates;
         let mut sources: Vec<&str> = candidates.iter().skip(1).map(|candidate| candidate.source).collect();
         sources.sort_unstable();
         sources.dedup();
         let excluded = std::iter::once(None).chain(sources.into_iter().map(Some));
         for excluded in excluded {
-            let of = self.by_index(|at| Some(candidates[at].source) != excluded);
+            let groups = self.by_index(|i| Some(candidates[i].source) != excluded);
             for newest in [true, false] {
-                let one_each = |of: &Vec<usize>| vec![if newest { of[of.len() - 1] } else { of[0] }];
-                let of: Vec<Vec<usize>> = of.iter().map(one_each).collect();
-                if let Some(set) = self.first_valid_set(sets_of(&of, self.needed()).take(SETS_PER_SOURCE)).ok()? {
+                let pick_one = |group: &Vec<usize>| vec![if newest { group[group.len() - 1] } else { group[0] }];
+                let groups: Vec<Vec<usize>> = groups.iter().map(pick_one).collect();
+                if let Some(set) = self.first_valid_set(candidate_sets(&groups, self.needed()).take(SETS_PER_SOURCE)).ok()? {
                     return Some(set);
                 }
             }
         }
-        let of = self.by_index(|_| true);
-        self.first_valid_set(sets_of(&of, self.needed())).ok()?
+        let groups = self.by_index(|_| true);
+        self.first_valid_set(candidate_sets(&groups, self.needed())).ok()?
     }
 
     /// Returns how many shares a set needs besides the first one.
@@ -104,31 +104,31 @@ impl Search<'_> {
     /// Returns the candidates for each index except the first share's, oldest first.
     fn by_index(&self, include: impl Fn(usize) -> bool) -> Vec<Vec<usize>> {
         let mut by_index: Vec<Vec<usize>> = Vec::new();
-        for at in (1..self.candidates.len()).filter(|at| include(*at)) {
-            let index = self.candidates[at].share.index;
-            match by_index.iter_mut().find(|of| self.candidates[of[0]].share.index == index) {
-                Some(of) => of.push(at),
-                None => by_index.push(vec![at]),
+        for i in (1..self.candidates.len()).filter(|i| include(*i)) {
+            let index = self.candidates[i].share.index;
+            match by_index.iter_mut().find(|group| self.candidates[group[0]].share.index == index) {
+                Some(group) => group.push(i),
+                None => by_index.push(vec![i]),
             }
         }
         by_index
     }
 
-    /// Classifies every candidate with a set that yields the secret: a genuine share can replace another one of the set, a
-    /// forged share cannot.
+    /// Classifies every candidate with a set that yields the secret: a genuine share can replace another one of the
+    /// set, a forged share cannot.
     fn classify(&mut self, set: &[usize]) -> Vec<Option<bool>> {
-        let index = |at: usize| self.candidates[at].share.index;
-        let settled: Vec<u8> = set.iter().map(|at| index(*at)).collect();
+        let index = |i: usize| self.candidates[i].share.index;
+        let verified_indexes: Vec<u8> = set.iter().map(|i| index(*i)).collect();
         let mut verdicts = Vec::with_capacity(self.candidates.len());
-        for at in 0..self.candidates.len() {
-            verdicts.push(if set.contains(&at) {
+        for i in 0..self.candidates.len() {
+            verdicts.push(if set.contains(&i) {
                 Some(true)
-            } else if settled.contains(&self.candidates[at].share.index) {
+            } else if verified_indexes.contains(&self.candidates[i].share.index) {
                 Some(false)
             } else {
                 let mut swapped = set.to_vec();
                 let last = swapped.len() - 1;
-                swapped[last] = at;
+                swapped[last] = i;
                 self.yields_secret(&swapped)
             });
         }
@@ -137,31 +137,31 @@ impl Search<'_> {
 }
 
 /// Returns every choice of one candidate each from `count` of the groups.
-fn sets_of(groups: &[Vec<usize>], count: usize) -> impl Iterator<Item = Vec<usize>> + use<'_> {
-    sets(groups.len(), count).flat_map(move |chosen| {
-        let sizes: Vec<usize> = chosen.iter().map(|at| groups[*at].len()).collect();
+fn candidate_sets(groups: &[Vec<usize>], count: usize) -> impl Iterator<Item = Vec<usize>> + use<'_> {
+    combinations(groups.len(), count).flat_map(move |chosen| {
+        let sizes: Vec<usize> = chosen.iter().map(|i| groups[*i].len()).collect();
         let total = sizes.iter().fold(1_usize, |total, size| total.saturating_mul(*size));
         (0..total).map(move |number| {
             let mut rest = number;
-            let one = |(at, size): (&usize, &usize)| {
-                let one = groups[*at][rest % size];
+            let pick = |(i, size): (&usize, &usize)| {
+                let candidate = groups[*i][rest % size];
                 rest /= size;
-                one
+                candidate
             };
-            chosen.iter().zip(&sizes).map(one).collect()
+            chosen.iter().zip(&sizes).map(pick).collect()
         })
     })
 }
 
-/// Returns every choice of `count` among `all`, in order.
-fn sets(all: usize, count: usize) -> impl Iterator<Item = Vec<usize>> {
-    let first = (count <= all).then(|| (0..count).collect::<Vec<_>>());
+/// Returns every choice of `count` among `total`, in order.
+fn combinations(total: usize, count: usize) -> impl Iterator<Item = Vec<usize>> {
+    let first = (count <= total).then(|| (0..count).collect::<Vec<_>>());
     std::iter::successors(first, move |set| {
         let mut next = set.clone();
-        let at = (0..count).rev().find(|at| next[*at] < all - count + at)?;
-        next[at] += 1;
-        for behind in at + 1..count {
-            next[behind] = next[behind - 1] + 1;
+        let i = (0..count).rev().find(|i| next[*i] < total - count + i)?;
+        next[i] += 1;
+        for j in i + 1..count {
+            next[j] = next[j - 1] + 1;
         }
         Some(next)
     })
@@ -173,15 +173,15 @@ mod tests {
     use super::*;
     use postern_core::model::Secret;
 
-    fn dealt(threshold: u8, size: u8) -> Vec<Share> {
-        let secret: SharedSecret = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ".parse().expect("a secret");
+    fn deal(threshold: u8, size: u8) -> Vec<Share> {
+        let secret: SharedSecret = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ".parse().expect("valid secret");
         split(&secret, (threshold, size), [5; 16], &[6; 16])
     }
 
     /// Returns a forged share with the same index. The change of its bytes is not linear over GF(256); otherwise
     /// several forged shares could yield the secret together.
-    fn forged(share: &Share, by: u8) -> Share {
-        let bytes = share.bytes.expose().iter().map(|byte| byte.wrapping_mul(167).wrapping_add(by)).collect();
+    fn forge(share: &Share, offset: u8) -> Share {
+        let bytes = share.bytes.expose().iter().map(|byte| byte.wrapping_mul(167).wrapping_add(offset)).collect();
         Share { bytes: Secret::new(bytes), ..share.clone() }
     }
 
@@ -193,61 +193,61 @@ mod tests {
     }
 
     #[test]
-    fn every_set_comes_once() {
-        let all: Vec<Vec<usize>> = sets(4, 2).collect();
+    fn each_combination_is_generated_once() {
+        let all: Vec<Vec<usize>> = combinations(4, 2).collect();
         assert_eq!(all, [[0, 1], [0, 2], [0, 3], [1, 2], [1, 3], [2, 3]]);
-        assert_eq!((sets(3, 3).count(), sets(5, 3).count(), sets(2, 3).count()), (1, 10, 0));
+        assert_eq!((combinations(3, 3).count(), combinations(5, 3).count(), combinations(2, 3).count()), (1, 10, 0));
         let groups = [vec![1, 2], vec![3], vec![4, 5, 6]];
-        let mut all: Vec<Vec<usize>> = sets_of(&groups, 2).collect();
+        let mut all: Vec<Vec<usize>> = candidate_sets(&groups, 2).collect();
         assert_eq!(all.len(), 2 + 6 + 3);
         all.sort();
         all.dedup();
-        assert_eq!(all.len(), 11, "each once");
+        assert_eq!(all.len(), 11, "no duplicates");
     }
 
     #[test]
-    fn one_source_that_forges_for_every_other_index_is_left_out_however_many_there_are() {
-        let shares = dealt(16, 32);
-        let sources: Vec<String> = (0..32).map(|at| format!("network {at}")).collect();
+    fn secret_is_found_when_one_source_forges_every_index() {
+        let shares = deal(16, 32);
+        let sources: Vec<String> = (0..32).map(|i| format!("network {i}")).collect();
         let mut candidates = vec![(shares[0].clone(), sources[0].as_str())];
         // The second custodian forges three shares for each index, before and after the genuine one is submitted.
-        for at in 1..32 {
-            candidates.push((forged(&shares[at], 1), &sources[1]));
-            candidates.push((forged(&shares[at], 2), &sources[1]));
-            candidates.push((shares[at].clone(), &sources[at]));
-            candidates.push((forged(&shares[at], 3), &sources[1]));
+        for i in 1..32 {
+            candidates.push((forge(&shares[i], 1), &sources[1]));
+            candidates.push((forge(&shares[i], 2), &sources[1]));
+            candidates.push((shares[i].clone(), &sources[i]));
+            candidates.push((forge(&shares[i], 3), &sources[1]));
         }
-        let is_true = |at: usize| at == 0 || at % 4 == 3;
-        let verdicts = find_among(candidates).expect("the secret");
-        // The forger's own genuine share came from the same network and is judged like any other.
-        let wrong = (0..verdicts.len()).filter(|at| verdicts[*at].is_some_and(|verdict| verdict != is_true(*at)));
+        let is_genuine = |i: usize| i == 0 || i % 4 == 3;
+        let verdicts = find_among(candidates).expect("secret is recovered");
+        // The forger's own genuine share came from the same network and is classified like any other.
+        let wrong = (0..verdicts.len()).filter(|i| verdicts[*i].is_some_and(|verdict| verdict != is_genuine(*i)));
         assert_eq!(wrong.count(), 0);
         assert!(verdicts.iter().filter(|verdict| **verdict == Some(true)).count() >= 16);
     }
 
     #[test]
-    fn true_shares_are_found_where_all_come_from_one_network_and_every_candidate_is_judged() {
-        let shares = dealt(3, 5);
+    fn candidates_from_single_network_are_all_classified() {
+        let shares = deal(3, 5);
         for order in 0..8 {
             let mut candidates = vec![(shares[0].clone(), "office")];
-            for (at, share) in shares.iter().enumerate().skip(1).take(3) {
-                let pair = [share.clone(), forged(share, 7)];
-                let first = usize::from(order & (1 << (at - 1)) != 0);
+            for (i, share) in shares.iter().enumerate().skip(1).take(3) {
+                let pair = [share.clone(), forge(share, 7)];
+                let first = usize::from(order & (1 << (i - 1)) != 0);
                 candidates.extend([(pair[first].clone(), "office"), (pair[1 - first].clone(), "office")]);
             }
-            let verdicts = find_among(candidates.clone()).expect("the secret");
-            for (at, (share, _)) in candidates.iter().enumerate() {
-                assert_eq!(verdicts[at], Some(shares.contains(share)), "order {order}, candidate {at}");
+            let verdicts = find_among(candidates.clone()).expect("secret is recovered");
+            for (i, (share, _)) in candidates.iter().enumerate() {
+                assert_eq!(verdicts[i], Some(shares.contains(share)), "order {order}, candidate {i}");
             }
         }
     }
 
     #[test]
-    fn forged_shares_alone_make_nothing_and_the_work_is_bounded() {
-        let shares = dealt(8, 16);
+    fn search_among_only_forged_shares_ends_without_secret() {
+        let shares = deal(8, 16);
         let mut candidates = vec![(shares[0].clone(), "a")];
         for share in &shares[1..] {
-            candidates.extend((1..=4).map(|by| (forged(share, by), "b")));
+            candidates.extend((1..=4).map(|offset| (forge(share, offset), "b")));
         }
         assert!(find_among(candidates).is_none());
     }

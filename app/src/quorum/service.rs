@@ -1,5 +1,5 @@
-//! The use cases of quorums. In a session, a custodian requests codes or new shares, and the others approve by submitting
-//! their shares. Every share is encrypted to the session's own key before it is stored.
+//! The use cases of quorums. In a session, a custodian requests codes or new shares, and the others approve by
+//! submitting their shares. Every share is encrypted to the session's own key before it is stored.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,8 +13,8 @@ use postern_core::port::{Count, Expect, Key, SideEffects, Window, WorkOrder, Wor
 use super::deal::{Deal, Dealt, MAX_NAME_CHARS, create_shares, parse_label, validate_threshold};
 use super::drill::{self, Drill, DrillCustodian};
 use super::error::{Answer, QuorumRefusal};
-use super::pasted::armored_file;
-use super::recipient::{normalize_key, read_recipients};
+use super::pasted::normalize_armor;
+use super::recipient::{normalize_key, parse_recipients};
 use super::records::{NewCustodian, Redeal, Session};
 use super::share::{Group, Share};
 use super::shared_secret::SharedSecret;
@@ -25,16 +25,16 @@ use crate::backend::Backend;
 pub const MAX_SHARES: u8 = 32;
 /// The maximum length of an encrypted share, in bytes.
 const MAX_ENCRYPTED_SHARE_BYTES: usize = 4096;
-/// How long the store remembers that a session has ended.
+/// TTL of the tombstone of an ended session.
 const ENDED_SESSION_RETENTION: Duration = Duration::from_hours(24);
 /// How long the new shares can be fetched.
 const NEW_SHARES_RETENTION: Duration = Duration::from_hours(7 * 24);
-/// How long a group is remembered after its last drill began or was answered.
+/// TTL of a drill record, from its last start or answer.
 const DRILL_RETENTION: Duration = Duration::from_hours(400 * 24);
 
-/// A limit on requests.
+/// A rate limit.
 struct Limit {
-    /// The name of its count in the store.
+    /// The name of its counter in the store.
     name: &'static str,
     window: Window,
 }
@@ -56,9 +56,9 @@ const SHARES_PER_SESSION: Limit = Limit::new("quorum-session-joins", 60, TEN_MIN
 const CODES: Limit = Limit::new("quorum-codes", 300, TEN_MINUTES);
 /// Requests for codes of one session: one every five seconds, while a code is valid for at least 15 seconds.
 const CODES_PER_SESSION: Limit = Limit::new("quorum-session-codes", 120, TEN_MINUTES);
-/// Requests to replace the shares of a group, which leave a record for ever.
+/// Requests to replace the shares of a group, which leave a permanent record.
 const REDEALS: Limit = Limit::new("quorum-redeals", 10, Duration::from_hours(24));
-/// Groups that one network has remembered for drills. Their records are kept for long.
+/// Groups that one network registers for drills. Their records are long-lived.
 const NEW_DRILLS: Limit = Limit::new("quorum-new-drills", 10, Duration::from_hours(24));
 /// Answers in drills, and new drills of the same groups.
 const DRILLS: Limit = Limit::new("quorum-drills", 120, TEN_MINUTES);
@@ -100,7 +100,7 @@ pub enum SubmittedShare<'a> {
     Encrypted(&'a str),
 }
 
-/// Whether a share counts.
+/// Whether a submitted share already counts towards the threshold.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ShareStatus {
     Counted,
@@ -120,9 +120,9 @@ pub struct Progress {
     /// The session's public key, for custodians who encrypt their share.
     pub tek: String,
     pub ends_at: Timestamp,
-    /// The reasons why waiting shares did not count, newest last.
+    /// The reasons why waiting shares were dropped, newest last.
     pub dropped: Vec<QuorumRefusal>,
-    /// The new custodians, if the session replaces the shares. It has the new shares once the old ones are refused.
+    /// The new custodians, if the session replaces the shares. It has the new shares once the old ones are retired.
     pub redeal: Option<Redeal>,
 }
 
@@ -183,8 +183,8 @@ impl Quorum {
     }
 
     fn check_size(&self, size: usize) -> Result<(), QuorumRefusal> {
-        let most = self.max_shares;
-        if size > most.into() { Err(QuorumRefusal::TooManyShares { most }) } else { Ok(()) }
+        let limit = self.max_shares;
+        if size > limit.into() { Err(QuorumRefusal::TooManyShares { most: limit }) } else { Ok(()) }
     }
 
     fn now(&self) -> Timestamp {
@@ -220,7 +220,7 @@ impl Quorum {
         let share: Share = share.parse().map_err(QuorumRefusal::from)?;
         let Group { threshold, size, .. } = share.group;
         self.check_size(size.into())?;
-        let differs = |expected: Option<u64>, is: u8| expected.is_some_and(|expected| expected != u64::from(is));
+        let differs = |expected: Option<u64>, actual: u8| expected.is_some_and(|expected| expected != u64::from(actual));
         if differs(numbers.0, threshold) || differs(numbers.1, size) {
             return Err(QuorumRefusal::OtherNumbers { threshold, size }.into());
         }
@@ -256,7 +256,8 @@ impl Quorum {
         self.submit(id, network, share, false).await
     }
 
-    /// Submits a share to any session. The custodian has seen whether it replaces the shares, and who gets the new ones.
+    /// Submits a share to any session. The custodian has seen whether it replaces the shares, and who gets the new
+    /// ones.
     ///
     /// # Errors
     ///
@@ -288,7 +289,7 @@ impl Quorum {
                 Ok(ShareStatus::Counted)
             }
             SubmittedShare::Encrypted(file) => {
-                let file = armored_file(file.trim());
+                let file = normalize_armor(file.trim());
                 if file.len() > MAX_ENCRYPTED_SHARE_BYTES || !is_age_file(&file) {
                     return Err(QuorumRefusal::NotEncrypted.into());
                 }
@@ -336,9 +337,9 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails if the session has ended, the key is wrong, too few shares are genuine, or a rate limit is reached.
-    pub async fn code(&self, id: &QuorumId, network: Network, private: &str) -> Answer<Code> {
-        let secret = self.recover_secret(id, network, private, false).await?;
-        // Reading the shares may have waited for its turn.
+    pub async fn code(&self, id: &QuorumId, network: Network, private_key: &str) -> Answer<Code> {
+        let secret = self.recover_secret(id, network, private_key, false).await?;
+        // Reads the clock again, because the work may have been queued.
         let (digits, expires_in) = secret.code(self.now());
         Ok(Code { digits, expires_in, period: secret.period() })
     }
@@ -348,7 +349,7 @@ impl Quorum {
         &self,
         id: &QuorumId,
         network: Network,
-        private: &str,
+        private_key: &str,
         is_redeal: bool,
     ) -> Answer<SharedSecret> {
         let (now, key) = (self.now(), session_key(id));
@@ -356,7 +357,7 @@ impl Quorum {
         let mut update = self.backend.records.update(&key, now);
         loop {
             let mut session = self.require_session(id, update.load::<Session>().await?, now).await?;
-            let identity = self.authenticate(id, &session, network, private).await?;
+            let identity = self.authenticate(id, &session, network, private_key).await?;
             // Counted once, and only with the correct key, so that nobody else can use up the requester's limit.
             if !std::mem::replace(&mut is_counted, true) {
                 self.count_request(&CODES, network).await?;
@@ -369,14 +370,14 @@ impl Quorum {
             if let Some(refusal) = session.known_refusal() {
                 return Err(refusal.into());
             }
-            let read = move || {
+            let recover = move || {
                 let before = session.search_state();
-                let secret = session.read_waiting(&identity).and_then(|()| session.recover_secret(&identity));
+                let secret = session.decrypt_waiting(&identity).and_then(|()| session.recover_secret(&identity));
                 let changed = session.search_state() != before;
                 (session, secret, changed)
             };
             let order = WorkOrder::new(WorkPriority::Creation, network).for_subject(format!("quorum {id}"));
-            let (session, secret, changed) = self.backend.heavy.answer(order, read).await?;
+            let (session, secret, changed) = self.backend.heavy.answer(order, recover).await?;
             if !changed || update.write(&session, Some(session.ends_at), SideEffects::default()).await?.is_some() {
                 return secret;
             }
@@ -388,10 +389,10 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails if the session does not exist or the key is wrong.
-    pub async fn end(&self, id: &QuorumId, network: Network, private: &str) -> Answer<()> {
+    pub async fn end(&self, id: &QuorumId, network: Network, private_key: &str) -> Answer<()> {
         let now = self.now();
         let session = self.find(id, now).await?;
-        self.authenticate(id, &session, network, private).await?;
+        self.authenticate(id, &session, network, private_key).await?;
         self.backend.store.delete(&session_key(id), Expect::Anything, now).await?;
         Ok(())
     }
@@ -402,9 +403,9 @@ impl Quorum {
         id: &QuorumId,
         session: &Session,
         network: Network,
-        private: &str,
+        private_key: &str,
     ) -> Answer<Identity> {
-        match session.parse_private_key(private) {
+        match session.parse_private_key(private_key) {
             Some(identity) => Ok(identity),
             None => self.refuse_key(id, network).await,
         }
@@ -450,10 +451,10 @@ impl Quorum {
         let RedealRequest { session, threshold, names, recipients } = request;
         self.check_size(recipients.len())?;
         let (threshold, size) = validate_threshold(threshold, recipients.len())?;
-        read_recipients(&recipients, size)?;
+        parse_recipients(&recipients, size)?;
         let recipients: Vec<String> = recipients.iter().map(|key| normalize_key(key)).collect();
-        if let Some(at) = (1..recipients.len()).find(|at| recipients[..*at].contains(&recipients[*at])) {
-            return Err(QuorumRefusal::DuplicateRecipient(at + 1).into());
+        if let Some(i) = (1..recipients.len()).find(|i| recipients[..*i].contains(&recipients[*i])) {
+            return Err(QuorumRefusal::DuplicateRecipient(i + 1).into());
         }
         let mut names = names.into_iter();
         let custodian = |recipient| NewCustodian { name: names.next().unwrap_or_default(), recipient };
@@ -461,15 +462,15 @@ impl Quorum {
         self.begin(network, session, Some(Redeal { threshold, custodians, dealt: None })).await
     }
 
-    /// Returns whether the shares can be replaced now: enough custodians have agreed, or the new shares are there and the old
-    /// ones are not refused yet.
-    pub(super) async fn check_redeal(&self, id: &QuorumId, network: Network, private: &str) -> Answer<()> {
+    /// Checks that the shares can be replaced: enough custodians have approved, or new shares exist and the old ones
+    /// are not retired yet.
+    pub(super) async fn check_redeal(&self, id: &QuorumId, network: Network, private_key: &str) -> Answer<()> {
         let session = self.find(id, self.now()).await?;
-        self.authenticate(id, &session, network, private).await?;
+        self.authenticate(id, &session, network, private_key).await?;
         if session.redeal.is_some_and(|redeal| redeal.dealt.is_some()) {
             return self.check_not_retired(&session.group).await;
         }
-        self.recover_secret(id, network, private, true).await.map(drop)
+        self.recover_secret(id, network, private_key, true).await.map(drop)
     }
 
     /// Creates the new shares and retires the old ones. Can be repeated.
@@ -477,12 +478,12 @@ impl Quorum {
     /// # Errors
     ///
     /// Fails like [`Self::code`], or if another session has retired the shares first.
-    pub async fn redeal(&self, id: &QuorumId, network: Network, private: &str) -> Answer<()> {
+    pub async fn redeal(&self, id: &QuorumId, network: Network, private_key: &str) -> Answer<()> {
         let session = self.find(id, self.now()).await?;
-        self.authenticate(id, &session, network, private).await?;
+        self.authenticate(id, &session, network, private_key).await?;
         let redeal = session.redeal.ok_or(QuorumRefusal::NoSession)?;
         if redeal.dealt.is_none() {
-            let secret = self.recover_secret(id, network, private, true).await?;
+            let secret = self.recover_secret(id, network, private_key, true).await?;
             let entropy = Arc::clone(&self.backend.entropy);
             let order = WorkOrder::new(WorkPriority::Creation, network);
             let keys: Vec<_> = redeal.custodians.into_iter().map(|custodian| custodian.recipient).collect();
@@ -491,7 +492,7 @@ impl Quorum {
             let dealt = self.backend.heavy.answer(order, split).await??;
             let ends_at = self.now() + NEW_SHARES_RETENTION;
             self.update_session(id, |session| {
-                session.keep_new_shares(&dealt, ends_at);
+                session.store_new_shares(&dealt, ends_at);
                 Ok(())
             })
             .await?;
@@ -514,18 +515,18 @@ impl Quorum {
         if self.retired_by(group).await?.is_some() { Err(QuorumRefusal::Retired.into()) } else { Ok(()) }
     }
 
-    /// Remembers for a day after its end that there was a session.
+    /// Writes a tombstone that outlives the session by a day.
     async fn write_tombstone(&self, id: &QuorumId, ends_at: Timestamp) -> Answer<()> {
-        let ends = Some(ends_at + ENDED_SESSION_RETENTION);
-        let known = Write::new(tombstone_key(id), Expect::Anything, Vec::new(), ends);
-        self.backend.store.write(known, self.now()).await?;
+        let expires_at = Some(ends_at + ENDED_SESSION_RETENTION);
+        let tombstone = Write::new(tombstone_key(id), Expect::Anything, Vec::new(), expires_at);
+        self.backend.store.write(tombstone, self.now()).await?;
         Ok(())
     }
 }
 
 /// Drills.
 impl Quorum {
-    /// Remembers a group and begins its first drill.
+    /// Stores a group and begins its first drill.
     pub(super) async fn create_drill(
         &self,
         network: Network,
@@ -538,12 +539,12 @@ impl Quorum {
             return Err(QuorumRefusal::InvalidPrefix.into());
         }
         let (threshold, _) = validate_threshold(threshold, custodians.len())?;
-        let read = |(at, line): (usize, &String)| parse_custodian(line).ok_or(QuorumRefusal::InvalidCustodian(at + 1));
-        let custodians = custodians.iter().enumerate().map(read).collect::<Result<Vec<_>, _>>()?;
+        let parse = |(i, line): (usize, &String)| parse_custodian(line).ok_or(QuorumRefusal::InvalidCustodian(i + 1));
+        let custodians = custodians.iter().enumerate().map(parse).collect::<Result<Vec<_>, _>>()?;
         let (id, now): (DrillId, _) = (self.backend.entropy.id(), self.now());
         let drill = Drill { prefix, threshold, custodians, challenge: self.new_challenge(), began_at: now };
-        let (key, ends, effects) = (drill_key(&id), Some(now + DRILL_RETENTION), SideEffects::default());
-        self.backend.records.write(&key, Expect::Absent, &drill, ends, effects, now).await?;
+        let (key, expires_at, effects) = (drill_key(&id), Some(now + DRILL_RETENTION), SideEffects::default());
+        self.backend.records.write(&key, Expect::Absent, &drill, expires_at, effects, now).await?;
         Ok((id, drill))
     }
 
@@ -662,10 +663,10 @@ fn tombstone_key(id: &QuorumId) -> Key {
     Key::new(id, "quorum-over")
 }
 
-/// Names the group by the beginning of its commitment. Everybody who has seen a share knows the id of its group, and could
+/// Keyed by a prefix of the commitment. Everybody who has seen a share knows the id of its group, and could
 /// create and replace other shares with the same id.
 fn retired_key(group: &Group) -> Key {
-    let name: [u8; 16] = std::array::from_fn(|at| group.commitment[at]);
+    let name: [u8; 16] = std::array::from_fn(|i| group.commitment[i]);
     Key::new(QuorumId::from(name), "quorum-retired")
 }
 

@@ -14,7 +14,7 @@ use postern_core::model::Secret;
 pub enum CombineError {
     #[error("too few shares, or of different groups")]
     TooFew,
-    #[error("these shares do not make the secret that was dealt: one of them is forged")]
+    #[error("these shares do not recover the original secret: one of them is forged")]
     Forged,
 }
 
@@ -34,14 +34,14 @@ pub fn split(secret: &SharedSecret, (threshold, size): (u8, u8), id: [u8; 16], s
 
 /// Combines shares of one group. The commitment proves that the result is the original secret.
 pub fn combine(group: &Group, shares: &[Share]) -> Result<SharedSecret, CombineError> {
-    let enough = usize::from(group.threshold);
-    let ours: Vec<&Share> = shares.iter().filter(|share| share.group == *group).collect();
-    if ours.len() < enough {
+    let threshold = usize::from(group.threshold);
+    let matching: Vec<&Share> = shares.iter().filter(|share| share.group == *group).collect();
+    if matching.len() < threshold {
         return Err(CombineError::TooFew);
     }
-    let length = ours[0].bytes.expose().len();
-    let mut parts = Vec::with_capacity(enough);
-    for share in ours.iter().take(enough) {
+    let length = matching[0].bytes.expose().len();
+    let mut parts = Vec::with_capacity(threshold);
+    for share in matching.iter().take(threshold) {
         if share.bytes.expose().len() != length {
             return Err(CombineError::Forged);
         }
@@ -68,22 +68,22 @@ mod tests {
     fn secret() -> SharedSecret {
         "otpauth://totp/A?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ&algorithm=SHA512&digits=8&period=60"
             .parse()
-            .expect("one")
+            .expect("valid secret")
     }
 
-    fn dealt(threshold: u8, size: u8) -> Vec<Share> {
+    fn deal(threshold: u8, size: u8) -> Vec<Share> {
         split(&secret(), (threshold, size), [5; 16], &[6; 16])
     }
 
     #[test]
-    fn every_three_of_five_give_the_secret_and_no_two_do() {
-        let shares = dealt(3, 5);
+    fn any_three_of_five_shares_recover_secret_and_two_fail() {
+        let shares = deal(3, 5);
         let group = shares[0].group.clone();
         let expected = secret().code(NOW).0;
         for mask in 0_u8..32 {
-            let some: Vec<Share> = (0..5).filter(|at| mask & (1 << at) != 0).map(|at| shares[at].clone()).collect();
-            let code = combine(&group, &some).map(|secret| secret.code(NOW).0);
-            if some.len() >= 3 {
+            let subset: Vec<Share> = (0..5).filter(|i| mask & (1 << i) != 0).map(|i| shares[i].clone()).collect();
+            let code = combine(&group, &subset).map(|secret| secret.code(NOW).0);
+            if subset.len() >= 3 {
                 assert_eq!(code, Ok(expected.clone()), "{mask:05b}");
             } else {
                 assert_eq!(code, Err(CombineError::TooFew), "{mask:05b}");
@@ -94,23 +94,23 @@ mod tests {
     #[test]
     fn shares_combine_for_smallest_and_largest_groups() {
         for (threshold, size) in [(2, 2), (255, 255), (2, 255)] {
-            let shares = dealt(threshold, size);
+            let shares = deal(threshold, size);
             assert_eq!(shares.len(), usize::from(size));
             assert_eq!(shares.last().map(|share| share.index), Some(size));
-            combine(&shares[0].group, &shares).expect("a secret");
+            combine(&shares[0].group, &shares).expect("valid secret");
         }
     }
 
     #[test]
-    fn a_forged_share_never_gives_a_code() {
-        let shares = dealt(3, 5);
+    fn forged_share_fails_to_combine() {
+        let shares = deal(3, 5);
         let group = shares[0].group.clone();
-        for at in 0..shares[2].bytes.expose().len() {
+        for i in 0..shares[2].bytes.expose().len() {
             let mut forged = shares.clone();
             let mut bytes = forged[2].bytes.expose().clone();
-            bytes[at] ^= 1;
+            bytes[i] ^= 1;
             forged[2].bytes = Secret::new(bytes);
-            assert_eq!(combine(&group, &forged[..3]).map(drop), Err(CombineError::Forged), "byte {at}");
+            assert_eq!(combine(&group, &forged[..3]).map(drop), Err(CombineError::Forged), "byte {i}");
         }
         let other = split(&secret(), (3, 5), [5; 16], &[7; 16]);
         let mixed = [shares[0].clone(), shares[1].clone(), other[2].clone()];
@@ -134,7 +134,7 @@ mod tests {
     }
 
     /// Returns the value at 0 of the polynomial through these points (Lagrange).
-    fn at_zero(points: &[(u8, u8)]) -> u8 {
+    fn interpolate_at_zero(points: &[(u8, u8)]) -> u8 {
         points.iter().fold(0, |sum, (x, y)| {
             let others = points.iter().filter(|(other, _)| other != x);
             sum ^ others.fold(*y, |term, (other, _)| quotient(product(term, *other), x ^ other))
@@ -142,42 +142,42 @@ mod tests {
     }
 
     #[test]
-    fn shares_dealt_here_are_put_together_by_another_implementation_over_0x11d() {
+    fn reference_implementation_combines_our_shares() {
         assert_eq!((product(0x80, 2), product(0x53, 0xca)), (0x1d, 0x8f));
-        let shares = dealt(3, 5);
+        let shares = deal(3, 5);
         let length = shares[0].bytes.expose().len();
-        let byte = |at: usize| {
+        let byte = |i: usize| {
             let points: Vec<(u8, u8)> =
-                [4, 0, 2].map(|share| (shares[share].index, shares[share].bytes.expose()[at])).into();
-            at_zero(&points)
+                [4, 0, 2].map(|share| (shares[share].index, shares[share].bytes.expose()[i])).into();
+            interpolate_at_zero(&points)
         };
         let payload: Vec<u8> = (0..length).map(byte).collect();
         assert_eq!(payload, *secret().payload(&[6; 16]));
     }
 
     #[test]
-    fn shares_of_another_implementation_over_0x11d_are_put_together_here() {
+    fn shares_from_reference_implementation_combine() {
         let payload = secret().payload(&[6; 16]);
         let group = Group { id: [5; 16], threshold: 3, size: 5, commitment: commitment(&payload) };
         let share = |index: u8| {
-            let value = |(at, byte): (usize, &u8)| {
-                let (linear, square) = (at.to_le_bytes()[0].wrapping_mul(37), 0xca ^ at.to_le_bytes()[0]);
+            let value = |(i, byte): (usize, &u8)| {
+                let (linear, square) = (i.to_le_bytes()[0].wrapping_mul(37), 0xca ^ i.to_le_bytes()[0]);
                 byte ^ product(linear, index) ^ product(square, product(index, index))
             };
             let bytes = payload.iter().enumerate().map(value).collect();
             Share { group: group.clone(), index, bytes: Secret::new(bytes) }
         };
-        let made = combine(&group, &[share(5), share(1), share(3)]).expect("the secret");
-        assert_eq!(made.code(NOW).0, secret().code(NOW).0);
+        let recovered = combine(&group, &[share(5), share(1), share(3)]).expect("secret is recovered");
+        assert_eq!(recovered.code(NOW).0, secret().code(NOW).0);
     }
 
     /// If the leading coefficient of the polynomials were never zero, a byte of a share would never equal that of the
     /// secret, which would reveal information.
     #[test]
-    fn a_share_says_nothing_of_the_secret() {
+    fn share_bytes_do_not_leak_secret() {
         let key = vec![0x42; 32];
         let text = data_encoding::BASE32_NOPAD.encode(&key);
-        let secret: SharedSecret = text.parse().expect("a secret");
+        let secret: SharedSecret = text.parse().expect("valid secret");
         let (mut seen, mut equal) = (BTreeSet::new(), 0);
         for number in 0..40 {
             for share in split(&secret, (2, 3), [number; 16], &[number; 16]) {
@@ -186,7 +186,7 @@ mod tests {
                 equal += bytes.iter().map(|byte| usize::from(*byte == 0x42)).sum::<usize>();
             }
         }
-        assert_eq!(seen.len(), 256, "values that never occur");
+        assert_eq!(seen.len(), 256, "every byte value should occur");
         // 15 equal bytes of 3,840 are expected. A correct implementation practically never leaves the range of 2 to 40.
         assert!((2..=40).contains(&equal), "{equal} of 3840");
     }

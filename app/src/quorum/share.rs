@@ -6,7 +6,7 @@ use std::str::FromStr;
 use data_encoding::{BASE32, BASE64URL_NOPAD};
 use sha2::{Digest, Sha256};
 
-use super::pasted::without_fillers;
+use super::pasted::clean_pasted;
 use postern_core::model::Secret;
 
 const VERSION: u8 = 1;
@@ -23,10 +23,10 @@ const OVERHEAD_BYTES: usize = HEADER_BYTES + 19 + CHECKSUM_BYTES;
 /// The maximum length of the data, in characters. A key of 128 bytes results in 271.
 const MAX_DATA_CHARS: usize = 400;
 
-/// The lengths of keys that services create, in bytes.
+/// Common TOTP key lengths, in bytes.
 const COMMON_KEY_BYTES: [usize; 5] = [10, 16, 20, 32, 64];
 
-/// What shares of one deal have in common.
+/// Metadata common to all shares of one deal.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Group {
     pub id: [u8; 16],
@@ -80,7 +80,7 @@ fn checksum(prefix: &str, body: &[u8]) -> [u8; CHECKSUM_BYTES] {
 }
 
 impl Share {
-    /// Returns the line that a custodian keeps.
+    /// Encodes the share as `PREFIX$INDEX$DATA`.
     pub fn line(&self) -> Secret<String> {
         let prefix = self.group.prefix();
         let Group { id, threshold, size, commitment } = &self.group;
@@ -94,19 +94,19 @@ impl Share {
 impl FromStr for Share {
     type Err = ShareError;
 
-    /// Reads a share as people paste it: wrapped, quoted, with other text before and after it, the prefix in either case.
-    /// The rest of a share is case-sensitive.
+    /// Reads a share as people paste it: wrapped, quoted, with other text before and after it, the prefix in either
+    /// case. The rest of a share is case-sensitive.
     fn from_str(text: &str) -> Result<Self, ShareError> {
-        let text = without_fillers(text).ok_or(ShareError::Form)?;
+        let text = clean_pasted(text).ok_or(ShareError::Form)?;
         let mut error = None;
-        for (at, _) in text.match_indices('$') {
-            let Some((index, rest)) = text[at + 1..].split_once('$') else { break };
+        for (position, _) in text.match_indices('$') {
+            let Some((index, rest)) = text[position + 1..].split_once('$') else { break };
             if index.is_empty() || !index.bytes().all(|byte| byte.is_ascii_digit()) {
                 continue;
             }
-            match find(&text[..at], index, rest) {
+            match parse_parts(&text[..position], index, rest) {
                 Ok(share) => return Ok(share),
-                Err(why) => error = error.or(Some(why)),
+                Err(cause) => error = error.or(Some(cause)),
             }
         }
         Err(error.unwrap_or(ShareError::Form))
@@ -114,7 +114,7 @@ impl FromStr for Share {
 }
 
 /// Reads a share whose prefix is at the end of `before`, and whose data is at the start of `rest`.
-fn find(before: &str, index: &str, rest: &str) -> Result<Share, ShareError> {
+fn parse_parts(before: &str, index: &str, rest: &str) -> Result<Share, ShareError> {
     let start = before.len().checked_sub(PREFIX_CHARS).ok_or(ShareError::Cut)?;
     let prefix = before.get(start..).ok_or(ShareError::Damaged)?.to_ascii_uppercase();
     if BASE32.decode(prefix.as_bytes()).is_err() {
@@ -125,32 +125,32 @@ fn find(before: &str, index: &str, rest: &str) -> Result<Share, ShareError> {
     let is_data = |byte: u8| byte.is_ascii_alphanumeric() || byte == b'-' || byte == b'_';
     let length = rest.bytes().take(MAX_DATA_CHARS).take_while(|byte| is_data(*byte)).count();
     // The text after the share may consist of the same characters. The checksum shows where the share ends.
-    let read = |length: usize| {
+    let parse_length = |length: usize| {
         let data = zeroize::Zeroizing::new(BASE64URL_NOPAD.decode(&rest.as_bytes()[..length]).ok()?);
-        read(&prefix, index, &data)
+        parse_data(&prefix, index, &data)
     };
-    (0..=length).rev().find_map(read).unwrap_or_else(|| {
-        let is_usual = COMMON_KEY_BYTES.iter().any(|key| BASE64URL_NOPAD.encode_len(OVERHEAD_BYTES + key) == length);
+    (0..=length).rev().find_map(parse_length).unwrap_or_else(|| {
+        let is_common_length = COMMON_KEY_BYTES.iter().any(|key| BASE64URL_NOPAD.encode_len(OVERHEAD_BYTES + key) == length);
         // With other text after it, its length is unknown.
-        Err(if is_usual || length < rest.len() { ShareError::Damaged } else { ShareError::Cut })
+        Err(if is_common_length || length < rest.len() { ShareError::Damaged } else { ShareError::Cut })
     })
 }
 
 /// Reads the data of a share. Returns `None` if it has no valid checksum.
-fn read(prefix: &str, index: u8, data: &[u8]) -> Option<Result<Share, ShareError>> {
-    let (body, sum) = data.split_at_checked(data.len().checked_sub(CHECKSUM_BYTES)?)?;
-    if body.len() <= HEADER_BYTES || checksum(prefix, body) != *sum {
+fn parse_data(prefix: &str, index: u8, data: &[u8]) -> Option<Result<Share, ShareError>> {
+    let (body, stored_checksum) = data.split_at_checked(data.len().checked_sub(CHECKSUM_BYTES)?)?;
+    if body.len() <= HEADER_BYTES || checksum(prefix, body) != *stored_checksum {
         return None;
     }
     if body[0] != VERSION {
         return Some(Err(ShareError::Version));
     }
-    let (head, bytes) = body.split_at(HEADER_BYTES);
+    let (header, bytes) = body.split_at(HEADER_BYTES);
     let (mut id, mut commitment) = ([0; 16], [0; 32]);
-    id.copy_from_slice(&head[1..17]);
-    commitment.copy_from_slice(&head[20..]);
-    let group = Group { id, threshold: head[17], size: head[18], commitment };
-    let is_consistent = head[19] == index
+    id.copy_from_slice(&header[1..17]);
+    commitment.copy_from_slice(&header[20..]);
+    let group = Group { id, threshold: header[17], size: header[18], commitment };
+    let is_consistent = header[19] == index
         && (1..=group.size).contains(&index)
         && (2..=group.size).contains(&group.threshold)
         && group.prefix() == prefix;
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn a_line_reads_back_and_has_the_promised_parts() {
+    fn line_round_trips_and_has_documented_layout() {
         let line = share().line();
         assert_eq!(line.expose().parse(), Ok(share()));
         assert_eq!(format!(" {}\n", line.expose()).parse(), Ok(share()));
@@ -187,15 +187,15 @@ mod tests {
     }
 
     fn is_same(text: &str, line: &str) -> bool {
-        let ((prefix, rest), (known, of_line)) =
-            (text.split_once('$').unwrap_or_default(), line.split_once('$').expect("a share"));
-        prefix.eq_ignore_ascii_case(known) && rest == of_line
+        let ((prefix, rest), (expected_prefix, expected_rest)) =
+            (text.split_once('$').unwrap_or_default(), line.split_once('$').expect("valid share"));
+        prefix.eq_ignore_ascii_case(expected_prefix) && rest == expected_rest
     }
 
     #[test]
     fn share_survives_wrapping_quotes_and_invisible_characters() {
         let line = share().line().expose().clone();
-        let (prefix, rest) = line.split_once('$').expect("parts");
+        let (prefix, rest) = line.split_once('$').expect("has a separator");
         let wrapped: String = line.chars().flat_map(|c| [c, '\r', '\n']).collect();
         let quoted: String = line.as_bytes().chunks(20).fold(String::new(), |mut quoted, part| {
             quoted.push_str("> ");
@@ -229,27 +229,27 @@ mod tests {
     }
 
     #[test]
-    fn every_flipped_bit_and_every_cut_is_refused() {
+    fn every_bit_flip_and_truncation_is_rejected() {
         let line = share().line().expose().clone();
-        for at in 0..line.len() {
+        for position in 0..line.len() {
             for bit in 0..7 {
                 let mut bytes = line.clone().into_bytes();
-                bytes[at] ^= 1 << bit;
+                bytes[position] ^= 1 << bit;
                 let text = String::from_utf8(bytes).expect("ASCII");
                 // A prefix in lower case is the same prefix.
                 if !is_same(text.trim(), &line) {
-                    assert!(text.parse::<Share>().is_err(), "bit {bit} of byte {at}: {text}");
+                    assert!(text.parse::<Share>().is_err(), "bit {bit} of byte {position}: {text}");
                 }
             }
-            assert!(line[..at].parse::<Share>().is_err(), "cut at {at}");
+            assert!(line[..position].parse::<Share>().is_err(), "cut at {position}");
         }
     }
 
     #[test]
-    fn damaged_share_is_told_from_other_text() {
+    fn damaged_truncated_and_unrelated_text_have_distinct_errors() {
         let share = Share { bytes: Secret::new(vec![1; 19 + 20]), ..share() };
         let line = share.line().expose().clone();
-        let changed = |at: usize, to: &str| format!("{}{to}{}", &line[..at], &line[at + 1..]);
+        let changed = |position: usize, to: &str| format!("{}{to}{}", &line[..position], &line[position + 1..]);
         for (text, error) in [
             (changed(40, if &line[40..41] == "A" { "B" } else { "A" }), ShareError::Damaged),
             (changed(40, "!"), ShareError::Damaged),
@@ -280,9 +280,9 @@ mod tests {
     }
 
     #[test]
-    fn odd_spellings_are_no_shares() {
+    fn malformed_shares_are_rejected() {
         let line = share().line().expose().clone();
-        for odd in [
+        for malformed in [
             line.to_lowercase(),
             line.replace("$2$", "$02$"),
             line.replace("$2$", "$256$"),
@@ -291,7 +291,7 @@ mod tests {
             "x".repeat(2000),
             String::new(),
         ] {
-            assert!(odd.parse::<Share>().is_err(), "{odd}");
+            assert!(malformed.parse::<Share>().is_err(), "{malformed}");
         }
     }
 
@@ -308,7 +308,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn share_reads_back_wherever_a_mail_wraps_its_line(share in any_share(), width in 1..80_usize) {
+        fn share_parses_at_any_wrap_width(share in any_share(), width in 1..80_usize) {
             let line = share.line();
             let characters = line.expose().chars().collect::<Vec<_>>();
             let wrapped = characters.chunks(width).map(|part| part.iter().collect::<String>()).collect::<Vec<_>>();
@@ -316,16 +316,16 @@ mod tests {
         }
 
         #[test]
-        fn line_with_another_character_is_refused_or_the_same_share(
+        fn changed_character_never_yields_different_share(
             share in any_share(),
-            at in any::<proptest::sample::Index>(),
+            position in any::<proptest::sample::Index>(),
             other in prop_oneof![proptest::char::range(' ', '~'), any::<char>()],
         ) {
             let mut changed = share.line().expose().chars().collect::<Vec<_>>();
-            let at = at.index(changed.len());
-            changed[at] = other;
+            let position = position.index(changed.len());
+            changed[position] = other;
             let changed: String = changed.into_iter().collect();
-            prop_assert!(changed.parse::<Share>().map_or(true, |read| read == share), "{}", changed);
+            prop_assert!(changed.parse::<Share>().map_or(true, |parsed| parsed == share), "{}", changed);
         }
     }
 }

@@ -66,9 +66,9 @@ impl SharedSecret {
 
     /// Reads a payload. Returns `None` if it is invalid.
     pub(super) fn read(payload: &[u8]) -> Option<Self> {
-        let (head, key) = payload.split_at_checked(HEADER_BYTES)?;
-        let algorithm = Algorithm::ALL.into_iter().find(|algorithm| algorithm_id(*algorithm) == head[SALT_BYTES])?;
-        let (digits, period) = (head[SALT_BYTES + 1], head[SALT_BYTES + 2]);
+        let (header, key) = payload.split_at_checked(HEADER_BYTES)?;
+        let algorithm = Algorithm::ALL.into_iter().find(|algorithm| algorithm_id(*algorithm) == header[SALT_BYTES])?;
+        let (digits, period) = (header[SALT_BYTES + 1], header[SALT_BYTES + 2]);
         Self::new(algorithm, digits, period.into(), key.to_vec()).ok()
     }
 
@@ -97,8 +97,8 @@ impl FromStr for SharedSecret {
 }
 
 impl From<SetupError> for SecretError {
-    fn from(why: SetupError) -> Self {
-        match why {
+    fn from(error: SetupError) -> Self {
+        match error {
             SetupError::Scheme | SetupError::Secret => Self::Form,
             SetupError::Migration => Self::Export,
             SetupError::Type => Self::Type,
@@ -131,13 +131,13 @@ mod tests {
 
     const KEY: &str = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
-    fn code(text: &str, at: i64) -> Result<String, SecretError> {
-        Ok(text.parse::<SharedSecret>()?.code(Timestamp::from_secs(at)).0.expose().clone())
+    fn code(text: &str, unix_secs: i64) -> Result<String, SecretError> {
+        Ok(text.parse::<SharedSecret>()?.code(Timestamp::from_secs(unix_secs)).0.expose().clone())
     }
 
     /// RFC 6238 Appendix B.
     #[test]
-    fn a_key_or_a_uri_gives_the_published_codes() {
+    fn key_and_uri_produce_rfc_6238_codes() {
         assert_eq!(code(KEY, 59), Ok("287082".to_owned()));
         assert_eq!(code("gezd gnbv gy3t qojq-GEZD-GNBV-GY3T-QOJQ====", 59), Ok("287082".to_owned()));
         let sha256 = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQGEZA";
@@ -145,17 +145,17 @@ mod tests {
         assert_eq!(code(&uri, 1_234_567_890), Ok("91819424".to_owned()));
         let copied =
             format!("OTPAUTH://TOTP/A?SECRET={sha256}&amp;issuer=&amp;algorithm=SHA-256&amp;digits=8&amp;period=60");
-        let read = copied.parse::<SharedSecret>().expect("a secret");
-        assert_eq!((read.key.algorithm, read.key.digits, read.period), (Algorithm::SHA256, 8, 60));
+        let parsed = copied.parse::<SharedSecret>().expect("valid secret");
+        assert_eq!((parsed.key.algorithm, parsed.key.digits, parsed.period), (Algorithm::SHA256, 8, 60));
         let set_bits = format!("{}B", "A".repeat(51));
-        assert_eq!(set_bits.parse::<SharedSecret>().expect("a secret").key.secret.expose(), &vec![0; 32]);
-        let slow = format!("otpauth://totp/A?secret={KEY}&period=60");
-        assert_eq!(slow.parse::<SharedSecret>().expect("a secret").code(Timestamp::from_secs(61)).1, 59);
+        assert_eq!(set_bits.parse::<SharedSecret>().expect("valid secret").key.secret.expose(), &vec![0; 32]);
+        let long_period = format!("otpauth://totp/A?secret={KEY}&period=60");
+        assert_eq!(long_period.parse::<SharedSecret>().expect("valid secret").code(Timestamp::from_secs(61)).1, 59);
     }
 
     #[test]
-    fn what_is_no_totp_secret_is_refused_by_name() {
-        for (text, why) in [
+    fn invalid_secret_fails_with_specific_error() {
+        for (text, error) in [
             ("", SecretError::Form),
             ("GEZDGNBV", SecretError::Length),
             ("not base32!", SecretError::Form),
@@ -172,19 +172,19 @@ mod tests {
             ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&period=0", SecretError::Period),
             ("otpauth://totp/A?secret=GEZDGNBVGY3TQOJQ&period=256", SecretError::Period),
         ] {
-            assert_eq!(text.parse::<SharedSecret>().map(drop), Err(why), "{text}");
+            assert_eq!(text.parse::<SharedSecret>().map(drop), Err(error), "{text}");
         }
     }
 
     #[test]
-    fn a_payload_reads_back_and_its_salt_hides_it() {
+    fn payload_round_trips_and_salt_changes_commitment() {
         let secret: SharedSecret =
-            format!("otpauth://totp/A?secret={KEY}&digits=8&period=60").parse().expect("a secret");
+            format!("otpauth://totp/A?secret={KEY}&digits=8&period=60").parse().expect("valid secret");
         let payload = secret.payload(&[9; SALT_BYTES]);
-        let read = SharedSecret::read(&payload).expect("a payload");
+        let parsed = SharedSecret::read(&payload).expect("valid payload");
         let now = Timestamp::from_secs(1_000_000);
-        assert_eq!(read.code(now).0, secret.code(now).0);
-        assert_eq!((read.period, read.key.digits), (60, 8));
+        assert_eq!(parsed.code(now).0, secret.code(now).0);
+        assert_eq!((parsed.period, parsed.key.digits), (60, 8));
         assert_ne!(commitment(&payload), commitment(&secret.payload(&[8; SALT_BYTES])));
         for broken in [&payload[..HEADER_BYTES], &payload[..5], &[]] {
             assert!(SharedSecret::read(broken).is_none());

@@ -20,7 +20,7 @@ use crate::ui::{Site, render_document};
 
 const OPENAPI: &str = "/api/openapi.json";
 
-/// Each form is built when it is first requested, because that takes longer than the rest of the startup.
+/// The JSON and HTML versions are built lazily, because that takes longer than the rest of the startup.
 struct Reference {
     json: LazyLock<Bytes, Box<dyn FnOnce() -> Bytes + Send>>,
     html: OnceLock<String>,

@@ -58,7 +58,7 @@ fn operation(document: Document<'_>, method: &str, path: &str, operation: &Value
     let (id, request) = (text(&operation["operationId"]), &operation["requestBody"]);
     let parameters = parameters(document, operation);
     let example = request.pointer(JSON_SCHEMA).map(|schema| document.example(schema));
-    let described = parameters.iter().map(|parameter| {
+    let parameter_views = parameters.iter().map(|parameter| {
         let kind = format!("in the {}, {}", text(&parameter["in"]), document.kind(&parameter["schema"]));
         let (name, description) = (text(&parameter["name"]), text(&parameter["description"]));
         member(Member { name, kind, is_required: parameter["required"] == true, description, members: Vec::new() })
@@ -79,7 +79,7 @@ fn operation(document: Document<'_>, method: &str, path: &str, operation: &Value
             </summary>
             <div class="disclosed">
                 {prose(&text(&operation["description"]))}
-                {definitions(described.collect()).map(|list| view! { <h4>"Parameters"</h4>{list} })}
+                {definitions(parameter_views.collect()).map(|list| view! { <h4>"Parameters"</h4>{list} })}
                 {example.is_some().then(|| body(document, "Request body".to_owned(), request))}
                 {responses}
                 {definitions(problems).map(|list| view! { <h4>"Errors"</h4>{list} })}
@@ -208,9 +208,9 @@ fn prose(text: &str) -> AnyView {
 
 /// Renders the text between backticks as code.
 fn with_code(text: &str) -> AnyView {
-    let pieces = text.split('`').enumerate().map(|(at, piece)| {
+    let pieces = text.split('`').enumerate().map(|(index, piece)| {
         let piece = piece.to_owned();
-        if at % 2 == 1 { view! { <code>{piece}</code> }.into_any() } else { piece.into_any() }
+        if index % 2 == 1 { view! { <code>{piece}</code> }.into_any() } else { piece.into_any() }
     });
     pieces.collect_view().into_any()
 }

@@ -22,16 +22,16 @@ pub(super) struct Document<'a>(pub &'a Value);
 impl<'a> Document<'a> {
     /// Returns the schema that `$ref` refers to, or the schema itself if it has no reference.
     fn resolve(self, schema: &'a Value) -> &'a Value {
-        let to = schema["$ref"].as_str().and_then(|to| to.strip_prefix('#'));
-        to.and_then(|to| self.0.pointer(to)).unwrap_or(schema)
+        let pointer = schema["$ref"].as_str().and_then(|pointer| pointer.strip_prefix('#'));
+        pointer.and_then(|pointer| self.0.pointer(pointer)).unwrap_or(schema)
     }
 
     /// Returns the schemas that a schema consists of: itself, all of `allOf`, and the first of `oneOf` that is not
     /// `null`.
     fn parts(self, schema: &'a Value) -> Vec<&'a Value> {
         let schema = self.resolve(schema);
-        let one = list(&schema["oneOf"]).find(|one| one["type"] != "null");
-        let inner = list(&schema["allOf"]).chain(one).flat_map(|inner| self.parts(inner));
+        let item = list(&schema["oneOf"]).find(|item| item["type"] != "null");
+        let inner = list(&schema["allOf"]).chain(item).flat_map(|inner| self.parts(inner));
         std::iter::once(schema).chain(inner).collect()
     }
 
@@ -59,7 +59,7 @@ impl<'a> Document<'a> {
             .map(|(name, member)| Member {
                 name: name.clone(),
                 kind: self.kind(member),
-                is_required: required.iter().any(|one| *one == name),
+                is_required: required.iter().any(|item| *item == name),
                 description: text(if member["description"].is_string() {
                     &member["description"]
                 } else {
@@ -92,9 +92,9 @@ impl<'a> Document<'a> {
     }
 
     fn example_at(self, schema: &'a Value, depth: usize) -> Value {
-        let given = [self.find(schema, "example"), &self.find(schema, "enum")[0]];
-        if let Some(given) = given.into_iter().find(|given| !given.is_null()) {
-            return given.clone();
+        let explicit = [self.find(schema, "example"), &self.find(schema, "enum")[0]];
+        if let Some(explicit) = explicit.into_iter().find(|explicit| !explicit.is_null()) {
+            return explicit.clone();
         }
         let parts = self.parts(schema);
         let members: Map<_, _> = parts
@@ -171,7 +171,7 @@ mod tests {
         let (document, body) = (document(), json!({ "$ref": "#/components/schemas/Body" }));
         let members = Document(&document).members(&body);
         let actual: Vec<_> =
-            members.iter().map(|one| (one.name.as_str(), one.kind.as_str(), one.is_required)).collect();
+            members.iter().map(|item| (item.name.as_str(), item.kind.as_str(), item.is_required)).collect();
         assert_eq!(
             actual,
             [

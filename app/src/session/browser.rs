@@ -1,6 +1,5 @@
-//! What a browser says about itself: its name, its language, and the ids by which accounts recognise it. The cookie
-//! with these ids grants nothing. It keeps others from using up the limits of an owner's browser, and tells new
-//! browsers from known ones.
+//! Reads a browser's name, language and device ids from request headers. The device cookie grants no access: it gives
+//! known browsers their own rate limits, and detects sign-ins from new ones.
 
 use std::time::Duration;
 
@@ -63,10 +62,10 @@ fn devices(headers: &HeaderMap, https: bool) -> Vec<DeviceId> {
 /// in their `User-Agent`.
 fn name(agent: &str) -> BrowserName {
     let agent = agent.get(..MAX_USER_AGENT_BYTES).unwrap_or(agent);
-    let first = |known: &[(&str, &'static str)]| {
-        known.iter().find(|(mark, _)| agent.contains(mark)).map(|(_, name)| (*name).into())
+    let first_match = |known: &[(&str, &'static str)]| {
+        known.iter().find(|(token, _)| agent.contains(token)).map(|(_, name)| (*name).into())
     };
-    let browser = first(&[
+    let browser = first_match(&[
         ("Edg", "Edge"),
         ("OPR/", "Opera"),
         ("Vivaldi", "Vivaldi"),
@@ -78,7 +77,7 @@ fn name(agent: &str) -> BrowserName {
         ("Safari/", "Safari"),
         ("curl/", "curl"),
     ]);
-    let system = first(&[
+    let system = first_match(&[
         ("iPhone", "iPhone"),
         ("iPad", "iPad"),
         ("Android", "Android"),
@@ -97,7 +96,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn browsers_are_told_apart_though_they_claim_to_be_one_another() {
+    fn browser_and_system_are_detected_from_user_agent() {
         for (agent, expected) in [
             ("Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0", "Firefox on Linux"),
             (
@@ -126,23 +125,23 @@ mod tests {
     #[test]
     fn device_cookie_is_parsed_back_and_malformed_ids_are_ignored() {
         let (device, other) = (DeviceId::from([7; 16]), DeviceId::from([8; 16]));
-        let set = device_cookie(&[device, other], true).to_string();
-        assert!(set.starts_with("__Host-postern-device=") && set.contains("; Secure") && set.contains("HttpOnly"));
-        let brought = |line: String| {
-            let headers = HeaderMap::from_iter([(header::COOKIE, HeaderValue::from_str(&line).expect("a header"))]);
+        let set_cookie = device_cookie(&[device, other], true).to_string();
+        assert!(set_cookie.starts_with("__Host-postern-device=") && set_cookie.contains("; Secure") && set_cookie.contains("HttpOnly"));
+        let parse_devices = |line: String| {
+            let headers = HeaderMap::from_iter([(header::COOKIE, HeaderValue::from_str(&line).expect("valid header"))]);
             of_request(&headers, true).devices
         };
-        assert!(set.contains(&format!("{device}.{other};")), "{set}");
-        assert_eq!(brought(format!("a=b; __Host-postern-device={device}")), [device]);
-        assert_eq!(brought(format!("__Host-postern-device={device}.me.{other}")), [device, other]);
-        assert_eq!(brought(format!("__Host-postern-device=x; __Host-postern-device={device}")), [device]);
-        assert_eq!(brought(format!("postern-device={device}")), []);
-        assert_eq!(brought("__Host-postern-device=me".to_owned()), []);
+        assert!(set_cookie.contains(&format!("{device}.{other};")), "{set_cookie}");
+        assert_eq!(parse_devices(format!("a=b; __Host-postern-device={device}")), [device]);
+        assert_eq!(parse_devices(format!("__Host-postern-device={device}.me.{other}")), [device, other]);
+        assert_eq!(parse_devices(format!("__Host-postern-device=x; __Host-postern-device={device}")), [device]);
+        assert_eq!(parse_devices(format!("postern-device={device}")), []);
+        assert_eq!(parse_devices("__Host-postern-device=me".to_owned()), []);
         let many: Vec<DeviceId> = (0..50).map(|number| DeviceId::from([number; 16])).collect();
-        let set = device_cookie(&many, true).to_string();
-        let line = set.split(';').next().expect("a pair").to_owned();
-        assert_eq!(brought(line), many[..MAX_DEVICES]);
+        let set_cookie = device_cookie(&many, true).to_string();
+        let line = set_cookie.split(';').next().expect("a pair").to_owned();
+        assert_eq!(parse_devices(line), many[..MAX_DEVICES]);
         let line = many.iter().map(ToString::to_string).collect::<Vec<_>>().join(".");
-        assert_eq!(brought(format!("__Host-postern-device={line}")).len(), MAX_DEVICES);
+        assert_eq!(parse_devices(format!("__Host-postern-device={line}")).len(), MAX_DEVICES);
     }
 }

@@ -27,8 +27,8 @@ pub fn set(headers: &mut HeaderMap, cookie: &Cookie<'_>) {
 
 /// Returns all UTF-8 values of a cookie in the order sent: longer paths first (RFC 6265 §5.4).
 pub fn values<'h>(headers: &'h HeaderMap, name: &'h str) -> impl Iterator<Item = &'h str> {
-    let named = raw_pairs(headers).filter(move |pair| has_name(pair, name));
-    named.filter_map(|pair| Cookie::parse(str::from_utf8(pair).ok()?).ok()?.value_raw())
+    let matching = raw_pairs(headers).filter(move |pair| has_name(pair, name));
+    matching.filter_map(|pair| Cookie::parse(str::from_utf8(pair).ok()?).ok()?.value_raw())
 }
 
 /// Returns whether a request has a cookie of this name, even a malformed one.
@@ -60,10 +60,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn foreign_bytes_and_second_cookies_hide_none_of_ours() {
+    fn malformed_and_duplicate_cookies_do_not_hide_valid_values() {
         let mut headers = HeaderMap::new();
         for line in [b"a=\xeb; ours=1;\xff; =; ours".as_slice(), b"ours = 2;ours=;ours=a=b; oursx=3"] {
-            headers.append(header::COOKIE, HeaderValue::from_bytes(line).expect("a header"));
+            headers.append(header::COOKIE, HeaderValue::from_bytes(line).expect("valid header"));
         }
         assert_eq!(values(&headers, "ours").collect::<Vec<_>>(), ["1", "2", "", "a=b"]);
         assert_eq!(values(&headers, "a").count(), 0);
@@ -71,23 +71,23 @@ mod tests {
 
     #[test]
     fn unicode_whitespace_does_not_bypass_the_host_prefix() {
-        let line = HeaderValue::from_bytes("\u{2000}__Host-postern=planted".as_bytes()).expect("a header");
+        let line = HeaderValue::from_bytes("\u{2000}__Host-postern=planted".as_bytes()).expect("valid header");
         assert_eq!(values(&HeaderMap::from_iter([(header::COOKIE, line)]), "__Host-postern").count(), 0);
     }
 
     /// A cookie of another application: any bytes that a header may hold.
-    fn foreign() -> impl Strategy<Value = Vec<u8>> {
+    fn foreign_cookie() -> impl Strategy<Value = Vec<u8>> {
         let byte =
-            prop_oneof![b' '..=b'~', 0x80..=0xff_u8, Just(b'=')].prop_filter("it would end", |byte| *byte != b';');
+            prop_oneof![b' '..=b'~', 0x80..=0xff_u8, Just(b'=')].prop_filter("cookie separator", |byte| *byte != b';');
         proptest::collection::vec(byte, 0..12)
-            .prop_filter("it is ours", |pair| !pair.trim_ascii_start().starts_with(b"ours"))
+            .prop_filter("name under test", |pair| !pair.trim_ascii_start().starts_with(b"ours"))
     }
 
     proptest! {
         #[test]
-        fn our_cookies_are_found_in_their_order_among_any_others(
+        fn values_are_returned_in_order_among_arbitrary_cookies(
             lines in proptest::collection::vec(
-                proptest::collection::vec(prop_oneof![foreign().prop_map(Err), "[!-:<-~]{0,9}".prop_map(Ok)], 1..6),
+                proptest::collection::vec(prop_oneof![foreign_cookie().prop_map(Err), "[!-:<-~]{0,9}".prop_map(Ok)], 1..6),
                 1..4,
             ),
         ) {
@@ -95,10 +95,10 @@ mod tests {
             for line in &lines {
                 let pairs = line.iter().map(|pair| match pair {
                     Ok(value) => format!("ours={value}").into_bytes(),
-                    Err(foreign) => foreign.clone(),
+                    Err(foreign_cookie) => foreign_cookie.clone(),
                 });
                 let line = pairs.collect::<Vec<_>>().join(&b"; "[..]);
-                headers.append(header::COOKIE, HeaderValue::from_bytes(&line).expect("a header"));
+                headers.append(header::COOKIE, HeaderValue::from_bytes(&line).expect("valid header"));
             }
             let expected = lines.iter().flatten().filter_map(|pair| pair.as_deref().ok()).collect::<Vec<_>>();
             prop_assert_eq!(values(&headers, "ours").collect::<Vec<_>>(), expected);

@@ -115,7 +115,7 @@ impl Sessions {
     async fn find(&self, ids: &[Id]) -> Result<Option<(StoredSession, Session)>, InternalError> {
         for id in ids {
             let stored = self.open(Some(*id));
-            if let Some(session) = stored.get(SESSION).await.map_err(internal)? {
+            if let Some(session) = stored.get(SESSION).await.map_err(to_internal_error)? {
                 return Ok(Some((stored, session)));
             }
         }
@@ -202,7 +202,7 @@ impl CurrentSession {
     /// Returns the visit without checking that its session is still valid.
     pub fn visit(&self) -> Option<Visit> {
         let session = self.state().session.clone()?;
-        Some(self.visit_of(session))
+        Some(self.build_visit(session))
     }
 
     /// Checks that the session is valid, and extends the idle timeout of an account's session.
@@ -231,7 +231,7 @@ impl CurrentSession {
         let session = self.0.sessions.holders.begin_visit(self.0.network).await?;
         self.update(&session).await?;
         figures::count_session_begin(session.kind);
-        Ok(self.visit_of(session))
+        Ok(self.build_visit(session))
     }
 
     /// Resumes the session if it is valid, and begins a new one otherwise.
@@ -265,9 +265,9 @@ impl CurrentSession {
     /// Fails if the session cannot be serialised.
     pub async fn update(&self, session: &Session) -> Result<(), InternalError> {
         let previous = self.state().session.replace(session.clone());
-        let gains_nothing = previous.is_some_and(|previous| *session == Session { pending: None, ..previous });
-        self.0.elevation.record(!gains_nothing);
-        self.0.stored.insert(SESSION, session).await.map_err(internal)
+        let keeps_id = previous.is_some_and(|previous| *session == Session { pending: None, ..previous });
+        self.0.elevation.record(!keeps_id);
+        self.0.stored.insert(SESSION, session).await.map_err(to_internal_error)
     }
 
     /// Ends the session and removes its cookie. A visitor's factors are deleted with it.
@@ -281,7 +281,7 @@ impl CurrentSession {
         self.state().session = None;
         // If a concurrent request has deleted the record, the browser may already have a newer cookie.
         if let Some(id) = stored.id()
-            && sessions.store.remove(&id).await.map_err(internal)?
+            && sessions.store.remove(&id).await.map_err(to_internal_error)?
         {
             self.state().cookies.push(sessions.cookie(String::new(), Duration::ZERO));
         }
@@ -290,15 +290,15 @@ impl CurrentSession {
 
     /// Remembers the page to return to after signing in.
     pub(crate) async fn set_return_page(&self, page: impl Serialize) -> Result<(), InternalError> {
-        self.0.stored.insert(RETURN_PAGE, page).await.map_err(internal)
+        self.0.stored.insert(RETURN_PAGE, page).await.map_err(to_internal_error)
     }
 
     pub(crate) async fn return_page<P: DeserializeOwned>(&self) -> Result<Option<P>, InternalError> {
-        self.0.stored.get(RETURN_PAGE).await.map_err(internal)
+        self.0.stored.get(RETURN_PAGE).await.map_err(to_internal_error)
     }
 
     pub(crate) async fn take_return_page<P: DeserializeOwned>(&self) -> Result<Option<P>, InternalError> {
-        self.0.stored.remove(RETURN_PAGE).await.map_err(internal)
+        self.0.stored.remove(RETURN_PAGE).await.map_err(to_internal_error)
     }
 
     /// Saves the session and adds its cookies to the `response` headers. A session that gained privileges during the
@@ -336,10 +336,10 @@ impl CurrentSession {
             None if method.is_safe() && sessions.was_just_rotated(*presented_id).await? => Ok(None),
             None => stored.save().await.map(|()| stored.id()),
         };
-        new_id.map_err(internal)
+        new_id.map_err(to_internal_error)
     }
 
-    fn visit_of(&self, session: Session) -> Visit {
+    fn build_visit(&self, session: Session) -> Visit {
         let Inner { network, browser, elevation, .. } = &*self.0;
         Visit { session, network: *network, browser: browser.clone(), elevation: elevation.clone() }
     }
@@ -357,7 +357,7 @@ impl<S: Send + Sync> FromRequestParts<S> for CurrentSession {
     }
 }
 
-fn internal(error: impl Into<Error>) -> InternalError {
+fn to_internal_error(error: impl Into<Error>) -> InternalError {
     match error.into() {
         Error::Store(error) => StoreFault(error.to_string()).into(),
         // The message of the error could quote session data.

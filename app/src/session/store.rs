@@ -29,12 +29,24 @@ const MAX_COLLISIONS: usize = 8;
 #[async_trait]
 pub trait SessionRecords: Send + Sync {
     /// Stores a new record. Returns `false` if its id is taken.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the record is malformed.
     async fn insert(&self, record: Record, expires_at: Timestamp) -> Result<bool>;
     /// Overwrites a record if it exists.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the record is malformed.
     async fn update(&self, record: Record, expires_at: Timestamp) -> Result<()>;
     /// Returns a record, possibly one that has just expired.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the record is malformed.
     async fn get(&self, id: &Id) -> Result<Option<Record>>;
     /// Deletes a record. Returns `false` if it did not exist.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable or the record is malformed.
     async fn remove(&self, id: &Id) -> Result<bool>;
 }
 

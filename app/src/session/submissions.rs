@@ -26,7 +26,7 @@ pub const OUTCOME_TTL: Duration = Duration::from_mins(2);
 pub const TOKEN_TTL: Duration = Duration::from_hours(1);
 
 /// How long a submission may run before another request may take over, because the first one may have crashed.
-const LEASE: Duration = Duration::from_secs(30);
+const LEASE_TTL: Duration = Duration::from_secs(30);
 
 /// The maximum size of a stored outcome, in bytes. For a larger one, only the fact that it was done is stored.
 pub const MAX_OUTCOME_BYTES: usize = 512 * 1024;
@@ -82,7 +82,7 @@ pub enum Submitter {
 pub struct Submission {
     marker: Key,
     outcome: Key,
-    by: Submitter,
+    submitter: Submitter,
     key: Secret<[u8; 32]>,
 }
 
@@ -132,10 +132,10 @@ impl Submissions {
         SubmissionToken { created_at: now, text }
     }
 
-    /// Identifies a form that `by` sent to `path`. `body` contains a token.
-    pub fn identify(&self, by: Submitter, path: &str, body: &[u8]) -> Submission {
+    /// Identifies a form that `submitter` sent to `path`. `body` contains a token.
+    pub fn identify(&self, submitter: Submitter, path: &str, body: &[u8]) -> Submission {
         let name = BASE64URL_NOPAD.encode(&self.backend.lookup.hash("submission", &[path.as_bytes(), body]));
-        let slot = match by {
+        let slot = match submitter {
             Submitter::Session(handle) => handle.to_string(),
             Submitter::Network(_) => name.clone(),
         };
@@ -146,7 +146,7 @@ impl Submissions {
         Submission {
             marker: Key::new(&slot, format_args!("submission/{name}")),
             outcome: Key::new(&slot, format_args!("outcome/{name}")),
-            by,
+            submitter,
             key: Secret::new(digest.finalize().into()),
         }
     }
@@ -184,33 +184,33 @@ impl Submissions {
     /// Fails if the store is unavailable, or every attempt to take the lease conflicts.
     pub async fn begin(&self, submission: &Submission) -> Answer<SubmissionState> {
         let now = self.backend.now();
-        let Submission { marker, by, .. } = submission;
+        let Submission { marker, submitter, .. } = submission;
         for _ in 0..TRIES {
             let expect = match self.backend.records.load::<Marker>(marker, now).await? {
-                None => match self.count_submission(*by, now).await? {
+                None => match self.count_submission(*submitter, now).await? {
                     Count::Within(_) => Expect::Absent,
                     Count::Over(_) => return Ok(SubmissionState::Unprotected),
                 },
                 Some((Marker::Done, _)) => return self.load_outcome(submission, now).await.map(SubmissionState::Done),
-                // A lease that ends later than any lease can was written by a clock that was ahead, and does not count.
-                Some((Marker::Running { until }, _)) if now < until && until <= now + LEASE => {
+                // Ignore a lease that expires too far in the future: it was written by a clock that was ahead.
+                Some((Marker::Running { until }, _)) if now < until && until <= now + LEASE_TTL => {
                     return Ok(SubmissionState::Running);
                 }
                 Some((Marker::Running { .. }, revision)) => Expect::Revision(revision),
             };
-            let running = Marker::Running { until: now + LEASE };
-            let ends = Some(now + TOKEN_TTL);
-            if let Some(taken) =
-                self.backend.records.write(marker, expect, &running, ends, SideEffects::default(), now).await?
+            let running = Marker::Running { until: now + LEASE_TTL };
+            let expires_at = Some(now + TOKEN_TTL);
+            if let Some(revision) =
+                self.backend.records.write(marker, expect, &running, expires_at, SideEffects::default(), now).await?
             {
-                return Ok(SubmissionState::First(Lease(taken)));
+                return Ok(SubmissionState::First(Lease(revision)));
             }
         }
         Err(InternalError::Contended.into())
     }
 
-    async fn count_submission(&self, by: Submitter, now: Timestamp) -> Result<Count, InternalError> {
-        match by {
+    async fn count_submission(&self, submitter: Submitter, now: Timestamp) -> Result<Count, InternalError> {
+        match submitter {
             Submitter::Session(handle) => {
                 Ok(self.backend.store.count(&keys::submissions(handle), &PROTECTED_SUBMISSIONS, now).await?)
             }
@@ -224,9 +224,9 @@ impl Submissions {
         let Some((Outcome(sealed), _)) = self.backend.records.load::<Outcome>(&submission.outcome, now).await? else {
             return Ok(None);
         };
-        // If the outcome does not open, another version sealed it. The submission still counts as done.
-        let opened = Sealer::with_key(&submission.key).open(&submission.outcome, &sealed).ok();
-        Ok(opened.map(|outcome| outcome.to_vec()))
+        // An outcome that fails to decrypt was written by another version. The submission still counts as done.
+        let plaintext = Sealer::with_key(&submission.key).open(&submission.outcome, &sealed).ok();
+        Ok(plaintext.map(|outcome| outcome.to_vec()))
     }
 
     /// Marks a submission as done and stores its outcome; `None` if that is too large to be stored.
@@ -244,17 +244,17 @@ impl Submissions {
         let Submission { marker, outcome: outcome_key, key, .. } = submission;
         if let Some(outcome) = outcome.filter(|outcome| outcome.len() <= MAX_OUTCOME_BYTES) {
             let sealed = Outcome(Sealer::with_key(key).seal(outcome_key, outcome, &*self.backend.entropy));
-            let ends = Some(now + OUTCOME_TTL);
+            let expires_at = Some(now + OUTCOME_TTL);
             self.backend
                 .records
-                .write(outcome_key, Expect::Anything, &sealed, ends, SideEffects::default(), now)
+                .write(outcome_key, Expect::Anything, &sealed, expires_at, SideEffects::default(), now)
                 .await?;
         }
-        let ends = Some(now + TOKEN_TTL);
+        let expires_at = Some(now + TOKEN_TTL);
         // On a conflict, the lease had expired and another request is running the submission.
         self.backend
             .records
-            .write(marker, Expect::Revision(lease.0), &Marker::Done, ends, SideEffects::default(), now)
+            .write(marker, Expect::Revision(lease.0), &Marker::Done, expires_at, SideEffects::default(), now)
             .await?;
         Ok(())
     }

@@ -33,8 +33,8 @@ fn already_signed_in() -> Problem {
 
 /// Start to sign in with a passkey
 ///
-/// The challenge is valid for 5 minutes and for one response of any passkey. A request without a cookie starts a session
-/// and gets its cookie, which the next request must send.
+/// The challenge is valid for 5 minutes and for one response of any passkey. A request without a cookie starts a
+/// session and gets its cookie, which the next request must send.
 #[utoipa::path(
     post,
     path = "/api/v1/passkeys/authentication",
@@ -56,8 +56,8 @@ async fn begin(State(keys): State<SecurityKeys>, Extension(visit): Extension<Vis
 
 /// Sign in with a passkey
 ///
-/// Checks the assertion (WebAuthn Level 3, 7.2). It must have a user handle, and the key must have verified its user. The
-/// session gets level 3 and a new cookie.
+/// Checks the assertion (WebAuthn Level 3, 7.2). It must have a user handle, and the key must have verified its user.
+/// The session gets level 3 and a new cookie.
 #[utoipa::path(
     put,
     path = "/api/v1/passkeys/authentication",

@@ -17,18 +17,18 @@ use postern_core::factor::security_key::AssertionAnswer;
 use postern_core::factor::{is_second, recovery_codes};
 use postern_core::model::{Grade, KeyFlaw, Refusal, Timestamp};
 
-const HERE: Page = Page::SignIn;
+const PAGE: Page = Page::SignIn;
 
-pub const FLOW: Flow = Flow { page: HERE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
+pub const FLOW: Flow = Flow { page: PAGE, action: |kind| action::<VerifyFactor>(kind), key_options: KEY_OPTIONS };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    answer_routes::<VerifyFactor>(factors, Grade::Code, HERE)
-        .page(HERE, load)
-        .form::<SendCode>(HERE, &[field!(SendCode.address)])
-        .form::<VerifyCode>(HERE, &[])
-        .form::<ResendCode>(HERE, &[])
-        .form::<Cancel>(HERE, &[])
-        .form::<VerifyPasskey>(HERE, &[])
+    answer_routes::<VerifyFactor>(factors, Grade::Code, PAGE)
+        .page(PAGE, load)
+        .form::<SendCode>(PAGE, &[field!(SendCode.address)])
+        .form::<VerifyCode>(PAGE, &[])
+        .form::<ResendCode>(PAGE, &[])
+        .form::<Cancel>(PAGE, &[])
+        .form::<VerifyPasskey>(PAGE, &[])
 }
 
 async fn load() -> UiResult {
@@ -43,7 +43,7 @@ async fn load() -> UiResult {
 }
 
 async fn load_step(context: &RequestContext, sign_in: &SignIn) -> UiResult<AnyView> {
-    let flash = context.message(HERE).await?.unwrap_or_default();
+    let flash = context.message(PAGE).await?.unwrap_or_default();
     let (support, now) = (context.app.support.as_deref(), context.app.now());
     if let Some(pending) = sign_in.pending(&context.visit).await? {
         if pending.needs_recovery {
@@ -77,21 +77,21 @@ async fn send_code(address: Input) -> UiResult {
         context.session.update(&sign_in.cancel(&context.visit).await?).await?;
     }
     sign_in.email_codes.send(&context.visit, CodeForm::SignIn, address).await?;
-    Ok(Reply::redirect(HERE))
+    Ok(Reply::redirect(PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/resend")]
 async fn resend_code() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     sign_in.email_codes.resend(&context.visit, CodeForm::SignIn).await?;
-    Ok(Reply::done(Outcome::CodeSentAnew, HERE))
+    Ok(Reply::done(Outcome::CodeSentAnew, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/another")]
 async fn cancel() -> UiResult {
     let (context, sign_in) = context::<SignIn>()?;
     context.session.update(&sign_in.cancel(&context.visit).await?).await?;
-    Ok(Reply::redirect(HERE))
+    Ok(Reply::redirect(PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "sign-in/check")]
@@ -102,13 +102,13 @@ async fn verify_code(code: Input) -> UiResult {
     match (sign_in.verify_email_code(&context.visit, &code).await, sent) {
         (Ok(SignInOutcome::Second(session)), _) => {
             context.session.update(&session).await?;
-            Ok(Reply::redirect(HERE))
+            Ok(Reply::redirect(PAGE))
         }
         (Ok(SignInOutcome::In(signed_in)), _) => {
             complete(&context, signed_in.is_new.then_some(Outcome::AccountMade), signed_in).await
         }
         (Err(UseCaseError::Refused(Refusal::SignUpClosed)), Some(sent)) => {
-            Ok(Reply::flash(Refusal::SignUpClosed, HERE).with(field!(SendCode.address), sent.to.to_string()))
+            Ok(Reply::flash(Refusal::SignUpClosed, PAGE).with(field!(SendCode.address), sent.to.to_string()))
         }
         (Err(error), _) => Err(error.into()),
     }

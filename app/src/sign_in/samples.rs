@@ -18,8 +18,8 @@ const ADDRESS: &str = "ada@example.org";
 const ORIGIN: &str = "http://localhost:3000";
 const PHONE: &str = "Ada\u{2019}s phone";
 const SUPPORT: Option<&str> = Some("the front desk, extension 12");
-const FREE: NextTry = NextTry::Left(3);
-const WRONG: Option<Refusal> = Some(Refusal::Wrong { next: FREE, hint: None });
+const UNTHROTTLED: NextTry = NextTry::Left(3);
+const WRONG: Option<Refusal> = Some(Refusal::Wrong { next: UNTHROTTLED, hint: None });
 
 pub fn samples(samples: &mut Samples) {
     first_steps(samples);
@@ -33,18 +33,18 @@ fn add(samples: &mut Samples, name: &str, step: impl FnOnce() -> AnyView) {
 }
 
 fn first_steps(samples: &mut Samples) {
-    let typed = |address: &str, refusal: Refusal| FlashMessage::from(refusal).with("address", address);
+    let echoed = |address: &str, refusal: Refusal| FlashMessage::from(refusal).with("address", address);
     for (name, flash, can_sign_up) in [
         ("ask", FlashMessage::default(), true),
         ("ask-unsaved", FlashMessage::default(), true),
         ("unknown-passkey", Refusal::BadAssertion(KeyFlaw::UnknownKey).into(), false),
-        ("unverified-passkey", typed("", Refusal::BadAssertion(KeyFlaw::Unverified)), true),
-        ("ask-bad", typed("ada@", NOT_AN_ADDRESS), true),
-        ("ask-wait", typed(ADDRESS, too_many_sends()), true),
+        ("unverified-passkey", echoed("", Refusal::BadAssertion(KeyFlaw::Unverified)), true),
+        ("ask-bad", echoed("ada@", NOT_AN_ADDRESS), true),
+        ("ask-wait", echoed(ADDRESS, too_many_sends()), true),
         ("signed-out", Outcome::SignedOut.into(), false),
         ("deleted", Outcome::AccountDeleted.into(), false),
-        ("ran-out", typed("", Refusal::NoSignIn), true),
-        ("busy", typed("", Refusal::AddressTaken), true),
+        ("ran-out", echoed("", Refusal::NoSignIn), true),
+        ("busy", echoed("", Refusal::AddressTaken), true),
     ] {
         add(samples, name, || address_step(&flash, can_sign_up, name == "ask-unsaved", ORIGIN, at()));
     }
@@ -52,7 +52,7 @@ fn first_steps(samples: &mut Samples) {
     add(samples, "sent", || code_step(sent(None)));
     add(samples, "sent-fresh", || code_step(resent));
     add(samples, "sent-wrong", || code_step(sent(Some(wrong_code()))));
-    add(samples, "sent-void", || code_step(void()));
+    add(samples, "sent-void", || code_step(exhausted_code()));
     add(samples, "no-account", || no_account(ADDRESS, SUPPORT));
     add(samples, "no-account-alone", || no_account(ADDRESS, None));
 }
@@ -69,13 +69,13 @@ fn challenge(flow: Flow, kind: &FactorKind, refusal: Option<Refusal>, kinds: usi
     let next = match refusal {
         Some(Refusal::Throttled { until }) => NextTry::At(until),
         Some(Refusal::Blocked) => NextTry::Never,
-        _ => FREE,
+        _ => UNTHROTTLED,
     };
     let mut choices = vec![
-        choice(security_key::KIND, None, FREE),
-        choice(totp::KIND, Some(PHONE), FREE),
+        choice(security_key::KIND, None, UNTHROTTLED),
+        choice(totp::KIND, Some(PHONE), UNTHROTTLED),
         choice(hotp::KIND, Some("The grey token"), NextTry::Never),
-        choice(recovery_codes::KIND, None, FREE),
+        choice(recovery_codes::KIND, None, UNTHROTTLED),
     ];
     choices.retain(|other| other.kind != *kind);
     choices.insert(0, choice(kind.clone(), (*kind == security_key::KIND).then_some("Security key 1"), next));
@@ -100,7 +100,7 @@ fn render(flow: Flow, choices: &[Choice], refusal: Option<Refusal>) -> AnyView {
 
 fn second_steps(samples: &mut Samples) {
     let soon = at() + Duration::from_secs(30);
-    let used = |fresh_at| Some(Refusal::Replayed { fresh_at, next: FREE });
+    let used = |fresh_at| Some(Refusal::Replayed { fresh_at, next: UNTHROTTLED });
     let throttled = || Some(Refusal::Throttled { until: soon });
     let invalid = |reason| Some(Refusal::BadAssertion(reason));
     let (app, token, recovery, key) = (totp::KIND, hotp::KIND, recovery_codes::KIND, security_key::KIND);
@@ -152,8 +152,8 @@ fn step_ups(samples: &mut Samples) {
             "delete" => (Page::DeleteAccount, ("address", ADDRESS)),
             _ => (Page::Account, ("factor", "1")),
         };
-        let typed = vec![(field.into(), value.to_owned())];
-        RefusedForm { path: format!("/forms/account/{path}"), runs_once: true, has_all_fields: true, page, typed }
+        let echoed = vec![(field.into(), value.to_owned())];
+        RefusedForm { path: format!("/forms/account/{path}"), runs_once: true, has_all_fields: true, page, typed: echoed }
     };
     let mut add = |name: &str, step: &dyn Fn() -> AnyView| {
         samples.add(
@@ -165,16 +165,16 @@ fn step_ups(samples: &mut Samples) {
     let ask = |path, challenge| challenge_step(Some(&form(path)), false, challenge);
     let factor = |kind, refusal| challenge(step_up::FLOW, &kind, refusal, 4);
     let email = |is_sent, refusal| {
-        let (to, ends, resend_at) =
+        let (to, expires_at, resend_at) =
             (ADDRESS.to_owned(), at() + Duration::from_secs(272), at() + Duration::from_secs(18));
         let delivery = Some(if is_sent {
-            Delivery::Sent(SentCode { to, digits: 6, ends, resend_at, next: NextTry::Left(4) })
+            Delivery::Sent(SentCode { to, digits: 6, ends: expires_at, resend_at, next: NextTry::Left(4) })
         } else {
             Delivery::NotSent { to }
         });
         render(
             step_up::FLOW,
-            &[Choice { kind: email_code::KIND, name: None, digits: None, delivery, next: FREE }],
+            &[Choice { kind: email_code::KIND, name: None, digits: None, delivery, next: UNTHROTTLED }],
             refusal,
         )
     };
@@ -198,7 +198,7 @@ fn sent(refusal: Option<Refusal>) -> Sent {
 }
 
 /// Returns a code that was answered incorrectly too often.
-fn void() -> Sent {
+fn exhausted_code() -> Sent {
     Sent::new(&pending_code(NextTry::Never), None, at())
 }
 
@@ -208,7 +208,7 @@ const fn wrong_code() -> Refusal {
 
 fn pending_code(next: NextTry) -> EmailCode {
     EmailCode {
-        to: "ada@example.org".parse().expect("an address"),
+        to: "ada@example.org".parse().expect("valid address"),
         digits: 6,
         ends: at() + Duration::from_secs(272),
         resend_at: at() + Duration::from_secs(18),

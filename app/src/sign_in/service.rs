@@ -1,5 +1,5 @@
-//! Signing in: an email code and then, if the account has one, a second factor. Until the second factor is passed there
-//! is no session of the account, only a pending sign-in in the visitor's session, which grants nothing.
+//! Signing in: an email code and then, if the account has one, a second factor. Until the second factor is verified
+//! there is no session of the account, only a pending sign-in in the visitor's session, which grants nothing.
 
 use std::sync::Arc;
 
@@ -35,7 +35,7 @@ pub enum SignInOutcome {
 #[derive(Debug)]
 pub struct PendingSignInState {
     pub address: MailAddress,
-    /// When the email code was passed.
+    /// When the email code was verified.
     pub proved_at: Timestamp,
     pub ends_at: Timestamp,
     pub choices: Vec<Choice>,
@@ -77,7 +77,7 @@ impl SignIn {
             let (pending, holder) = self.pending_account(visit, now).await?.ok_or(Refusal::NoSignIn)?;
             (pending.holder, holder)
         };
-        let factor = confirmed(&holder, kind).next().ok_or(Refusal::NotEnrolled)?;
+        let factor = confirmed_factors(&holder, kind).next().ok_or(Refusal::NotEnrolled)?;
         let to = Recipient { visit, factor, account };
         let previous = sender.status(&self.holders, to).await?;
         sender.send(&self.holders, to).await?;
@@ -130,57 +130,57 @@ impl SignIn {
                 Some(PendingSignIn { holder: found.id, address, proved_at: now, epoch, ends_at, restores: None });
             return Ok(SignInOutcome::Second(Session { pending, ..visit.session.clone() }));
         }
-        let as_account = account_visit(visit, found.id, now);
+        let signed_in_visit = account_visit(visit, found.id, now);
         let device = self.holders.new_device(found.id);
         let opened = self.holders.update_account(found.id, |holder, tx| {
             let is_recovery = link.as_ref().is_some_and(|link| link.is_valid(holder, tx.now));
             let is_remembered = assurance::requires_second_factor(holder) && !is_recovery;
-            let opened = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&as_account) });
-            let entry = SessionEntry { opened, ..session_entry(&as_account, holder.only(&EMAIL), tx.now)? };
+            let opened = Some(SessionOrigin { is_remembered, is_recovery, ..session_origin(&signed_in_visit) });
+            let entry = SessionEntry { opened, ..session_entry(&signed_in_visit, holder.only(&EMAIL), tx.now)? };
             let new_session = NewAccountSession::new(entry, epoch, device);
             // In the meantime the account may have got a second factor or another address.
-            let may_enter = !is_remembered || self.trusts_browser(holder, visit, tx.now);
-            if !may_enter || !has_address(holder, &address)? || !new_session.is_valid(holder) {
+            let may_sign_in = !is_remembered || self.trusts_browser(holder, visit, tx.now);
+            if !may_sign_in || !has_address(holder, &address)? || !new_session.is_valid(holder) {
                 return Err(Refusal::NoSignIn.into());
             }
             if is_recovery {
                 assurance::redeem_recovery_link(holder, tx.now);
             }
-            self.holders.open_session(holder, &as_account, &new_session, tx)?;
+            self.holders.open_session(holder, &signed_in_visit, &new_session, tx)?;
             if is_recovery {
                 // Replaces the notification of a new browser.
                 tx.notifications.clear();
-                return tx.record(holder, &as_account, &EMAIL, &AccountChange::RecoveryLinkRedeemed);
+                return tx.record(holder, &signed_in_visit, &EMAIL, &AccountChange::RecoveryLinkRedeemed);
             }
-            tx.log(&as_account, &EMAIL, EventKind::SignedIn)
+            tx.log(&signed_in_visit, &EMAIL, EventKind::SignedIn)
         });
         opened.await?;
-        Ok(SignInOutcome::In(self.holders.complete_sign_in(visit, &as_account, device, now).await))
+        Ok(SignInOutcome::In(self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await))
     }
 
-    /// Creates an account for an address whose email code was passed.
+    /// Creates an account for an address whose email code was verified.
     async fn sign_up(&self, visit: &Visit, address: MailAddress, now: Timestamp) -> Answer<SignedIn> {
         self.holders.index.check_sign_up(&address, now).await?;
         // Derived from the session, so that the reservation of a failed attempt does not block a retry.
         let visitor = visit.session.handle;
         let hash = self.backend.lookup.hash("new account", &[visitor.as_bytes(), address.lookup_form().as_bytes()]);
         let id = HolderId::from(*hash.first_chunk().unwrap_or(&[0; 16]));
-        let as_account = account_visit(visit, id, now);
+        let signed_in_visit = account_visit(visit, id, now);
         let device = self.holders.new_device(id);
         self.holders.index.reserve(UniqueKey::Address(&address), id, now).await?;
         let mut holder = Holder { account: Some(Account::new(visit.browser.language, now)), ..Holder::default() };
         holder.factors.push(address_factor(&address, self.backend.entropy.id(), now));
-        let new_session = NewAccountSession::new(session_entry(&as_account, holder.only(&EMAIL), now)?, 0, device);
+        let new_session = NewAccountSession::new(session_entry(&signed_in_visit, holder.only(&EMAIL), now)?, 0, device);
         let mut tx = self.holders.transaction(now);
-        self.holders.open_session(&mut holder, &as_account, &new_session, &mut tx)?;
+        self.holders.open_session(&mut holder, &signed_in_visit, &new_session, &mut tx)?;
         // The first browser is not reported as new.
         tx.notifications.clear();
-        tx.record(&holder, &as_account, &EMAIL, &AccountChange::Created)?;
-        let written = self.holders.write(&as_account, &holder, Expect::Absent, tx.effects, now).await?;
+        tx.record(&holder, &signed_in_visit, &EMAIL, &AccountChange::Created)?;
+        let written = self.holders.write(&signed_in_visit, &holder, Expect::Absent, tx.effects, now).await?;
         written.ok_or(InternalError::Contended)?;
         self.holders.notifier.send(tx.notifications, now).await;
         self.holders.index.accept_invitation(&address, now).await;
-        let signed_in = self.holders.complete_sign_in(visit, &as_account, device, now).await;
+        let signed_in = self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await;
         Ok(SignedIn { is_new: true, ..signed_in })
     }
 
@@ -212,15 +212,15 @@ impl SignIn {
     ) -> Answer<SignedIn> {
         let now = self.backend.now();
         let (pending, holder) = self.holders.pending_sign_in(visit, now).await?.ok_or(Refusal::NoSignIn)?;
-        let as_account = account_visit(visit, pending.holder, now);
+        let signed_in_visit = account_visit(visit, pending.holder, now);
         let device = self.holders.new_device(pending.holder);
         let restores = restored_address(pending, &holder, now);
         let email = restores.as_ref().map(|former| &former.record).or(holder.only(&EMAIL));
-        let entry = session_entry(&as_account, email, pending.proved_at)?;
+        let entry = session_entry(&signed_in_visit, email, pending.proved_at)?;
         let new_session =
             NewAccountSession { trusts_browser, restores, ..NewAccountSession::new(entry, pending.epoch, device) };
-        self.verify_factor(VerificationRequest { visit: &as_account, opens: Some(&new_session) }, answer).await?;
-        Ok(self.holders.complete_sign_in(visit, &as_account, device, now).await)
+        self.verify_factor(VerificationRequest { visit: &signed_in_visit, opens: Some(&new_session) }, answer).await?;
+        Ok(self.holders.complete_sign_in(visit, &signed_in_visit, device, now).await)
     }
 
     /// Abandons a sign-in, so that another address can be entered. Returns the session without it, to be stored.
@@ -233,8 +233,8 @@ impl SignIn {
         Ok(Session { pending: None, ..visit.session.clone() })
     }
 
-    /// Returns the factors that this session can pass for a step-up: those of the account or, without a second factor,
-    /// the email code.
+    /// Returns the factors that this session can verify for a step-up: those of the account or, without a second
+    /// factor, the email code.
     ///
     /// # Errors
     ///
@@ -273,7 +273,7 @@ impl SignIn {
         kind: FactorKind,
         now: Timestamp,
     ) -> Answer<Option<Choice>> {
-        let (method, factors) = (self.method(&kind)?, confirmed(holder, &kind).collect::<Vec<_>>());
+        let (method, factors) = (self.method(&kind)?, confirmed_factors(holder, &kind).collect::<Vec<_>>());
         let [factor, others @ ..] = factors.as_slice() else { return Ok(None) };
         let name = (others.is_empty() && method.has_own_name()).then(|| factor.name.clone());
         let digits = method.code_digits(&factor.state)?;
@@ -345,15 +345,15 @@ impl SignIn {
 
 /// Returns the session's entry in the account's record, with the proof of the email code.
 fn session_entry(
-    as_account: &Visit,
+    signed_in_visit: &Visit,
     email: Option<&FactorRecord>,
     proved_at: Timestamp,
 ) -> Result<SessionEntry, Refusal> {
     let email = email.ok_or(Refusal::NoSignIn)?;
-    let opened = Some(session_origin(as_account));
-    Ok(SessionEntry { handle: as_account.session.handle, proofs: vec![Proof::new(email.id, GRADE, proved_at)], opened })
+    let opened = Some(session_origin(signed_in_visit));
+    Ok(SessionEntry { handle: signed_in_visit.session.handle, proofs: vec![Proof::new(email.id, GRADE, proved_at)], opened })
 }
 
-fn confirmed<'h>(holder: &'h Holder, kind: &FactorKind) -> impl Iterator<Item = &'h FactorRecord> {
+fn confirmed_factors<'h>(holder: &'h Holder, kind: &FactorKind) -> impl Iterator<Item = &'h FactorRecord> {
     holder.factors.iter().filter(move |factor| factor.kind == *kind && factor.confirmed_at.is_some())
 }

@@ -11,18 +11,18 @@ use postern_core::factor::security_key;
 use postern_core::figures;
 use postern_core::model::{FactorKind, Grade, Refusal};
 
-const HERE: Page = Page::StepUp;
+const PAGE: Page = Page::StepUp;
 
 const REMOVE_FACTOR: &str = "/forms/account/remove";
 
 pub const FLOW: Flow = Flow {
-    page: HERE,
+    page: PAGE,
     action: |kind| action::<VerifyFactor>(kind),
     key_options: "/api/v1/security-keys/authentication",
 };
 
 pub fn routes(factors: &FactorCatalog) -> Routes {
-    answer_routes::<VerifyFactor>(factors, Grade::Mail, HERE).page(HERE, load)
+    answer_routes::<VerifyFactor>(factors, Grade::Mail, PAGE).page(PAGE, load)
 }
 
 async fn load() -> UiResult {
@@ -30,7 +30,7 @@ async fn load() -> UiResult {
     let intent: Option<Intent> = sign_in.notes.get(&context.visit, INTENT).await?;
     let state = context.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
-    let (form, kinds, is_confirmed) = intent.map(|it| (Some(it.form), it.with, it.is_confirmed)).unwrap_or_default();
+    let (form, kinds, is_confirmed) = intent.map(|intent| (Some(intent.form), intent.with, intent.is_confirmed)).unwrap_or_default();
     let back = form.as_ref().map(|form| form.page).filter(|page| *page != Page::Gate).unwrap_or(Page::Account);
     let step = match form {
         Some(form) if is_confirmed && sign_in.holders.check_may_manage(&context.visit, &state).is_ok() => {
@@ -54,7 +54,7 @@ async fn load_challenge(
     state: &VisitState,
     kinds: &[FactorKind],
 ) -> UiResult<AnyView> {
-    let flash = context.message(HERE).await?.unwrap_or_default();
+    let flash = context.message(PAGE).await?.unwrap_or_default();
     let mut choices = sign_in.step_up_choices(&context.visit, state).await?;
     choices.retain(|choice| kinds.is_empty() || kinds.contains(&choice.kind));
     Ok(Challenge::new(context, FLOW, &choices, &flash).view())
@@ -67,13 +67,13 @@ async fn verify_factor(code: Input, answer: Input) -> UiResult {
         sign_in.step_up(&context.visit, &read_answer(&code, &answer)?).await?;
         Ok(resume(&context, &sign_in).await)
     };
-    refuse_here(result.await, &expect_context())
+    show_refusal_on_page(result.await, &expect_context())
 }
 
 /// Shows any refusal on this page. The default handling could replace the interrupted form with this one.
-fn refuse_here(result: UiResult, kind: &FactorKind) -> UiResult {
+fn show_refusal_on_page(result: UiResult, kind: &FactorKind) -> UiResult {
     let Err(UiError::Refused(FormRefusal::Shared(refusal))) = result else { return result };
-    Ok(Reply::flash(refusal, HERE).with(WITH, kind.as_str()))
+    Ok(Reply::flash(refusal, PAGE).with(WITH, kind.as_str()))
 }
 
 /// Offers to send the interrupted form again or, if some of its fields were not stored, to fill it in again.
@@ -83,7 +83,7 @@ async fn resume(context: &RequestContext, sign_in: &SignIn) -> Reply {
         Some(intent) if intent.form.has_all_fields => {
             let intent = Intent { is_confirmed: true, ..intent };
             figures::follow_up("intent", sign_in.notes.put(&context.visit, INTENT, &intent).await);
-            Reply::redirect(HERE)
+            Reply::redirect(PAGE)
         }
         Some(Intent { form, .. }) => {
             Reply::flash(FlashMessage::new(FlashContent::Done(Outcome::SteppedUp), form.typed), form.page)

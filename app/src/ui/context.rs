@@ -1,4 +1,4 @@
-//! What page loaders and server functions work with: the site, and the session that sent the request.
+//! Context for page loaders and server functions: the site and the current session.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -24,7 +24,7 @@ const FLASH_TTL: Duration = Duration::from_mins(2);
 /// The state of the router.
 pub type Site = Arc<SiteData>;
 
-/// What all pages share. The services of features are not here: each feature provides its own.
+/// State shared by all pages. Each feature provides its own services separately.
 pub struct SiteData {
     holders: Holders,
     pub(super) notes: Notes,
@@ -93,7 +93,7 @@ pub struct Script {
     /// The path below `public/`.
     pub name: &'static str,
     pub path: String,
-    /// The paths of the modules that the browser needs before it can run this one, without its own.
+    /// The paths of the modules that this one imports, for preloading.
     pub needs: Vec<String>,
 }
 
@@ -108,7 +108,7 @@ impl Assets {
 pub fn query(name: &str) -> Option<String> {
     let uri = with_context(|parts: &Parts| parts.uri.clone())?;
     let query = uri.query()?;
-    let found = url::form_urlencoded::parse(query.as_bytes()).find(|(known, _)| known == name);
+    let found = url::form_urlencoded::parse(query.as_bytes()).find(|(key, _)| key == name);
     found.map(|(_, value)| value.into_owned())
 }
 
@@ -152,7 +152,7 @@ impl RequestContext {
     /// Returns the message for a page.
     pub(crate) async fn message(&self, page: Page) -> Result<Option<FlashMessage>, InternalError> {
         let found: Option<(Page, FlashMessage)> = self.app.notes.get(&self.visit, FLASH_KEY).await?;
-        Ok(found.filter(|(named, _)| *named == page).map(|(_, message)| message))
+        Ok(found.filter(|(target, _)| *target == page).map(|(_, message)| message))
     }
 
     /// Returns the host of the application behind the gate that the browser has yet to return to. The gate stores it

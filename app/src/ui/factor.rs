@@ -35,7 +35,7 @@ pub trait FactorModule: FactorMethod {
     fn routes(&self, holders: &Holders) -> Routes;
 }
 
-/// What a kind of factor needs to know to build its form.
+/// The input for rendering a factor's challenge form.
 pub struct ChallengeRequest<'a> {
     pub choice: &'a Choice,
     /// The result of the last form, unless it was about another factor.
@@ -49,7 +49,7 @@ pub struct ChallengeRequest<'a> {
     pub origin: &'a str,
     /// Whether another factor can be used instead.
     pub has_alternatives: bool,
-    /// For how many days the browser can be trusted with a right answer; `None`: not at all.
+    /// For how many days the browser can be trusted with a correct answer; `None`: not at all.
     pub trust_days: Option<u64>,
 }
 
@@ -89,8 +89,8 @@ impl FactorCatalog {
 
     /// Adds more kinds.
     #[must_use]
-    pub fn with(self, more: impl IntoIterator<Item = Arc<dyn FactorModule>>) -> Self {
-        Self(self.0.iter().cloned().chain(more).collect())
+    pub fn with(self, modules: impl IntoIterator<Item = Arc<dyn FactorModule>>) -> Self {
+        Self(self.0.iter().cloned().chain(modules).collect())
     }
 
     /// Returns the kinds without their user interface, for the services.
@@ -144,27 +144,26 @@ pub struct AnswerState {
 impl AnswerState {
     /// `refusal` belongs to the last answer; `next` is when the next attempt is allowed.
     pub fn new(refusal: Option<&Refusal>, next: NextTry, now: Timestamp, wording: &dyn Wording) -> Self {
-        let in_force = in_force(refusal, next);
-        let attempts_left = match (&in_force, next) {
+        let effective_refusal = effective_refusal(refusal, next);
+        let attempts_left = match (&effective_refusal, next) {
             (Some(Refusal::Wrong { .. }), NextTry::Left(left)) => Some(left),
             _ => None,
         };
-        let wait_secs = match &in_force {
+        let wait_secs = match &effective_refusal {
             Some(Refusal::Throttled { until }) => Some(now.secs_until(*until)),
             _ => None,
         };
         Self {
-            note: in_force.as_ref().map(|refusal| describe(refusal, now, wording)),
-            is_marked: in_force.as_ref().is_some_and(Refusal::is_about_input),
+            note: effective_refusal.as_ref().map(|refusal| describe(refusal, now, wording)),
+            is_marked: effective_refusal.as_ref().is_some_and(Refusal::is_about_input),
             attempts_left,
             wait_secs,
         }
     }
 }
 
-/// Returns the refusal that a person needs to know first: that the factor is locked; else that the last answer will
-/// never be accepted; else that there is a wait; else why the last answer was refused.
-fn in_force(refusal: Option<&Refusal>, next: NextTry) -> Option<Refusal> {
+/// Returns the refusal to show, by priority: lockout, replayed code or cloned key, throttling, then any other.
+fn effective_refusal(refusal: Option<&Refusal>, next: NextTry) -> Option<Refusal> {
     match (refusal, next) {
         (_, NextTry::Never) => Some(Refusal::Blocked),
         (Some(refusal @ (Refusal::Replayed { .. } | Refusal::Cloned { .. })), _) => Some(refusal.clone()),
@@ -190,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn wait_outlives_the_refusal_that_began_it_and_ends_by_itself() {
+    fn wait_time_follows_throttle_state_not_last_refusal() {
         let until = now() + Duration::from_secs(30);
         let wrong = Refusal::Wrong { next: NextTry::At(until), hint: None };
         assert_eq!(state(Some(&wrong), NextTry::At(until)).wait_secs, Some(30));
@@ -200,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn lock_is_told_before_anything_else() {
+    fn lockout_takes_precedence_over_other_refusals() {
         let replayed = Refusal::Replayed { fresh_at: None, next: NextTry::Never };
         let locked = state(Some(&replayed), NextTry::Never);
         assert!(!locked.is_marked);
@@ -208,7 +207,7 @@ mod tests {
     }
 
     #[test]
-    fn attempts_left_are_told_after_wrong_answers_alone() {
+    fn remaining_attempts_are_shown_only_after_wrong_answer() {
         let wrong = Refusal::Wrong { next: NextTry::Left(3), hint: None };
         assert_eq!(state(Some(&wrong), NextTry::Left(3)).attempts_left, Some(3));
         let replayed = Refusal::Replayed { fresh_at: None, next: NextTry::Left(3) };

@@ -1,5 +1,5 @@
-//! Flash messages: what a form tells the page that follows it. A message says what was done or why it was refused, and
-//! can contain what was typed. A form has to name the fields that may be shown again, so that secrets are not.
+//! Flash messages carry the outcome of a form to the next page, optionally with submitted values. Only fields that the
+//! form lists are echoed, which keeps secrets out.
 
 use std::borrow::Cow;
 
@@ -19,14 +19,14 @@ pub enum Outcome {
     FactorVerified,
     /// A code was right, but it was not that of the authenticator app that is being added.
     OtherAppVerified,
-    /// Two codes resynchronized a counter token.
+    /// Two codes resynchronized a hardware token.
     FactorInStep,
     KeyAdded,
     KeyPassed,
     Renamed,
     Removed,
     Scanned,
-    /// The step-up was passed, so that the form can be sent again.
+    /// The step-up succeeded, so that the form can be sent again.
     SteppedUp,
     SignedOut,
     /// A sign-in was begun in a browser that is signed in.
@@ -61,8 +61,8 @@ pub struct FlashMessage {
 pub type EchoedFields = Vec<(Cow<'static, str>, String)>;
 
 impl FlashMessage {
-    pub fn new(content: FlashContent, typed: EchoedFields) -> Self {
-        Self { content, typed: truncate_fields(typed), form: None }
+    pub fn new(content: FlashContent, echoed: EchoedFields) -> Self {
+        Self { content, typed: truncate_fields(echoed), form: None }
     }
 
     /// Returns a message with a feature's own outcome, which [`get`](Self::get) reads.
@@ -70,7 +70,7 @@ impl FlashMessage {
         Self::new(FlashContent::Custom(to_json(outcome)), Vec::new())
     }
 
-    /// Adds a value, which [`typed`](Self::typed) reads.
+    /// Adds a value, which [`echoed`](Self::typed) reads.
     #[must_use]
     pub fn with(mut self, name: &'static str, value: impl Into<String>) -> Self {
         self.typed.push((name.into(), value.into()));
@@ -98,7 +98,7 @@ impl FlashMessage {
     }
 
     pub fn done(&self) -> Option<Outcome> {
-        if let FlashContent::Done(done) = self.content { Some(done) } else { None }
+        if let FlashContent::Done(outcome) = self.content { Some(outcome) } else { None }
     }
 
     /// Returns the refusal, if it is one that all products share.
@@ -135,15 +135,15 @@ const MAX_ECHOED_VALUES: usize = 16;
 
 /// Shortens fields to what is shown again, because a form can be sent with more and longer values than its fields
 /// accept.
-pub(super) fn truncate_fields(mut typed: EchoedFields) -> EchoedFields {
-    typed.truncate(MAX_ECHOED_VALUES);
-    for (_, text) in &mut typed {
+pub(super) fn truncate_fields(mut echoed: EchoedFields) -> EchoedFields {
+    echoed.truncate(MAX_ECHOED_VALUES);
+    for (_, text) in &mut echoed {
         if let Some((end, _)) = text.char_indices().nth(MAX_ECHO_LEN) {
             text.truncate(end);
         }
         text.shrink_to_fit();
     }
-    typed
+    echoed
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -192,10 +192,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn flash_message_keeps_no_more_than_a_field_shows() {
-        let mut typed = vec![("address".into(), "\u{e9}".repeat(60_000)), ("name".into(), "Phone".to_owned())];
-        typed.extend(std::iter::repeat_n(("host".into(), "a.example".to_owned()), 500));
-        let note = FlashMessage::new(FlashContent::Refused(Refusal::Missing.into()), typed);
+    fn echoed_fields_are_limited_in_length_and_count() {
+        let mut echoed = vec![("address".into(), "\u{e9}".repeat(60_000)), ("name".into(), "Phone".to_owned())];
+        echoed.extend(std::iter::repeat_n(("host".into(), "a.example".to_owned()), 500));
+        let note = FlashMessage::new(FlashContent::Refused(Refusal::Missing.into()), echoed);
         assert_eq!(note.typed("address"), Some("\u{e9}".repeat(254).as_str()));
         assert_eq!((note.typed("name"), note.all_typed("host").count()), (Some("Phone"), 14));
     }

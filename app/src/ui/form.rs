@@ -121,8 +121,8 @@ mod tests {
     }
 
     #[test]
-    fn fields_read_as_browsers_send_them() {
-        let form: Example = decode(b"code=+123+456&keep=1&name=%C3%A9%26b&&keep=2&empty=&bare&x=1").expect("a form");
+    fn urlencoded_fields_are_decoded() {
+        let form: Example = decode(b"code=+123+456&keep=1&name=%C3%A9%26b&&keep=2&empty=&bare&x=1").expect("valid form");
         assert_eq!((form.code.text(), form.name.text()), (" 123 456", "\u{e9}&b"));
         assert_eq!(form.keep, ["1", "2"]);
         assert_eq!((form.empty.text(), form.bare.text(), form.missing.text()), ("", "", ""));
@@ -143,8 +143,8 @@ mod tests {
     }
 
     #[test]
-    fn fields_are_not_printed() {
-        let form: Example = decode(b"code=123456").expect("a form");
+    fn debug_output_redacts_field_values() {
+        let form: Example = decode(b"code=123456").expect("valid form");
         assert!(!format!("{form:?}").contains("123456"));
     }
 }

@@ -39,7 +39,7 @@ pub(crate) use refused_form::{INTENT, Intent, RefusedForm, refused};
 pub use reply::{Reply, UiError, UiResult, extract};
 pub use routes::{Routes, ServerForm, SessionPolicy};
 
-/// What every file with a page needs.
+/// Common imports for pages.
 pub mod prelude {
     pub use leptos::prelude::*;
     pub use leptos::server_fn::ServerFn;

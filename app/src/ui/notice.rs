@@ -9,15 +9,15 @@ use super::context::Site;
 use super::reply::Reply;
 use crate::i18n;
 
-/// What the page says, and its only link.
+/// A standalone page with a message and one link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notice {
     pub heading: String,
     pub text: String,
     pub link: String,
-    /// The whole address that the link leads to.
+    /// The absolute URL of the link.
     pub href: String,
-    /// Whether browsers follow the link by themselves.
+    /// Whether the page redirects to the link automatically.
     pub refreshes: bool,
 }
 

@@ -50,7 +50,7 @@ pub enum Page {
     Vault,
     Quorum,
     AskTogether,
-    /// Asks the custodians of a group to agree to others.
+    /// Asks the custodians of a group to approve a new set of shares.
     Redeal,
     SessionEnded,
     Outbox,
@@ -114,7 +114,7 @@ impl fmt::Display for Page {
     }
 }
 
-/// Returns whether an address is a path on this portal, made of harmless characters only. `//host` would lead to another host.
+/// Returns whether a URL is a same-origin path of safe characters. Rejects protocol-relative URLs (`//host`).
 pub fn is_local(address: &str) -> bool {
     address.len() <= MAX_URL_LEN
         && address.starts_with('/')
@@ -127,7 +127,7 @@ mod tests {
     use super::is_local;
 
     #[test]
-    fn choice_leads_back_to_a_page_of_this_portal_only() {
+    fn is_local_accepts_only_same_origin_paths() {
         for address in ["/", "/totp", "/step-up?with=totp", "/not-me?ticket=a-b_c"] {
             assert!(is_local(address), "{address}");
         }

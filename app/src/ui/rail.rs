@@ -13,28 +13,28 @@ use crate::holders::VisitState;
 use postern_core::engine::Answer;
 use postern_core::model::{FactorKind, Timestamp};
 
-/// Returns the cards of all factors in the order of the walkthrough. `done` is the outcome of the last form on the page
-/// `here`.
-pub fn cards(state: &VisitState, here: Page, done: Option<Outcome>) -> Vec<CardView> {
+/// Returns the cards of all factors in the order of the walkthrough. `outcome` is the outcome of the last form on the
+/// page `current_page`.
+pub fn cards(state: &VisitState, current_page: Page, outcome: Option<Outcome>) -> Vec<CardView> {
     let catalog = catalog();
     let factors = catalog.iter().filter_map(|factor| Some((factor.label(), factor.page()?, factor.kind())));
-    let mut next_is_named = false;
+    let mut has_next = false;
     factors
         .map(|(label, page, kind)| {
             let state = match passed_at(state, &kind) {
                 Some(at) => FactorCardState::Passed(at),
-                None if !mem::replace(&mut next_is_named, true) => FactorCardState::Next,
+                None if !mem::replace(&mut has_next, true) => FactorCardState::Next,
                 None => FactorCardState::Closed,
             };
-            let just_passed = page == here && done.is_some_and(Outcome::is_pass);
+            let just_passed = page == current_page && outcome.is_some_and(Outcome::is_pass);
             CardView { label, path: page.path(), state, just_passed }
         })
         .collect()
 }
 
-/// Returns the link to the next step after the page `here` of a factor.
-pub fn next_step(context: &RequestContext, state: &VisitState, here: Page) -> Option<Link> {
-    components::next_step(&cards(state, here, None), here.path(), context.app.walkthrough().path())
+/// Returns the link to the next step after the page `current_page` of a factor.
+pub fn next_step(context: &RequestContext, state: &VisitState, current_page: Page) -> Option<Link> {
+    components::next_step(&cards(state, current_page, None), current_page.path(), context.app.walkthrough().path())
 }
 
 fn passed_at(state: &VisitState, kind: &FactorKind) -> Option<Timestamp> {
@@ -42,9 +42,9 @@ fn passed_at(state: &VisitState, kind: &FactorKind) -> Option<Timestamp> {
 }
 
 /// Renders the page of a factor: the content beside the rail.
-pub fn beside(state: &VisitState, here: Page, done: Option<Outcome>, content: AnyView) -> Answer<AnyView> {
-    let (cards, session) = (cards(state, here, done), session_of(state)?);
-    Ok(view! { <Beside cards=cards session=session here=here.path()>{content}</Beside> }.into_any())
+pub fn beside(state: &VisitState, current_page: Page, outcome: Option<Outcome>, content: AnyView) -> Answer<AnyView> {
+    let (cards, session) = (cards(state, current_page, outcome), session_of(state)?);
+    Ok(view! { <Beside cards=cards session=session here=current_page.path()>{content}</Beside> }.into_any())
 }
 
 /// Returns the session as the rail and the overview show it.

@@ -97,7 +97,7 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::NoSession => NoteView::wait(message!("refusal-session-ended")),
         Refusal::Missing => NoteView::refused(wording.missing()),
         Refusal::NotACode | Refusal::NotARecoveryCode => NoteView::refused(wording.malformed()),
-        Refusal::NotAnAddress(why) => NoteView::refused(match why {
+        Refusal::NotAnAddress(error) => NoteView::refused(match error {
             AddressError::Malformed => message!("email-code-not-an-address"),
             AddressError::NonAsciiLocalPart => message!("email-code-not-ascii"),
             AddressError::TooLong => message!("email-code-address-too-long"),
@@ -113,7 +113,7 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
         Refusal::CodeVoid { .. } => NoteView::refused(message!("email-code-invalidated")),
         Refusal::SendTooSoon { until } => NoteView::wait(sent_too_soon(secs(until))),
         Refusal::TooManySends { until, limit } => NoteView::wait(too_many_sends(*limit, secs(until))),
-        Refusal::BadRegistration(flaw) | Refusal::BadAssertion(flaw) => NoteView::refused(flawed(*flaw, wording)),
+        Refusal::BadRegistration(error) | Refusal::BadAssertion(error) => NoteView::refused(key_error_message(*error, wording)),
         Refusal::Cloned { factor } => NoteView::refused(wording.cloned(*factor)),
         Refusal::TooManyKeys => NoteView::refused(message!("refusal-too-many-keys")),
         Refusal::TooManyAppPasswords => NoteView::refused(message!("app-password-too-many")),
@@ -154,8 +154,8 @@ pub fn describe(refusal: &Refusal, now: Timestamp, wording: &dyn Wording) -> Not
 }
 
 /// Returns the message for an invalid answer of a security key.
-fn flawed(flaw: KeyFlaw, wording: &dyn Wording) -> Message {
-    match flaw {
+fn key_error_message(error: KeyFlaw, wording: &dyn Wording) -> Message {
+    match error {
         KeyFlaw::NoCeremony => message!("refusal-key-too-late"),
         KeyFlaw::OtherOrigin | KeyFlaw::OtherSite | KeyFlaw::Framed => message!("refusal-key-of-other-site"),
         KeyFlaw::UnknownKey | KeyFlaw::OtherUser | KeyFlaw::NoUser => wording.unknown_key(),

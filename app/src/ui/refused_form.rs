@@ -15,7 +15,7 @@ pub struct RefusedForm {
     pub path: String,
     /// Whether it had a submission token.
     pub runs_once: bool,
-    /// Whether `typed` contains all of its fields, so that it can be sent again unchanged.
+    /// Whether `echoed_fields` contains all of its fields, so that it can be sent again unchanged.
     pub has_all_fields: bool,
     pub page: Page,
     pub typed: EchoedFields,
@@ -25,15 +25,15 @@ impl RefusedForm {
     /// Takes the `echoed` fields from the body of a form. A missing field is echoed as empty.
     pub(super) fn new(path: &str, page: Page, body: &[u8], echoed: &[&'static str]) -> Self {
         let fields = || url::form_urlencoded::parse(body);
-        let mut typed = EchoedFields::new();
+        let mut echoed_fields = EchoedFields::new();
         for &name in echoed {
             let mut values = fields().filter(|(field, _)| field == name).map(|(_, value)| value.into_owned());
-            typed.push((name.into(), values.next().unwrap_or_default()));
-            typed.extend(values.map(|value| (name.into(), value)));
+            echoed_fields.push((name.into(), values.next().unwrap_or_default()));
+            echoed_fields.extend(values.map(|value| (name.into(), value)));
         }
         let runs_once = fields().any(|(name, _)| name == TOKEN_FIELD);
         let has_all_fields = fields().all(|(name, _)| name == TOKEN_FIELD || echoed.contains(&&*name));
-        Self { path: path.to_owned(), runs_once, has_all_fields, page, typed }
+        Self { path: path.to_owned(), runs_once, has_all_fields, page, typed: echoed_fields }
     }
 
     /// Returns what was typed in a field, if it may be shown again.
@@ -42,7 +42,7 @@ impl RefusedForm {
     }
 }
 
-/// Handles a refusal and returns the page to go to. If a factor has to be passed first, stores the form until that is
+/// Handles a refusal and returns the page to go to. If a factor has to be verified first, stores the form until that is
 /// done; otherwise tells the form's page why it was refused.
 pub(crate) async fn refused(
     context: &RequestContext,
@@ -73,15 +73,15 @@ pub(crate) async fn refused(
     }
 }
 
-/// The key of the note with the form that waits until a factor is passed.
+/// The key of the session note that stores the form interrupted by a step-up.
 pub const INTENT: &str = "/step-up";
 
-/// A form that waits until a factor is passed.
+/// A form submission interrupted by a step-up.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Intent {
     pub form: RefusedForm,
     /// The kinds of factor that are strong enough.
     pub with: Vec<FactorKind>,
-    /// Whether the factor was passed.
+    /// Whether the factor was verified.
     pub is_confirmed: bool,
 }

@@ -1,7 +1,7 @@
 //! The routes of a feature, and the handlers that run its page loaders and server functions.
 //!
-//! Leptos' own handlers are not used: they add inline scripts, redirect to the `Referer` and mount every server function
-//! in the binary (see `docs/decisions/forms.md`).
+//! Leptos' own handlers are not used: they add inline scripts, redirect to the `Referer` and mount every server
+//! function in the binary (see `docs/decisions/forms.md`).
 
 use std::collections::BTreeSet;
 use std::fmt::Display;
@@ -173,8 +173,8 @@ impl Routes {
     /// Provides a value as Leptos context to the pages and forms that were added so far.
     pub fn provide<T: Clone + Send + Sync + 'static>(mut self, value: T) -> Self {
         let provider: Arc<dyn Fn() + Send + Sync> = Arc::new(move || provide_context(value.clone()));
-        let of_pages = self.pages.iter_mut().map(|page| &mut page.providers);
-        for providers in of_pages.chain(self.forms.iter_mut().map(|form| &mut form.providers)) {
+        let page_providers = self.pages.iter_mut().map(|page| &mut page.providers);
+        for providers in page_providers.chain(self.forms.iter_mut().map(|form| &mut form.providers)) {
             providers.push(Arc::clone(&provider));
         }
         self
@@ -204,8 +204,8 @@ impl Routes {
 }
 
 impl FromIterator<Self> for Routes {
-    fn from_iter<I: IntoIterator<Item = Self>>(all: I) -> Self {
-        all.into_iter().fold(Self::new(), Self::merge)
+    fn from_iter<I: IntoIterator<Item = Self>>(routes: I) -> Self {
+        routes.into_iter().fold(Self::new(), Self::merge)
     }
 }
 
@@ -236,7 +236,7 @@ impl Endpoint<PageHandler> {
                 InertElement::new(html)
             })
         };
-        let mut response = isolated(handle_response_inner(|| (), view, request, render_without_hydration)).await;
+        let mut response = with_isolated_owner(handle_response_inner(|| (), view, request, render_without_hydration)).await;
         if response.status().is_redirection() {
             response.headers_mut().remove(header::CONTENT_TYPE);
             *response.body_mut() = axum::body::Body::empty();
@@ -247,7 +247,7 @@ impl Endpoint<PageHandler> {
     async fn load(&self) -> UiResult {
         match (self.handler.load)().await {
             Err(UiError::Refused(FormRefusal::Shared(Refusal::NoSession))) => Ok(Reply::redirect(Page::SignIn)),
-            // A page is not refused to its own session for any other reason.
+            // Any other refusal of a page load is a bug.
             Err(UiError::Refused(_)) if self.policy == SessionPolicy::Start => {
                 Err(InternalError::MissingSession.into())
             }
@@ -276,10 +276,10 @@ impl Endpoint<FormHandler> {
         let route = match self.handler.page {
             Some(page) => get(async move || Redirect::to(page.path())),
             None if has_page || self.policy != SessionPolicy::Anonymous => MethodRouter::new(),
-            None => get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(up, _)| up))),
+            None => get(async |uri: Uri| Redirect::to(uri.path().rsplit_once('/').map_or("/", |(parent, _)| parent))),
         };
         let form = Arc::new(self);
-        route.post(move |State(site): State<Site>, parts: Parts, body: Bytes| isolated(form.submit(site, parts, body)))
+        route.post(move |State(site): State<Site>, parts: Parts, body: Bytes| with_isolated_owner(form.submit(site, parts, body)))
     }
 
     async fn submit(self: Arc<Self>, site: Site, parts: Parts, body: Bytes) -> Response {
@@ -333,6 +333,6 @@ async fn finish(result: UiResult, site: &Site, uri: &Uri) -> Reply {
 
 /// Runs a future under a new reactive owner without a parent. Leptos keeps the current owner in a thread-local, where
 /// other requests would otherwise find this request's context.
-fn isolated<F: Future>(future: F) -> ScopedFuture<F> {
+fn with_isolated_owner<F: Future>(future: F) -> ScopedFuture<F> {
     Owner::default().with(|| ScopedFuture::new(future))
 }

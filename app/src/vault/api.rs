@@ -20,7 +20,7 @@ pub fn routes() -> OpenApiRouter<Vaults> {
 /// The header that names the vault.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Header)]
-#[expect(dead_code, reason = "described here; the header is read by itself")]
+#[expect(dead_code, reason = "schema only")]
 struct UserHashHeader {
     /// Names the vault and authorizes access to it: 1 to 128 printable ASCII characters, which its owner derives from a
     /// secret and keeps secret. The server stores only a keyed hash, and never logs it.
@@ -177,7 +177,7 @@ async fn replace(
     request: VaultRequest,
     Json(replacement): Json<Replacement>,
 ) -> ApiResult<Json<StoredEntry>> {
-    Ok(Json(vaults.replace(&request.user, request.network, &replacement.read()?).await?.into()))
+    Ok(Json(vaults.replace(&request.user, request.network, &replacement.parse()?).await?.into()))
 }
 
 /// How many entries were removed.
@@ -221,7 +221,7 @@ struct NewEntry {
     /// The encrypted entry: 1 to 4,096 printable ASCII characters.
     #[schema(pattern = "^[!-~]{1,4096}$", example = "8rBiAZ5WvqVUtaDQnN9mJn")]
     enc_secret: String,
-    /// Its name in clear text: at most 512 characters, none of them a control character or a change of direction.
+    /// Its name in clear text: at most 512 characters, none of them a control character or a bidirectional override.
     #[schema(pattern = r"^[^\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]{0,512}$", example = "Shop")]
     name: Option<String>,
 }
@@ -236,8 +236,8 @@ struct Replacement {
     /// The new encrypted entry: 1 to 4,096 printable ASCII characters.
     #[schema(pattern = "^[!-~]{1,4096}$", example = "5fXrK1w4kD2mYdB3aPzQ7c")]
     enc_secret: String,
-    /// At most 512 characters, none of them a control character or a change of direction. Without it the name does not
-    /// change.
+    /// At most 512 characters, none of them a control character or a bidirectional override. Without it the name does
+    /// not change.
     #[schema(pattern = r"^[^\x00-\x1f\x7f-\x9f\u202a-\u202e\u2066-\u2069]{0,512}$", example = "Shop")]
     name: Option<String>,
 }
@@ -261,23 +261,23 @@ impl From<Entry> for StoredEntry {
     }
 }
 
-fn name(name: Option<String>) -> Result<Option<Name>, InvalidText> {
+fn parse_name(name: Option<String>) -> Result<Option<Name>, InvalidText> {
     name.map(Name::read).transpose()
 }
 
 /// Parses entries. Fails if one is invalid, or if there are more than a vault may have.
-fn parse_entries(given: Vec<NewEntry>) -> Answer<Vec<Entry>> {
-    if given.len() > MAX_ENTRIES {
+fn parse_entries(inputs: Vec<NewEntry>) -> Answer<Vec<Entry>> {
+    if inputs.len() > MAX_ENTRIES {
         return Err(InvalidText::Totps.into());
     }
-    let entry = |it: NewEntry| Ok(Entry { enc_secret: EncSecret::read(it.enc_secret)?, name: name(it.name)? });
-    given.into_iter().map(entry).collect()
+    let entry = |input: NewEntry| Ok(Entry { enc_secret: EncSecret::read(input.enc_secret)?, name: parse_name(input.name)? });
+    inputs.into_iter().map(entry).collect()
 }
 
 impl Replacement {
-    fn read(self) -> Answer<entry::Replacement> {
+    fn parse(self) -> Answer<entry::Replacement> {
         let replaces = EncSecret::read(self.replaces).map_err(|_| InvalidText::Replaces)?;
-        Ok(entry::Replacement { replaces, enc_secret: EncSecret::read(self.enc_secret)?, name: name(self.name)? })
+        Ok(entry::Replacement { replaces, enc_secret: EncSecret::read(self.enc_secret)?, name: parse_name(self.name)? })
     }
 }
 

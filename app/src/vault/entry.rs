@@ -1,4 +1,4 @@
-//! The entries of a vault, and the hash that identifies it: texts within limits, which mean nothing to the server.
+//! The entries of a vault, and the hash that identifies it: length-limited strings, opaque to the server.
 
 use serde::{Deserialize, Serialize};
 
@@ -13,14 +13,14 @@ const MAX_HASH_LEN: usize = 128;
 const MAX_ENTRY_LEN: usize = 4096;
 const MAX_NAME_LEN: usize = 512;
 
-/// The size of an entry in a record besides its texts, in bytes.
+/// Serialization overhead of an entry, in bytes.
 const ENCODING_OVERHEAD: usize = 32;
 /// The storage overhead of an entry that counts against the quota, in bytes.
 const ENTRY_OVERHEAD: usize = 256;
 /// Usage is rounded up to a multiple of this, so that a counter with one more digit needs no additional storage.
-const STEP: usize = 256;
+const USAGE_GRANULARITY: usize = 256;
 
-/// A text outside its limits, by its name in the API.
+/// The API field that failed validation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum InvalidText {
     #[error("a user hash has 1 to {MAX_HASH_LEN} printable ASCII characters")]
@@ -33,7 +33,7 @@ pub enum InvalidText {
         "a name has at most {MAX_NAME_LEN} characters, none of them a control character or one that changes the direction of text"
     )]
     Name,
-    #[error("at most {MAX_ENTRIES} entries come at a time")]
+    #[error("at most {MAX_ENTRIES} entries are allowed in one request")]
     Totps,
 }
 
@@ -87,9 +87,9 @@ impl Name {
     /// The text has more than 512 characters, a control character or a bidirectional override.
     pub fn read(text: String) -> Result<Self, InvalidText> {
         // Stored as it was sent, so that a client can compare it.
-        let rearranges = |c: char| c.is_control() || overrides_direction(c);
-        let fits = text.chars().count() <= MAX_NAME_LEN && !text.chars().any(rearranges);
-        if fits { Ok(Self(text.into())) } else { Err(InvalidText::Name) }
+        let is_forbidden = |c: char| c.is_control() || overrides_direction(c);
+        let is_valid = text.chars().count() <= MAX_NAME_LEN && !text.chars().any(is_forbidden);
+        if is_valid { Ok(Self(text.into())) } else { Err(InvalidText::Name) }
     }
 
     pub fn expose(&self) -> &str {
@@ -121,7 +121,7 @@ impl Entry {
 
     /// Returns how many bytes the entry counts against the storage quota.
     pub(super) fn usage(&self) -> u64 {
-        let bytes = (ENTRY_OVERHEAD - ENCODING_OVERHEAD + self.bytes()).next_multiple_of(STEP);
+        let bytes = (ENTRY_OVERHEAD - ENCODING_OVERHEAD + self.bytes()).next_multiple_of(USAGE_GRANULARITY);
         u64::try_from(bytes).unwrap_or(u64::MAX)
     }
 }
@@ -131,28 +131,28 @@ mod tests {
     use super::*;
 
     #[test]
-    fn texts_are_taken_up_to_their_bounds_and_not_beyond() {
-        for (max_len, fits) in [
+    fn length_and_character_limits_are_enforced() {
+        for (max_len, is_valid) in [
             (128, (|text| UserHash::read(&text).is_ok()) as fn(String) -> bool),
             (4096, |text| EncSecret::read(text).is_ok()),
         ] {
-            assert!(fits("!".to_owned()) && fits("~".repeat(max_len)));
-            assert!(!fits("~".repeat(max_len + 1)), "{max_len}");
-            for odd in ["", " ", "a b", "a\n", "\0", "\u{7f}", "é", "１"] {
-                assert!(!fits(odd.to_owned()), "{odd:?}");
+            assert!(is_valid("!".to_owned()) && is_valid("~".repeat(max_len)));
+            assert!(!is_valid("~".repeat(max_len + 1)), "{max_len}");
+            for invalid in ["", " ", "a b", "a\n", "\0", "\u{7f}", "é", "１"] {
+                assert!(!is_valid(invalid.to_owned()), "{invalid:?}");
             }
         }
         assert!(Name::read(String::new()).is_ok() && Name::read("ß".repeat(512)).is_ok());
-        for odd in [&"ß".repeat(513), "a\0", "a\r\nb", "\u{85}", "\u{7f}"] {
-            assert_eq!(Name::read(odd.to_owned()), Err(InvalidText::Name), "{odd:?}");
+        for invalid in [&"ß".repeat(513), "a\0", "a\r\nb", "\u{85}", "\u{7f}"] {
+            assert_eq!(Name::read(invalid.to_owned()), Err(InvalidText::Name), "{invalid:?}");
         }
     }
 
     #[test]
-    fn an_entry_weighs_its_texts_and_what_stands_beside_them_in_steps() {
+    fn usage_includes_overhead_and_is_rounded_up() {
         let usage = |blob: usize, name: Option<usize>| {
-            let enc_secret = EncSecret::read("b".repeat(blob)).expect("an entry");
-            Entry { enc_secret, name: name.map(|name| Name::read("ß".repeat(name)).expect("a name")) }.usage()
+            let enc_secret = EncSecret::read("b".repeat(blob)).expect("valid entry");
+            Entry { enc_secret, name: name.map(|name| Name::read("ß".repeat(name)).expect("valid name")) }.usage()
         };
         assert_eq!([usage(1, None), usage(256, None), usage(257, None)], [512, 512, 768]);
         assert_eq!([usage(240, Some(8)), usage(240, Some(9))], [512, 768]);
@@ -160,12 +160,12 @@ mod tests {
     }
 
     #[test]
-    fn nothing_of_it_is_printed() {
+    fn debug_output_is_redacted() {
         let entry = Entry {
-            enc_secret: EncSecret::read("blob".to_owned()).expect("an entry"),
-            name: Some(Name::read("Shop".to_owned()).expect("a name")),
+            enc_secret: EncSecret::read("blob".to_owned()).expect("valid entry"),
+            name: Some(Name::read("Shop".to_owned()).expect("valid name")),
         };
-        let shown = format!("{entry:?} {:?}", UserHash::read("hash").expect("a hash"));
-        assert!(!["blob", "Shop", "hash\""].iter().any(|text| shown.contains(text)), "{shown}");
+        let output = format!("{entry:?} {:?}", UserHash::read("hash").expect("valid hash"));
+        assert!(!["blob", "Shop", "hash\""].iter().any(|text| output.contains(text)), "{output}");
     }
 }

@@ -5,31 +5,29 @@ use postern_core::model::Timestamp;
 
 use super::entry::{InvalidText, MAX_ENTRIES};
 
-/// The reason why a use case of vaults was refused.
+/// Why a vault operation was rejected.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum VaultRefusal {
     #[error(transparent)]
     Invalid(#[from] InvalidText),
-    #[error("there is no vault of this hash")]
+    #[error("no vault exists for this user hash")]
     NoVault,
-    #[error("what is to be replaced is not there any more")]
+    #[error("the entry to replace no longer exists")]
     EntryGone,
     #[error("a vault has at most {MAX_ENTRIES} entries")]
     TooManyEntries,
-    #[error("all vaults together have no room for that")]
+    #[error("the storage quota for vaults is exceeded")]
     VaultsFull,
-    #[error("this network has made as many vaults as it may within an hour")]
+    #[error("this network has reached its hourly limit of new vaults")]
     TooManyNewVaults { until: Timestamp },
-    #[error("this network has put as much into vaults as it may within a day")]
+    #[error("this network has reached its daily limit of vault storage")]
     TooMuchGrowth { until: Timestamp },
-    #[error("this network has asked for too many vaults that are not there")]
+    #[error("this network has requested too many unknown vaults")]
     TooManyUnknown { until: Timestamp },
 }
 
-/// The error of a use case of vaults.
 pub type UseCaseError = engine::UseCaseError<VaultRefusal>;
 
-/// The result of a use case of vaults.
 pub type Answer<T> = engine::Answer<T, VaultRefusal>;
 
 impl From<VaultRefusal> for UseCaseError {

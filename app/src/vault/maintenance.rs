@@ -58,9 +58,9 @@ impl Vaults {
                     continue;
                 }
                 usage += record.usage;
-                if let Some(time) = used_after.filter(|time| record.opened_at <= *time) {
+                if let Some(cutoff) = used_after.filter(|cutoff| record.opened_at <= *cutoff) {
                     let keys = VaultKeys { slot: value.key.slot().to_owned() };
-                    deleted += usize::from(self.delete_unused(&keys, time, now).await?);
+                    deleted += usize::from(self.delete_unused(&keys, cutoff, now).await?);
                 }
             }
         }
@@ -102,8 +102,8 @@ impl Vaults {
         let key = keys.vault();
         let mut update = self.backend.records.update(&key, now);
         let found = update.load::<VaultRecord>().await?;
-        let Some(before) = found.filter(|record| record.opened_at <= used_after) else { return Ok(false) };
-        match self.save(keys, &update, &Vault::empty(before), now).await {
+        let Some(original) = found.filter(|record| record.opened_at <= used_after) else { return Ok(false) };
+        match self.save(keys, &update, &Vault::empty(original), now).await {
             Ok(is_deleted) => Ok(is_deleted),
             Err(UseCaseError::InternalError(error)) => Err(error),
             Err(UseCaseError::Refused(_)) => Ok(false),

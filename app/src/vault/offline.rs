@@ -17,7 +17,7 @@ use crate::ui::path::{Page, VAULT_MANIFEST, VAULT_OFFLINE, VAULT_WORKER};
 use crate::ui::{Routes, SessionPolicy, Site};
 
 /// The folders of the modules that the page can load later.
-const MODULES: [&str; 2] = ["vault/", "qr/"];
+const MODULE_DIRS: [&str; 2] = ["vault/", "qr/"];
 
 pub(super) fn routes(vaults: Vaults, script: &'static str) -> Routes {
     let page = {
@@ -35,13 +35,13 @@ pub(super) fn routes(vaults: Vaults, script: &'static str) -> Routes {
 /// replaces the cached files.
 fn worker(site: &Site, vaults: &Vaults, script: &str) -> impl IntoResponse + use<> {
     let page = render_offline(site, vaults);
-    let named = page.split('"').filter(|text| text.starts_with("/assets/"));
+    let linked_assets = page.split('"').filter(|text| text.starts_with("/assets/"));
     let scripts = site.assets.scripts.iter();
-    let modules = scripts.filter(|script| MODULES.iter().any(|folder| script.name.starts_with(folder)));
-    let files: BTreeSet<&str> = named.chain(modules.map(|script| &*script.path)).chain([VAULT_OFFLINE]).collect();
+    let modules = scripts.filter(|script| MODULE_DIRS.iter().any(|folder| script.name.starts_with(folder)));
+    let files: BTreeSet<&str> = linked_assets.chain(modules.map(|script| &*script.path)).chain([VAULT_OFFLINE]).collect();
     let version = HEXLOWER.encode(&Sha256::digest(&page)[..6]);
-    let stored = json!({ "version": version, "page": VAULT_OFFLINE, "files": files });
-    let script = format!("self.stored = {stored};\n{script}");
+    let precache = json!({ "version": version, "page": VAULT_OFFLINE, "files": files });
+    let script = format!("self.stored = {precache};\n{script}");
     ([(CONTENT_TYPE, "text/javascript; charset=utf-8")], script)
 }
 

@@ -1,11 +1,10 @@
-//! The limit for the usage of all vaults together.
+//! The storage quota that all vaults share.
 //!
-//! The store has one sum: the storage that is reserved. Each process reserves it in blocks, so that not every change of a
-//! vault writes the same record. What a process had reserved and not used when it ended stays reserved until the next
-//! [count](Quota::correct).
+//! The store has one counter of reserved bytes. Each process reserves in blocks to reduce contention on it. The unused
+//! reservation of a process that exits is freed by the next [recount](Quota::correct).
 //!
-//! A count reads the vaults one after the other, while they change. Its result can therefore be too low by what other
-//! processes have reserved and not used, at most two blocks each. By that much the limit can be exceeded.
+//! A recount is not atomic, so it can miss the unused reservations of other processes, at most two blocks each. The
+//! quota can be exceeded by that much.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -61,14 +60,14 @@ impl Quota {
         Ok(())
     }
 
-    /// Returns the reserved storage, as the beginning of a count.
+    /// Starts a recount: discards the local reservation and returns the total of reserved bytes.
     pub async fn begin_count(&self, store: &dyn Store) -> Result<u64, StoreFault> {
         self.take(u64::MAX);
         Ok(self.change(store, 0).await?.unwrap_or_default())
     }
 
-    /// Corrects the reserved storage. `reserved` is what it was when the count began, and `counted` the usage of all
-    /// vaults. What changed since then stays.
+    /// Finishes a recount. `reserved` is the total at its start, and `counted` the usage of all vaults. Concurrent
+    /// changes are preserved.
     pub async fn correct(&self, store: &dyn Store, reserved: u64, counted: u64) -> Result<(), StoreFault> {
         let by = counted.cast_signed() - reserved.cast_signed();
         store.tally(&Tally { key: quota_key(), by, most: u64::MAX }).await.map(drop)
@@ -103,44 +102,44 @@ mod tests {
     const LIMIT: u64 = MIN_DIVIDED_BYTES;
 
     async fn reserved(store: &MemoryStore) -> u64 {
-        store.tally(&Tally { key: quota_key(), by: 0, most: 0 }).await.expect("a store").expect("a sum")
+        store.tally(&Tally { key: quota_key(), by: 0, most: 0 }).await.expect("store is available").expect("within the limit")
     }
 
     #[tokio::test]
-    async fn most_changes_do_not_write_the_sum() {
+    async fn small_reservations_use_local_block() {
         let (store, quota) = (MemoryStore::default(), Quota::new(LIMIT));
         for _ in 0..10 {
-            assert!(quota.reserve(&store, 100).await.expect("a store"));
+            assert!(quota.reserve(&store, 100).await.expect("store is available"));
         }
         assert_eq!(reserved(&store).await, 100 + 1_024);
-        assert!(quota.reserve(&store, 3_000).await.expect("a store"));
-        quota.release(&store, 900).await.expect("a store");
+        assert!(quota.reserve(&store, 3_000).await.expect("store is available"));
+        quota.release(&store, 900).await.expect("store is available");
         assert_eq!(reserved(&store).await, 4_000 + 1_024);
-        quota.release(&store, 3_100).await.expect("a store");
-        assert_eq!(reserved(&store).await, 1_024, "a block stays with the process");
+        quota.release(&store, 3_100).await.expect("store is available");
+        assert_eq!(reserved(&store).await, 1_024, "the process keeps one block");
     }
 
     #[tokio::test]
-    async fn the_last_byte_can_be_reserved_and_not_one_more() {
+    async fn reservation_succeeds_exactly_up_to_limit() {
         let (store, quota) = (MemoryStore::default(), Quota::new(LIMIT));
-        assert!(quota.reserve(&store, LIMIT - 1_500).await.expect("a store"));
-        assert!(quota.reserve(&store, 1_200).await.expect("a store"));
-        assert!(!quota.reserve(&store, 301).await.expect("a store"));
-        assert!(quota.reserve(&store, 300).await.expect("a store"));
-        assert!(!quota.reserve(&store, 1).await.expect("a store"));
+        assert!(quota.reserve(&store, LIMIT - 1_500).await.expect("store is available"));
+        assert!(quota.reserve(&store, 1_200).await.expect("store is available"));
+        assert!(!quota.reserve(&store, 301).await.expect("store is available"));
+        assert!(quota.reserve(&store, 300).await.expect("store is available"));
+        assert!(!quota.reserve(&store, 1).await.expect("store is available"));
         assert_eq!(reserved(&store).await, LIMIT);
     }
 
     #[tokio::test]
-    async fn count_frees_what_an_ended_process_had_reserved() {
+    async fn recount_frees_reservation_of_exited_process() {
         let store = MemoryStore::default();
-        assert!(Quota::new(LIMIT).reserve(&store, 100).await.expect("a store"));
+        assert!(Quota::new(LIMIT).reserve(&store, 100).await.expect("store is available"));
         let quota = Quota::new(LIMIT);
-        assert!(quota.reserve(&store, 20).await.expect("a store"));
-        let before = quota.begin_count(&store).await.expect("a store");
+        assert!(quota.reserve(&store, 20).await.expect("store is available"));
+        let before = quota.begin_count(&store).await.expect("store is available");
         assert_eq!(before, 100 + 20 + 2 * 1_024);
-        assert!(quota.reserve(&store, 50).await.expect("a store"), "a vault that is not counted");
-        quota.correct(&store, before, 120).await.expect("a store");
+        assert!(quota.reserve(&store, 50).await.expect("store is available"), "a vault that is not counted");
+        quota.correct(&store, before, 120).await.expect("store is available");
         assert_eq!(reserved(&store).await, 120 + 50 + 1_024);
     }
 }

@@ -22,7 +22,7 @@ use super::entry::{EncSecret, Entry, Replacement};
 use postern_core::model::Timestamp;
 use postern_core::port::{Entropy, Key};
 
-/// The slot of what belongs to no single vault.
+/// The slot of the records that all vaults share.
 const SHARED_SLOT: &str = "vaults";
 
 /// The name of the records of vaults.
@@ -51,8 +51,8 @@ pub(super) fn last_count_key() -> Key {
     Key::new(SHARED_SLOT, "counted-at")
 }
 
-/// Returns the key of the time since which unused vaults are deleted. Until then nothing recorded whether a vault is
-/// used, so that without this record, vaults in use would be deleted as soon as an operator enables the deletion.
+/// Returns the key of the time at which expiry was enabled. Use is not tracked before then, so without this record,
+/// enabling expiry would delete vaults that are in use.
 pub(super) fn expiry_enabled_key() -> Key {
     Key::new(SHARED_SLOT, "unused-began")
 }
@@ -102,7 +102,7 @@ impl Page {
     }
 }
 
-/// The records of a vault: what has to be written to store it.
+/// The writes and deletions that store a vault.
 pub(super) struct PageChanges {
     pub record: VaultRecord,
     /// The pages to write.
@@ -142,7 +142,7 @@ impl Contents {
     fn positions(&self) -> HashMap<&str, (usize, usize)> {
         let pages = self.0.iter().enumerate();
         let positions =
-            pages.flat_map(|(page, it)| it.entries.iter().zip(0..).map(move |(entry, at)| (entry, (page, at))));
+            pages.flat_map(|(page, contents)| contents.entries.iter().zip(0..).map(move |(entry, offset)| (entry, (page, offset))));
         positions.map(|(entry, position)| (entry.enc_secret.expose(), position)).collect()
     }
 
@@ -156,11 +156,11 @@ impl Contents {
         let positions: Vec<_> = entries.iter().map(|entry| position(&entry.enc_secret)).collect();
         self.0.push(Page { number: None, entries: Vec::new() });
         let mut has_changed = false;
-        for (entry, (page, at)) in entries.iter().zip(positions) {
+        for (entry, (page, offset)) in entries.iter().zip(positions) {
             let page = &mut self.0[page];
-            match page.entries.get_mut(at) {
-                Some(there) if there.name == entry.name => continue,
-                Some(there) => there.name.clone_from(&entry.name),
+            match page.entries.get_mut(offset) {
+                Some(existing) if existing.name == entry.name => continue,
+                Some(existing) => existing.name.clone_from(&entry.name),
                 None => page.entries.push(entry.clone()),
             }
             page.number = None;
@@ -175,11 +175,11 @@ impl Contents {
         has_changed
     }
 
-    /// Puts an entry in the position of the one that it replaces, and returns it; `None` if there is none to replace. If
-    /// the vault already has the new entry, that one is removed from its position.
+    /// Puts an entry in the position of the one that it replaces, and returns it; `None` if there is none to replace.
+    /// If the vault already has the new entry, that one is removed from its position.
     pub fn replace(&mut self, replacement: &Replacement) -> Option<Entry> {
         let Replacement { replaces, enc_secret, name } = replacement;
-        let (old, same) = {
+        let (old, duplicate) = {
             let positions = self.positions();
             (*positions.get(replaces.expose())?, positions.get(enc_secret.expose()).copied())
         };
@@ -188,8 +188,8 @@ impl Contents {
         *entry = Entry { enc_secret: enc_secret.clone(), name: name.clone().or_else(|| entry.name.take()) };
         page.number = None;
         let replaced = entry.clone();
-        if let Some((page, at)) = same.filter(|same| *same != old) {
-            self.0[page].entries.remove(at);
+        if let Some((page, offset)) = duplicate.filter(|duplicate| *duplicate != old) {
+            self.0[page].entries.remove(offset);
             self.0[page].number = None;
         }
         Some(replaced)
@@ -209,13 +209,13 @@ impl Contents {
         before - self.len()
     }
 
-    /// Divides the entries into records. `before` are the pages that the vault had.
-    pub fn paginate(self, before: &[PageNumber], opened_at: Timestamp, entropy: &dyn Entropy) -> PageChanges {
+    /// Divides the entries into records.
+    pub fn paginate(self, old_pages: &[PageNumber], opened_at: Timestamp, entropy: &dyn Entropy) -> PageChanges {
         let usage = self.usage();
         let record = |entries, pages| VaultRecord { opened_at, usage, entries, pages };
         if self.0.iter().map(Page::bytes).sum::<usize>() <= PAGE_BYTES {
             let record = record(self.into_entries(), Vec::new());
-            return PageChanges { record, new: Vec::new(), obsolete: before.to_vec() };
+            return PageChanges { record, new: Vec::new(), obsolete: old_pages.to_vec() };
         }
         let (mut pages, mut new) = (Vec::with_capacity(self.0.len()), Vec::new());
         for page in self.join_changed() {
@@ -229,11 +229,11 @@ impl Contents {
                 new.push((number, entries));
             }
         }
-        let obsolete = before.iter().copied().filter(|number| !pages.contains(number)).collect();
+        let obsolete = old_pages.iter().copied().filter(|number| !pages.contains(number)).collect();
         PageChanges { record: record(Vec::new(), pages), new, obsolete }
     }
 
-    /// Joins changed pages with the changed pages behind them.
+    /// Merges adjacent changed pages.
     fn join_changed(self) -> Vec<Page> {
         let mut joined: Vec<Page> = Vec::with_capacity(self.0.len());
         for page in self.0 {
@@ -275,18 +275,18 @@ mod tests {
     use super::*;
 
     fn entry(number: usize, bytes: usize) -> Entry {
-        let enc_secret = EncSecret::read(format!("{number:04}{}", "x".repeat(bytes - 4))).expect("an entry");
+        let enc_secret = EncSecret::read(format!("{number:04}{}", "x".repeat(bytes - 4))).expect("valid entry");
         Entry { enc_secret, name: None }
     }
 
     /// A vault in memory, as a store would have it.
-    struct Stored {
+    struct TestVault {
         record: VaultRecord,
         pages: Vec<(PageNumber, Vec<Entry>)>,
         entropy: SeededEntropy,
     }
 
-    impl Stored {
+    impl TestVault {
         fn new(entries: &[Entry]) -> Self {
             let mut stored = Self { record: VaultRecord::NONE, pages: Vec::new(), entropy: SeededEntropy::new(1) };
             stored.change(|contents| _ = contents.put(entries));
@@ -294,7 +294,7 @@ mod tests {
         }
 
         fn load(&self) -> Contents {
-            let page = |number| self.pages.iter().find(|(known, _)| *known == number).expect("a page").1.clone();
+            let page = |number| self.pages.iter().find(|(id, _)| *id == number).expect("page exists").1.clone();
             let record = &self.record;
             let mut record = VaultRecord { entries: record.entries.clone(), pages: record.pages.clone(), ..*record };
             let pages = record.pages.iter().map(|number| page(*number)).collect();
@@ -325,30 +325,30 @@ mod tests {
     }
 
     #[test]
-    fn small_vault_is_one_record_and_a_large_one_has_pages() {
+    fn small_vault_uses_one_record_and_large_vault_uses_pages() {
         let entries: Vec<_> = (0..500).map(|number| entry(number, 200)).collect();
-        let mut stored = Stored::new(&entries[..200]);
+        let mut stored = TestVault::new(&entries[..200]);
         assert_eq!((stored.pages.len(), stored.entries()), (0, entries[..200].to_vec()));
         stored.change(|contents| _ = contents.put(&entries));
         assert_eq!((stored.pages.len(), stored.entries()), (2, entries.clone()));
-        let gone: Vec<_> = entries[100..450].iter().map(|entry| entry.enc_secret.clone()).collect();
-        stored.change(|contents| assert_eq!(contents.remove(&gone), 350));
+        let removed: Vec<_> = entries[100..450].iter().map(|entry| entry.enc_secret.clone()).collect();
+        stored.change(|contents| assert_eq!(contents.remove(&removed), 350));
         assert_eq!((stored.pages.len(), stored.entries().len()), (0, 150));
     }
 
     #[test]
     fn change_of_one_entry_writes_one_page() {
         let entries: Vec<_> = (0..1_000).map(|number| entry(number, 1_000)).collect();
-        let mut stored = Stored::new(&entries);
+        let mut stored = TestVault::new(&entries);
         let pages = stored.pages.len();
-        for at in [0, 500, 999] {
+        for offset in [0, 500, 999] {
             let replacement = Replacement {
-                replaces: entries[at].enc_secret.clone(),
-                enc_secret: entry(2_000 + at, 900).enc_secret,
+                replaces: entries[offset].enc_secret.clone(),
+                enc_secret: entry(2_000 + offset, 900).enc_secret,
                 name: None,
             };
             assert_eq!(stored.change(|contents| assert!(contents.replace(&replacement).is_some())), 1);
-            assert_eq!(stored.entries()[at].enc_secret, replacement.enc_secret);
+            assert_eq!(stored.entries()[offset].enc_secret, replacement.enc_secret);
         }
         assert_eq!(stored.change(|contents| assert_eq!(contents.remove(&[entries[1].enc_secret.clone()]), 1)), 1);
         assert_eq!(stored.change(|contents| assert!(!contents.put(&entries[2..9]))), 0, "nothing changed");
@@ -357,7 +357,7 @@ mod tests {
 
     #[test]
     fn vault_that_grows_entry_by_entry_has_full_pages() {
-        let mut stored = Stored::new(&[]);
+        let mut stored = TestVault::new(&[]);
         for number in 0..400 {
             stored.change(|contents| assert!(contents.put(&[entry(number, 1_000)])));
         }
@@ -367,12 +367,12 @@ mod tests {
 
     #[test]
     fn largest_vault_fits_into_its_records() {
-        let name = super::super::entry::Name::read("ß".repeat(512)).expect("a name");
+        let name = super::super::entry::Name::read("ß".repeat(512)).expect("valid name");
         let entries: Vec<_> =
             (0..1_000).map(|number| Entry { name: Some(name.clone()), ..entry(number, 4_096) }).collect();
-        let stored = Stored::new(&entries);
-        let limit = postern_core::rules::record_sizes::max_bytes("vault").expect("a size");
-        let bytes = |it: Result<Vec<u8>, _>| it.expect("bytes").len();
+        let stored = TestVault::new(&entries);
+        let limit = postern_core::rules::record_sizes::max_bytes("vault").expect("size limit exists");
+        let bytes = |encoded: Result<Vec<u8>, _>| encoded.expect("serializes").len();
         assert!(bytes(rmp_serde::to_vec_named(&stored.record)) < limit);
         for (_, page) in &stored.pages {
             assert!(bytes(rmp_serde::to_vec_named(page)) < limit);

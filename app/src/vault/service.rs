@@ -24,11 +24,11 @@ const UNKNOWN_VAULTS: Window = Window { limit: 600, span: Duration::from_hours(1
 
 /// Growth is counted in units of this many bytes. Small additions are mostly not counted at all, so that not every
 /// request from a network writes the same record.
-const UNIT: u64 = 256 << 10;
+const GROWTH_UNIT_BYTES: u64 = 256 << 10;
 
 /// 16 MiB a day: three times the largest vault, so that no network fills the store within days. Removing entries does
 /// not reduce the count.
-const GROWTH: Window = Window { limit: 64, span: Duration::from_hours(24) };
+const GROWTH_LIMIT: Window = Window { limit: 64, span: Duration::from_hours(24) };
 
 /// How precisely a vault records when it was last used.
 const TOUCH_INTERVAL: Duration = Duration::from_hours(24);
@@ -45,12 +45,12 @@ pub struct Added {
 pub(super) struct Vault {
     pub contents: Contents,
     /// The record that was loaded, without its entries.
-    pub before: VaultRecord,
+    pub original: VaultRecord,
 }
 
 impl Vault {
-    pub fn empty(before: VaultRecord) -> Self {
-        Self { contents: Contents::default(), before }
+    pub fn empty(original: VaultRecord) -> Self {
+        Self { contents: Contents::default(), original }
     }
 }
 
@@ -125,7 +125,7 @@ impl Vaults {
                 return Err(VaultRefusal::TooManyEntries.into());
             }
             if is_new && !is_counted {
-                self.count_new(network, now).await?;
+                self.count_new_vault(network, now).await?;
                 is_counted = true;
             }
             self.count_growth(network, &vault, &mut counted, now).await?;
@@ -180,7 +180,7 @@ impl Vaults {
 
     /// Returns whether the time of last use has to be updated.
     fn needs_touch(&self, vault: &Vault, now: Timestamp) -> bool {
-        let opened_at = vault.before.opened_at;
+        let opened_at = vault.original.opened_at;
         self.unused_ttl.is_some() && !(opened_at <= now && now < opened_at + TOUCH_INTERVAL)
     }
 
@@ -192,14 +192,14 @@ impl Vaults {
         now: Timestamp,
     ) -> Result<Option<Vault>, InternalError> {
         loop {
-            let Some(mut before) = update.load::<VaultRecord>().await?.filter(|record| !record.is_empty()) else {
+            let Some(mut original) = update.load::<VaultRecord>().await?.filter(|record| !record.is_empty()) else {
                 return Ok(None);
             };
-            let page_keys: Vec<_> = before.pages.iter().map(|number| keys.page(*number)).collect();
+            let page_keys: Vec<_> = original.pages.iter().map(|number| keys.page(*number)).collect();
             let pages = self.backend.records.load_each(&page_keys, now).await?;
             // A missing page was replaced after the record was read.
             if let Some(pages) = pages.into_iter().collect() {
-                return Ok(Some(Vault { contents: Contents::new(&mut before, pages), before }));
+                return Ok(Some(Vault { contents: Contents::new(&mut original, pages), original }));
             }
         }
     }
@@ -214,14 +214,14 @@ impl Vaults {
     ) -> Answer<bool> {
         let store = &*self.backend.store;
         let (record, pages) = self.seal(keys, vault, now)?;
-        let growth = record.usage.saturating_sub(vault.before.usage);
+        let growth = record.usage.saturating_sub(vault.original.usage);
         if !self.quota.reserve(store, growth).await? {
             tracing::warn!(max_bytes = self.quota.max_bytes(), "vault storage quota exceeded (vault.max_bytes)");
             return Err(VaultRefusal::VaultsFull.into());
         }
         // The record of an empty vault expires immediately.
         let written = update.write(&record, record.is_empty().then_some(now), pages).await?.is_some();
-        let unused = if written { vault.before.usage.saturating_sub(record.usage) } else { growth };
+        let unused = if written { vault.original.usage.saturating_sub(record.usage) } else { growth };
         // If this fails, the next sweep corrects the quota.
         let _ = self.quota.release(store, unused).await;
         Ok(written)
@@ -235,7 +235,7 @@ impl Vaults {
         now: Timestamp,
     ) -> Result<(VaultRecord, SideEffects), InternalError> {
         let entropy = &*self.backend.entropy;
-        let PageChanges { record, new, obsolete } = vault.contents.clone().paginate(&vault.before.pages, now, entropy);
+        let PageChanges { record, new, obsolete } = vault.contents.clone().paginate(&vault.original.pages, now, entropy);
         let mut records = Vec::with_capacity(new.len() + obsolete.len());
         for (number, entries) in new {
             let key = keys.page(number);
@@ -250,8 +250,7 @@ impl Vaults {
         VaultKeys { slot: self.backend.lookup.name(VAULT, user.expose()) }
     }
 
-    /// Counts a new vault.
-    async fn count_new(&self, network: Network, now: Timestamp) -> Answer<()> {
+    async fn count_new_vault(&self, network: Network, now: Timestamp) -> Answer<()> {
         match self.backend.count_by_network(network, "vaults-new", &NEW_VAULTS, now).await? {
             Count::Within(_) => Ok(()),
             Count::Over(until) => Err(VaultRefusal::TooManyNewVaults { until }.into()),
@@ -270,16 +269,16 @@ impl Vaults {
 
     /// Counts by how many bytes a vault grows, minus those that an earlier attempt of the same write has `counted`.
     async fn count_growth(&self, network: Network, vault: &Vault, counted: &mut u64, now: Timestamp) -> Answer<()> {
-        let bytes = vault.contents.usage().saturating_sub(vault.before.usage).saturating_sub(*counted);
+        let bytes = vault.contents.usage().saturating_sub(vault.original.usage).saturating_sub(*counted);
         if bytes == 0 {
             return Ok(());
         }
         *counted += bytes;
-        if let Some(until) = self.backend.network_full_until(network, "vault-growth", &GROWTH, now).await? {
+        if let Some(until) = self.backend.network_full_until(network, "vault-growth", &GROWTH_LIMIT, now).await? {
             return Err(VaultRefusal::TooMuchGrowth { until }.into());
         }
         for _ in 0..units(bytes, random(&*self.backend.entropy)) {
-            if let Count::Over(until) = self.backend.count_by_network(network, "vault-growth", &GROWTH, now).await? {
+            if let Count::Over(until) = self.backend.count_by_network(network, "vault-growth", &GROWTH_LIMIT, now).await? {
                 return Err(VaultRefusal::TooMuchGrowth { until }.into());
             }
         }
@@ -289,8 +288,8 @@ impl Vaults {
 
 /// Returns the whole units of `bytes`, plus one with the probability of the remainder, so that the average is exact.
 const fn units(bytes: u64, random: u64) -> u64 {
-    let rest = bytes % UNIT;
-    bytes / UNIT + if random % UNIT < rest { 1 } else { 0 }
+    let rest = bytes % GROWTH_UNIT_BYTES;
+    bytes / GROWTH_UNIT_BYTES + if random % GROWTH_UNIT_BYTES < rest { 1 } else { 0 }
 }
 
 #[cfg(test)]
@@ -298,9 +297,9 @@ mod tests {
     use super::*;
 
     #[test]
-    fn units_come_to_the_bytes_on_average() {
-        for bytes in [1, 512, UNIT - 1, UNIT, 3 * UNIT + 512, 17 * UNIT] {
-            let counted: u64 = (0..UNIT).map(|random| units(bytes, random)).sum();
+    fn random_rounding_is_unbiased() {
+        for bytes in [1, 512, GROWTH_UNIT_BYTES - 1, GROWTH_UNIT_BYTES, 3 * GROWTH_UNIT_BYTES + 512, 17 * GROWTH_UNIT_BYTES] {
+            let counted: u64 = (0..GROWTH_UNIT_BYTES).map(|random| units(bytes, random)).sum();
             assert_eq!(counted, bytes);
         }
     }

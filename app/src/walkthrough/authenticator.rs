@@ -5,15 +5,15 @@ use crate::ui::prelude::*;
 use postern_core::factor::{hotp, totp};
 use postern_core::model::{Refusal, Timestamp};
 
-const HERE: Page = Page::Phone;
+const PAGE: Page = Page::Phone;
 
 pub fn routes() -> Routes {
-    Routes::new().page(HERE, load).form::<Scan>(HERE, &[]).form::<Press>(HERE, &[]).form::<Remove>(HERE, &[])
+    Routes::new().page(PAGE, load).form::<Scan>(PAGE, &[]).form::<Press>(PAGE, &[]).form::<Remove>(PAGE, &[])
 }
 
 async fn load() -> UiResult {
     let (context, demo) = context::<Demo>()?;
-    let flash = context.message(HERE).await?.unwrap_or_default();
+    let flash = context.message(PAGE).await?.unwrap_or_default();
     let state = context.state().await?;
     let codes = demo.phone_codes(&context.visit).await?;
     let unscanned = [totp::KIND, hotp::KIND].map(|kind| {
@@ -28,21 +28,21 @@ async fn load() -> UiResult {
 async fn scan() -> UiResult {
     let (context, demo) = context::<Demo>()?;
     demo.phone_scan(&context.visit).await?;
-    Ok(Reply::done(Outcome::Scanned, HERE))
+    Ok(Reply::done(Outcome::Scanned, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "phone/press")]
 async fn press(entry: Input) -> UiResult {
     let (context, demo) = context::<Demo>()?;
     demo.phone_press(&context.visit, entry.text().parse().map_err(|_| Refusal::NotEnrolled)?).await?;
-    Ok(Reply::redirect(HERE))
+    Ok(Reply::redirect(PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "phone/forget")]
 async fn remove(entry: Input) -> UiResult {
     let (context, demo) = context::<Demo>()?;
     demo.phone_remove(&context.visit, entry.text().parse().map_err(|_| Refusal::NotEnrolled)?).await?;
-    Ok(Reply::redirect(HERE))
+    Ok(Reply::redirect(PAGE))
 }
 
 #[component]
@@ -73,7 +73,7 @@ fn AuthenticatorPage(
         (has_hotp, t!("demo-authenticator-back-hotp"), Page::Hotp, Kind::Outlined),
         (is_empty, t!("demo-authenticator-to-totp"), Page::Totp, Kind::Filled),
         (is_empty, t!("demo-authenticator-to-hotp"), Page::Hotp, Kind::Outlined),
-        (reload_at.is_some(), t!("demo-authenticator-refresh"), HERE, Kind::Quiet),
+        (reload_at.is_some(), t!("demo-authenticator-refresh"), PAGE, Kind::Quiet),
     ]
     .map(|(is_shown, label, page, kind)| is_shown.then(|| view! { <ButtonLink label href=page.path() kind /> }));
     let entries = (!codes.is_empty()).then(|| {
@@ -162,6 +162,6 @@ pub fn samples(samples: &mut crate::ui::samples::Samples) {
         ("phone-both", [true, false], 0..3, Refusal::NotEnrolled.into()),
     ] {
         let codes = ids.map(code).collect();
-        samples.add(name, HERE, || view! { <AuthenticatorPage issuer="Postern" codes unscanned flash now /> });
+        samples.add(name, PAGE, || view! { <AuthenticatorPage issuer="Postern" codes unscanned flash now /> });
     }
 }

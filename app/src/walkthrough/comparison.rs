@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 
-use Protects::{No, Partly, Yes};
+use Protection::{No, Partly, Yes};
 
 #[component]
 pub fn Comparison() -> impl IntoView {
@@ -13,9 +13,9 @@ pub fn Comparison() -> impl IntoView {
         t!("comparison-threat-replay"),
     ];
     macro_rules! row {
-        ($id:literal, $protects:expr) => {{
+        ($id:literal, $protection:expr) => {{
             let reasons = [t!($id, "phishing"), t!($id, "theft"), t!($id, "mailbox"), t!($id, "replay")];
-            row(t!($id), $protects, reasons, threats.clone())
+            row(t!($id), $protection, reasons, threats.clone())
         }};
     }
     let rows = [
@@ -43,15 +43,15 @@ pub fn Comparison() -> impl IntoView {
 }
 
 /// Whether a factor protects against a threat.
-enum Protects {
+enum Protection {
     Yes,
     Partly,
     No,
 }
 
-fn row(factor: String, protects: [Protects; 4], reasons: [String; 4], threats: [String; 4]) -> impl IntoView {
-    let cells = protects.into_iter().zip(reasons).zip(threats).map(|((protects, reason), threat)| {
-        let (class, answer) = match protects {
+fn row(factor: String, protection: [Protection; 4], reasons: [String; 4], threats: [String; 4]) -> impl IntoView {
+    let cells = protection.into_iter().zip(reasons).zip(threats).map(|((protection, reason), threat)| {
+        let (class, answer) = match protection {
             Yes => ("holds yes", t!("comparison-yes")),
             Partly => ("holds partly", t!("comparison-partly")),
             No => ("holds no", t!("comparison-no")),

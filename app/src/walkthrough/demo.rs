@@ -1,5 +1,5 @@
-//! Simulations for the demo, separate for each session: an authenticator app that "scans" QR codes and shows their codes,
-//! and an outbox with the emails that the session requested.
+//! Simulations for the demo, separate for each session: an authenticator app that "scans" QR codes and shows their
+//! codes, and an outbox with the emails that the session requested.
 
 use std::sync::Arc;
 
@@ -19,19 +19,19 @@ const MAX_EMAILS: usize = 20;
 #[derive(Serialize, Deserialize)]
 struct Entry {
     factor: FactorId,
-    state: Scanned,
+    state: ScannedSecret,
 }
 
-/// What the phone reads from a QR code. The counter of an HOTP entry is the phone's own, independent of the portal's.
+/// The contents of a scanned QR code. The counter of an HOTP entry is the phone's own, independent of the portal's.
 #[derive(Serialize, Deserialize)]
-enum Scanned {
+enum ScannedSecret {
     Totp(totp::State),
     Hotp(hotp::State),
 }
 
-impl Scanned {
+impl ScannedSecret {
     /// Returns what the QR code of a factor contains; `None` if its kind has none.
-    fn of(record: &FactorRecord) -> Result<Option<Self>, Unreadable> {
+    fn from_record(record: &FactorRecord) -> Result<Option<Self>, Unreadable> {
         if record.kind == totp::KIND {
             return Ok(Some(Self::Totp(totp::State::read(&record.state)?)));
         }
@@ -61,11 +61,11 @@ pub enum MovingFactor {
 impl PhoneCode {
     fn new(Entry { factor, state }: Entry, now: Timestamp) -> Self {
         match state {
-            Scanned::Totp(state) => {
+            ScannedSecret::Totp(state) => {
                 let moving_factor = MovingFactor::Time { period: state.period, step_ends: state.step_ends(now) };
                 Self { factor, code: state.code_at(now), moving_factor, account: state.account }
             }
-            Scanned::Hotp(state) => {
+            ScannedSecret::Hotp(state) => {
                 let moving_factor = MovingFactor::Counter { counter: state.counter };
                 Self { factor, code: state.code(), moving_factor, account: state.account }
             }
@@ -90,10 +90,10 @@ impl Demo {
     /// # Errors
     ///
     /// Fails if the store is unavailable.
-    pub async fn deliver(&self, letter: &Letter) -> Result<(), InternalError> {
-        let Some(handle) = letter.asked_by else { return Ok(()) };
+    pub async fn deliver(&self, email: &Letter) -> Result<(), InternalError> {
+        let Some(handle) = email.asked_by else { return Ok(()) };
         let (log, now) = (keys::outbox(handle), self.backend.now());
-        let value = self.backend.records.seal(&log, letter)?;
+        let value = self.backend.records.seal(&log, email)?;
         let entry = LogEntry { log, value, most: MAX_EMAILS, ends: Some(now + limits::VISITOR_SESSION_LIFETIME) };
         Ok(self.backend.store.append(entry, now).await?)
     }
@@ -129,7 +129,7 @@ impl Demo {
         let mut entries = self.phone_entries(visit, state.now).await?;
         let mut scanned = false;
         for pending in state.factors().filter(|factor| factor.confirmed_at.is_none()) {
-            let Some(state) = Scanned::of(pending)? else { continue };
+            let Some(state) = ScannedSecret::from_record(pending)? else { continue };
             scanned = true;
             if entries.iter().all(|entry| entry.factor != pending.id) {
                 entries.push(Entry { factor: pending.id, state });
@@ -150,14 +150,14 @@ impl Demo {
         let now = self.backend.now();
         let mut entries = self.phone_entries(visit, now).await?;
         for entry in entries.iter_mut().filter(|entry| entry.factor == factor) {
-            if let Scanned::Hotp(state) = &mut entry.state {
+            if let ScannedSecret::Hotp(state) = &mut entry.state {
                 state.counter = state.counter.saturating_add(1);
             }
         }
         self.save_phone(visit, &entries, now).await
     }
 
-    /// Removing_factor an entry from the phone.
+    /// Removes an entry from the phone.
     pub(super) async fn phone_remove(&self, visit: &Visit, factor: FactorId) -> Answer<()> {
         let now = self.backend.now();
         let mut entries = self.phone_entries(visit, now).await?;

@@ -67,7 +67,7 @@ fn WalkthroughPage(cards: Vec<CardView>, session: SessionView, can_save: bool) -
         None if all_passed => (t!("walkthrough-heading-verified"), t!("walkthrough-intro-verified")),
         None => (t!("walkthrough-heading"), t!("walkthrough-intro")),
     };
-    // A page has at most one filled button: the next step, or else the link that saves the factors.
+    // A page has at most one primary button: the next step, or else the link that saves the factors.
     let save = can_save.then(|| save_link(if next.is_some() { Kind::Outlined } else { Kind::Filled }));
     let next = next.map(|card| view! { <ButtonLink label=card.label.continue_to href=card.path /> });
     let cards = cards.into_iter().map(|card| view! { <FactorCard card=card /> }).collect_view();

@@ -14,17 +14,17 @@ use p256::ecdsa::{Signature, SigningKey, VerifyingKey};
 use testkit::redis::free_port;
 use tokio::net::TcpListener;
 
-use crate::load::{Conversation, Server};
-use crate::subjects::Subject;
+use crate::load::{RequestSequence, Server};
+use crate::benchmarks::Benchmark;
 
 /// The argument that starts this program as the floor server.
 pub const ROLE: &str = "serve-floor";
 
 /// The size of a record, in bytes: about that of a session.
-const RECORD: usize = 400;
+const RECORD_BYTES: usize = 400;
 
-/// What is signed: as long as authenticator data and the hash of client data.
-const SIGNED: [u8; 37 + 32] = [7; 37 + 32];
+/// Has the length of authenticator data plus the client data hash.
+const SIGNED_MESSAGE: [u8; 37 + 32] = [7; 37 + 32];
 
 #[derive(Clone)]
 struct Floor {
@@ -43,35 +43,35 @@ pub async fn start(redis: &str) -> Server {
 pub async fn serve(address: &str, redis: &str) {
     let client = Client::new(Config::from_url(redis).expect("an address"), None, None, None);
     client.init().await.expect("a connection");
-    client.set::<(), _, _>("record", "r".repeat(RECORD), None, None, false).await.expect("it is stored");
+    client.set::<(), _, _>("record", "r".repeat(RECORD_BYTES), None, None, false).await.expect("it is stored");
     let key = SigningKey::from_slice(&[7; 32]).expect("a key");
-    let floor = Floor { redis: client, key: Arc::new(*key.verifying_key()), signature: key.sign(&SIGNED) };
-    let floor = Router::new().route("/{trips}/{signatures}/{bytes}", any(answer)).with_state(floor);
+    let floor = Floor { redis: client, key: Arc::new(*key.verifying_key()), signature: key.sign(&SIGNED_MESSAGE) };
+    let floor = Router::new().route("/{round_trips}/{signatures}/{bytes}", any(handle)).with_state(floor);
     let listener = TcpListener::bind(address).await.expect("a free port");
     axum::serve(listener, floor).await.expect("it serves");
 }
 
-async fn answer(
+async fn handle(
     State(floor): State<Floor>,
-    Path((trips, signatures, bytes)): Path<(usize, usize, usize)>,
+    Path((round_trips, signatures, bytes)): Path<(usize, usize, usize)>,
     _body: Bytes,
 ) -> Vec<u8> {
-    for _ in 0..trips {
+    for _ in 0..round_trips {
         floor.redis.get::<Bytes, _>("record").await.expect("a record");
     }
     for _ in 0..signatures {
-        floor.key.verify(&SIGNED, &floor.signature).expect("its own signature");
+        floor.key.verify(&SIGNED_MESSAGE, &floor.signature).expect("its own signature");
     }
     vec![b' '; bytes]
 }
 
-/// Returns the same conversations with each request addressed to the floor server.
-pub fn instead(conversations: &[Conversation], subject: &Subject) -> Vec<Conversation> {
-    let Subject { trips, signatures, bytes, .. } = subject;
-    let uri = Uri::try_from(format!("/{trips}/{signatures}/{bytes}")).expect("a path");
-    let mut conversations = conversations.to_vec();
-    for request in conversations.iter_mut().flatten() {
+/// Returns the same request sequences with each request addressed to the floor server.
+pub fn retarget(sequences: &[RequestSequence], benchmark: &Benchmark) -> Vec<RequestSequence> {
+    let Benchmark { round_trips, signatures, bytes, .. } = benchmark;
+    let uri = Uri::try_from(format!("/{round_trips}/{signatures}/{bytes}")).expect("a path");
+    let mut sequences = sequences.to_vec();
+    for request in sequences.iter_mut().flatten() {
         *request.uri_mut() = uri.clone();
     }
-    conversations
+    sequences
 }

@@ -13,7 +13,7 @@ use tokio::net::TcpStream;
 use tokio::task::JoinSet;
 
 /// Requests that must be sent in this order, as they belong to one session.
-pub type Conversation = Vec<Request<Bytes>>;
+pub type RequestSequence = Vec<Request<Bytes>>;
 
 /// The unit of CPU times in `/proc/<pid>/stat`: one hundredth of a second on Linux (`CLK_TCK`).
 const TICK: Duration = Duration::from_millis(10);
@@ -26,7 +26,7 @@ pub struct Server {
 impl Server {
     /// Starts the server and returns when it accepts connections.
     pub async fn start(command: &mut Command, address: SocketAddr) -> Self {
-        let child = command.stdout(Stdio::null()).spawn().expect("it starts");
+        let child = command.stdout(Stdio::null()).spawn().expect("the program starts");
         while TcpStream::connect(address).await.is_err() {
             tokio::time::sleep(Duration::from_millis(1)).await;
         }
@@ -34,7 +34,7 @@ impl Server {
     }
 
     fn proc(&self, file: &str) -> String {
-        std::fs::read_to_string(format!("/proc/{}/{file}", self.child.id())).expect("it runs")
+        std::fs::read_to_string(format!("/proc/{}/{file}", self.child.id())).expect("the program runs")
     }
 
     /// Returns the user and system time of all threads of the server.
@@ -52,41 +52,41 @@ impl Server {
         line.trim().trim_end_matches(" kB").parse::<f64>().expect("a number") / 1024.0
     }
 
-    /// Sends all conversations over the given number of connections and measures the responses.
-    pub async fn answer(&self, conversations: Vec<Conversation>, connections: usize) -> Measured {
-        let count = conversations.iter().map(Vec::len).sum::<usize>();
-        let waiting = Arc::new(Mutex::new(conversations));
-        let mut open = Vec::new();
+    /// Sends all request sequences over the given number of connections and measures the responses.
+    pub async fn run_load(&self, sequences: Vec<RequestSequence>, connections: usize) -> Measurement {
+        let count = sequences.iter().map(Vec::len).sum::<usize>();
+        let pending = Arc::new(Mutex::new(sequences));
+        let mut senders = Vec::new();
         for _ in 0..connections {
-            open.push(connect(self.address).await);
+            senders.push(connect(self.address).await);
         }
-        let (begun, cpu) = (Instant::now(), self.cpu_time());
+        let (started_at, cpu) = (Instant::now(), self.cpu_time());
         let mut running: JoinSet<Vec<Duration>> = JoinSet::new();
-        for mut connection in open {
-            let waiting = Arc::clone(&waiting);
+        for mut connection in senders {
+            let pending = Arc::clone(&pending);
             running.spawn(async move {
-                let next = || waiting.lock().unwrap_or_else(PoisonError::into_inner).pop();
-                let mut times = Vec::new();
-                while let Some(conversation) = next() {
-                    for request in conversation {
+                let next = || pending.lock().unwrap_or_else(PoisonError::into_inner).pop();
+                let mut latencies = Vec::new();
+                while let Some(sequence) = next() {
+                    for request in sequence {
                         let sent = Instant::now();
                         send(&mut connection, request).await;
-                        times.push(sent.elapsed());
+                        latencies.push(sent.elapsed());
                     }
                 }
-                times
+                latencies
             });
         }
-        let mut times = running.join_all().await.concat();
-        let (elapsed, cpu) = (begun.elapsed(), self.cpu_time().saturating_sub(cpu));
-        times.sort_unstable();
-        let percentile = |hundredths: usize| times[(times.len() - 1) * hundredths / 100];
-        let count = f64::from(u32::try_from(count).expect("fewer"));
-        Measured {
+        let mut latencies = running.join_all().await.concat();
+        let (elapsed, cpu) = (started_at.elapsed(), self.cpu_time().saturating_sub(cpu));
+        latencies.sort_unstable();
+        let percentile = |hundredths: usize| latencies[(latencies.len() - 1) * hundredths / 100];
+        let count = f64::from(u32::try_from(count).expect("fits in u32"));
+        Measurement {
             per_second: count / elapsed.as_secs_f64(),
             p50: percentile(50).as_secs_f64() * 1e3,
             p99: percentile(99).as_secs_f64() * 1e3,
-            longest: percentile(100).as_secs_f64() * 1e3,
+            max_latency: percentile(100).as_secs_f64() * 1e3,
             cpu: cpu.as_secs_f64() * 1e6 / count,
         }
     }
@@ -101,7 +101,7 @@ impl Drop for Server {
 }
 
 async fn connect(address: SocketAddr) -> SendRequest<Body> {
-    let stream = TcpStream::connect(address).await.expect("it listens");
+    let stream = TcpStream::connect(address).await.expect("a connection");
     stream.set_nodelay(true).expect("an open socket");
     let (sender, connection) = handshake(TokioIo::new(stream)).await.expect("HTTP/1.1");
     tokio::spawn(connection);
@@ -121,34 +121,34 @@ async fn send(connection: &mut SendRequest<Body>, request: Request<Bytes>) {
 
 /// The results of one round.
 #[derive(Clone, Copy, Debug)]
-pub struct Measured {
+pub struct Measurement {
     /// Responses per second.
     per_second: f64,
     /// The median time until a response is complete, in milliseconds; `p99` is the 99th percentile.
     p50: f64,
     pub p99: f64,
     /// The time of the slowest response, in milliseconds.
-    pub longest: f64,
+    pub max_latency: f64,
     /// CPU time of the server per request, in microseconds.
     pub cpu: f64,
 }
 
-impl Measured {
+impl Measurement {
     pub const HEADINGS: &str = "| What | per second | floor | ratio | p50 | p99 | CPU per request | floor | factor | memory |\n\
                                 |---|---|---|---|---|---|---|---|---|---|";
 
-    /// Returns the median of each figure.
+    /// Returns the median of each metric.
     pub fn median(rounds: &[Self]) -> Self {
-        let median = |figure: fn(&Self) -> f64| {
-            let mut figures: Vec<f64> = rounds.iter().map(figure).collect();
-            figures.sort_unstable_by(f64::total_cmp);
-            figures[figures.len() / 2]
+        let median = |metric: fn(&Self) -> f64| {
+            let mut values: Vec<f64> = rounds.iter().map(metric).collect();
+            values.sort_unstable_by(f64::total_cmp);
+            values[values.len() / 2]
         };
         Self {
             per_second: median(|round| round.per_second),
             p50: median(|round| round.p50),
             p99: median(|round| round.p99),
-            longest: median(|round| round.longest),
+            max_latency: median(|round| round.max_latency),
             cpu: median(|round| round.cpu),
         }
     }

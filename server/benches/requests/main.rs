@@ -2,17 +2,17 @@
 //! sends as many commands to Redis and responds with as many bytes. `make bench` prints the table. Arguments select the
 //! rows whose names contain them. `make bench-scale` prints another table, for stores with many accounts.
 //!
-//! The load is closed: each connection sends its next request after it has received a response. Server, Redis and load
+//! Closed-loop load: each connection sends its next request after it has received a response. Server, Redis and load
 //! generator share the machine, so throughput depends on all three. CPU time per request counts the server's process
 //! only.
 
 mod floor;
 mod load;
 mod scale;
-mod subjects;
+mod benchmarks;
 
-use load::{Measured, Server};
-use subjects::{SUBJECTS, Subject};
+use load::{Measurement, Server};
+use benchmarks::{BENCHMARKS, Benchmark};
 use testkit::process::{MASTER_KEY, Process};
 use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;
@@ -34,19 +34,19 @@ fn main() {
 }
 
 async fn measure(names: &[String]) {
-    println!("{}", Measured::HEADINGS);
+    println!("{}", Measurement::HEADINGS);
     for store in ["Redis", "embedded"] {
-        for subject in SUBJECTS {
-            let title = format!("{}, {store}", subject.name);
+        for benchmark in BENCHMARKS {
+            let title = format!("{}, {store}", benchmark.name);
             if names.is_empty() || names.iter().any(|name| title.contains(name)) {
-                compare(&title, subject, store == "Redis").await;
+                compare(&title, benchmark, store == "Redis").await;
             }
         }
     }
 }
 
-/// Measures one subject and prints its row.
-async fn compare(title: &str, subject: &Subject, on_redis: bool) {
+/// Measures one benchmark and prints its row.
+async fn compare(title: &str, benchmark: &Benchmark, on_redis: bool) {
     let (redis, mail) = (RedisServer::start(), SmtpServer::start().await);
     let mut postern = Process::new(&[
         ("POSTERN_MASTER_KEY", MASTER_KEY),
@@ -56,20 +56,20 @@ async fn compare(title: &str, subject: &Subject, on_redis: bool) {
         ("POSTERN_MAIL_FROM", "Postern <mfa@example.org>"),
         ("POSTERN_PORTAL_FRONT", "walkthrough"),
     ]);
-    subject.configure(&mut postern);
-    let ours = Server::start(&mut postern.command(&[]), postern.address).await;
+    benchmark.configure(&mut postern);
+    let server = Server::start(&mut postern.command(&[]), postern.address).await;
     let floor = floor::start(&redis.url()).await;
     let (mut measured, mut floors) = (Vec::new(), Vec::new());
     for round in 0..=ROUNDS {
-        let conversations = subject.prepare(&postern, &mail, round).await;
-        let on_floor = floor::instead(&conversations, subject);
-        let found = ours.answer(conversations, CONNECTIONS).await;
-        let least = floor.answer(on_floor, CONNECTIONS).await;
+        let sequences = benchmark.prepare(&postern, &mail, round).await;
+        let floor_sequences = floor::retarget(&sequences, benchmark);
+        let result = server.run_load(sequences, CONNECTIONS).await;
+        let floor_result = floor.run_load(floor_sequences, CONNECTIONS).await;
         // Round 0 is for warming up.
         if round > 0 {
-            measured.push(found);
-            floors.push(least);
+            measured.push(result);
+            floors.push(floor_result);
         }
     }
-    println!("{}", Measured::median(&measured).line(title, &Measured::median(&floors), ours.resident_mib()));
+    println!("{}", Measurement::median(&measured).line(title, &Measurement::median(&floors), server.resident_mib()));
 }

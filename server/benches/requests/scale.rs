@@ -15,8 +15,8 @@ use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;
 
 use crate::CONNECTIONS;
-use crate::load::{Measured, Server};
-use crate::subjects::SUBJECTS;
+use crate::load::{Measurement, Server};
+use crate::benchmarks::BENCHMARKS;
 
 /// The argument that selects these measurements. The numbers of accounts follow it.
 pub const MODE: &str = "scale";
@@ -33,11 +33,11 @@ pub async fn measure(sizes: &[String]) {
         postern.process.set("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32");
         postern.process.set("POSTERN_PORTAL_FRONT", "walkthrough");
         let postern = postern.with_ada().await;
-        let (model, mut accounts) = (account_in(&*postern.process.store().await).await, 1);
+        let (template, mut accounts) = (account_values(&*postern.process.store().await).await, 1);
         for size in sizes.iter().map(|size| size.parse::<usize>().expect("a number of accounts")) {
-            copy_account(&*postern.process.store().await, &model, size - accounts).await;
+            copy_account(&*postern.process.store().await, &template, size - accounts).await;
             accounts = size;
-            row(&postern, accounts).await;
+            measure_row(&postern, accounts).await;
         }
         filled.push((postern, accounts));
     }
@@ -45,42 +45,42 @@ pub async fn measure(sizes: &[String]) {
         "\n| Store | Accounts | `backup` | File | `restore` | `rotate-keys` | Meanwhile, wrong TOTP code: p99 | longest |\n|---|---|---|---|---|---|---|---|"
     );
     for (mut postern, accounts) in filled {
-        look_after(&mut postern, accounts).await;
+        measure_maintenance(&mut postern, accounts).await;
     }
     println!("\n| Expired sessions | First visits: CPU | p99 | longest | File |\n|---|---|---|---|---|");
-    expire(sizes.iter().filter_map(|size| size.parse().ok()).max().unwrap_or(0)).await;
+    measure_expiry(sizes.iter().filter_map(|size| size.parse().ok()).max().unwrap_or(0)).await;
 }
 
 /// Measures requests that write while the embedded store removes expired sessions. The second row shows whether the file
 /// reuses the space of the first ones.
-async fn expire(sessions: usize) {
+async fn measure_expiry(sessions: usize) {
     let mut postern = Postern::embedded().await;
     postern.process.set("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32");
     postern.process.set("POSTERN_PORTAL_FRONT", "walkthrough");
     let (entropy, mail) = (&SystemEntropy as &dyn Entropy, SmtpServer::start().await);
-    let first_visits = SUBJECTS.iter().find(|subject| subject.name == "GET /, first visit").expect("it is measured");
+    let first_visits = BENCHMARKS.iter().find(|benchmark| benchmark.name == "GET /, first visit").expect("it is measured");
     for _ in 0..2 {
         let store = postern.process.store().await;
-        let ended = SystemClock.now() - Duration::from_mins(1);
-        for begun in (0..sessions).step_by(BATCH) {
-            let expired = (begun..sessions.min(begun + BATCH)).map(|_| {
+        let expired_at = SystemClock.now() - Duration::from_mins(1);
+        for offset in (0..sessions).step_by(BATCH) {
+            let expired = (offset..sessions.min(offset + BATCH)).map(|_| {
                 let record = LoadedRecord { value: vec![7; 400], revision: Revision(0) };
                 let key = Key::new(entropy.id::<HolderId>(), "session");
-                StoredValue { key, content: Content::Record(record, Some(ended)) }
+                StoredValue { key, content: Content::Record(record, Some(expired_at)) }
             });
-            store.import(expired.collect(), ended - Duration::from_mins(1)).await.expect("room");
+            store.import(expired.collect(), expired_at - Duration::from_mins(1)).await.expect("the import succeeds");
         }
         drop(store);
         let server = Server::start(&mut postern.process.command(&[]), postern.process.address).await;
         let mut rounds = Vec::new();
         for round in 0..8 {
-            let conversations = first_visits.prepare(&postern.process, &mail, round).await;
-            rounds.push(server.answer(conversations, CONNECTIONS).await);
+            let sequences = first_visits.prepare(&postern.process, &mail, round).await;
+            rounds.push(server.run_load(sequences, CONNECTIONS).await);
         }
-        let Measured { cpu, p99, .. } = Measured::median(&rounds);
-        let longest = rounds.iter().map(|round| round.longest).fold(0.0, f64::max);
+        let Measurement { cpu, p99, .. } = Measurement::median(&rounds);
+        let max_latency = rounds.iter().map(|round| round.max_latency).fold(0.0, f64::max);
         let file = std::fs::metadata(postern.process.folder().join("postern.redb")).expect("a file").len() >> 20;
-        println!("| {sessions} | {cpu:.0} µs | {p99:.1} ms | {longest:.0} ms | {file} MiB |");
+        println!("| {sessions} | {cpu:.0} µs | {p99:.1} ms | {max_latency:.0} ms | {file} MiB |");
         drop(server);
         // The embedded store is free as soon as the process has ended.
         tokio::time::sleep(Duration::from_millis(100)).await;
@@ -88,60 +88,60 @@ async fn expire(sessions: usize) {
 }
 
 /// Backs a portal up, restores the backup into an embedded store, and changes the master key.
-async fn look_after(postern: &mut Postern, accounts: usize) {
+async fn measure_maintenance(postern: &mut Postern, accounts: usize) {
     let keys = format!("{},{}", BASE64.encode(&[8; 32]), BASE64.encode(&MASTER));
     postern.process.set("POSTERN_MASTER_KEY", &keys);
     let server = Server::start(&mut postern.process.command(&[]), postern.process.address).await;
     let file = postern.process.folder().join("all.backup");
     let path = file.to_str().expect("a path");
     let run = |postern: &Postern, args: &[&str]| {
-        let begun = Instant::now();
-        let (status, said) = postern.run(args, &[("POSTERN_MASTER_KEY", &keys)], &[]);
-        assert_eq!(status, 0, "{said}");
-        begun.elapsed().as_secs_f64()
+        let started_at = Instant::now();
+        let (status, output) = postern.run(args, &[("POSTERN_MASTER_KEY", &keys)], &[]);
+        assert_eq!(status, 0, "{output}");
+        started_at.elapsed().as_secs_f64()
     };
     let backup = run(postern, &["backup", path]);
     let restore = run(&Postern::nowhere(), &["restore", path]);
-    let (begun, mail, mut rounds) = (Instant::now(), SmtpServer::start().await, Vec::new());
+    let (started_at, mail, mut rounds) = (Instant::now(), SmtpServer::start().await, Vec::new());
     let mut rotating = postern.process.command(&["rotate-keys"]);
-    let mut rotating = rotating.env("POSTERN_MASTER_KEY", &keys).stdout(Stdio::null()).spawn().expect("it starts");
-    while rotating.try_wait().expect("it runs").is_none() {
-        let conversations = SUBJECTS[0].prepare(&postern.process, &mail, rounds.len()).await;
-        rounds.push(server.answer(conversations, CONNECTIONS).await);
+    let mut rotating = rotating.env("POSTERN_MASTER_KEY", &keys).stdout(Stdio::null()).spawn().expect("the program starts");
+    while rotating.try_wait().expect("the program runs").is_none() {
+        let sequences = BENCHMARKS[0].prepare(&postern.process, &mail, rounds.len()).await;
+        rounds.push(server.run_load(sequences, CONNECTIONS).await);
     }
-    let rotation = begun.elapsed().as_secs_f64();
-    assert!(rotating.wait().expect("it ran").success());
-    let longest = rounds.iter().map(|round| round.longest).fold(0.0, f64::max);
-    let p99 = Measured::median(&rounds).p99;
+    let rotation = started_at.elapsed().as_secs_f64();
+    assert!(rotating.wait().expect("an exit status").success());
+    let max_latency = rounds.iter().map(|round| round.max_latency).fold(0.0, f64::max);
+    let p99 = Measurement::median(&rounds).p99;
     let kind = if postern.redis.is_some() { "Redis" } else { "embedded" };
     let size = std::fs::metadata(&file).expect("a file").len() >> 20;
     println!(
-        "| {kind} | {accounts} | {backup:.1} s | {size} MiB | {restore:.1} s | {rotation:.1} s | {p99:.1} ms | {longest:.0} ms |"
+        "| {kind} | {accounts} | {backup:.1} s | {size} MiB | {restore:.1} s | {rotation:.1} s | {p99:.1} ms | {max_latency:.0} ms |"
     );
     drop(server);
 }
 
-async fn row(postern: &Postern, accounts: usize) {
-    let begun = Instant::now();
+async fn measure_row(postern: &Postern, accounts: usize) {
+    let started_at = Instant::now();
     let server = Server::start(&mut postern.process.command(&[]), postern.process.address).await;
-    let start = begun.elapsed();
+    let start = started_at.elapsed();
     let mail = SmtpServer::start().await;
     let mut rounds = Vec::new();
     for round in 0..3 {
-        let conversations = SUBJECTS[0].prepare(&postern.process, &mail, round).await;
-        rounds.push(server.answer(conversations, CONNECTIONS).await);
+        let sequences = BENCHMARKS[0].prepare(&postern.process, &mail, round).await;
+        rounds.push(server.run_load(sequences, CONNECTIONS).await);
     }
-    let begun = Instant::now();
+    let started_at = Instant::now();
     let listed = postern.accounts(&["list"]).expect("a list").lines().count();
     assert_eq!(listed, accounts + 1, "a heading and a line for each");
-    let list = begun.elapsed();
+    let list = started_at.elapsed();
     let (kind, bytes) = match &postern.redis {
         Some(redis) => ("Redis", memory(redis)),
         None => ("embedded", std::fs::metadata(postern.process.folder().join("postern.redb")).expect("a file").len()),
     };
-    let Measured { cpu, p99, longest, .. } = Measured::median(&rounds);
+    let Measurement { cpu, p99, max_latency, .. } = Measurement::median(&rounds);
     println!(
-        "| {kind} | {accounts} | {} MiB | {} ms | {:.1} s | {cpu:.0} µs | {p99:.1} ms | {longest:.0} ms |",
+        "| {kind} | {accounts} | {} MiB | {} ms | {:.1} s | {cpu:.0} µs | {p99:.1} ms | {max_latency:.0} ms |",
         bytes >> 20,
         start.as_millis(),
         list.as_secs_f64(),
@@ -159,41 +159,41 @@ fn memory(redis: &RedisServer) -> u64 {
 }
 
 /// Returns all values of the only account of a store.
-async fn account_in(store: &dyn Store) -> Vec<StoredValue> {
+async fn account_values(store: &dyn Store) -> Vec<StoredValue> {
     let now = SystemClock.now();
-    let slots = store.slots("holder", now).await.expect("an answer");
+    let slots = store.slots("holder", now).await.expect("the store responds");
     let (mut scan, mut found) = (store.scan(Scope::Everything, now).await.expect("a scan"), Vec::new());
     while let Some(values) = scan.next().await.expect("values") {
         found
-            .extend(values.into_iter().filter(|it| it.key.slot() == slots[0] || it.key.name() == "account-of-address"));
+            .extend(values.into_iter().filter(|value| value.key.slot() == slots[0] || value.key.name() == "account-of-address"));
     }
     found
 }
 
 /// Writes copies of an account, each with an id and an address of its own. Nobody can sign in to them.
-async fn copy_account(store: &dyn Store, model: &[StoredValue], count: usize) {
+async fn copy_account(store: &dyn Store, template: &[StoredValue], count: usize) {
     let (now, entropy) = (SystemClock.now(), Arc::new(SystemEntropy) as Arc<dyn Entropy>);
     let sealer = Sealer::new(&[Secret::new(MASTER)]).expect("a key");
-    for begun in (0..count).step_by(BATCH) {
-        let copies = (begun..count.min(begun + BATCH)).flat_map(|_| {
+    for offset in (0..count).step_by(BATCH) {
+        let copies = (offset..count.min(offset + BATCH)).flat_map(|_| {
             let slot = entropy.id::<HolderId>();
             // As long as the address in the copied records.
             let address = format!("{}@a.test", &slot.to_string()[..8]);
-            model.iter().map(move |value| (slot, address.clone(), value))
+            template.iter().map(move |value| (slot, address.clone(), value))
         });
         let copies = copies.map(|(slot, address, value)| {
             copy(value, (&Key::new(slot, value.key.name()), &address), &sealer, &*entropy)
         });
-        store.import(copies.collect(), now).await.expect("room");
+        store.import(copies.collect(), now).await.expect("the import succeeds");
     }
 }
 
 /// Returns a copy of a value for an account with another address, encrypted for another key.
 fn copy(value: &StoredValue, (key, address): (&Key, &str), sealer: &Sealer, entropy: &dyn Entropy) -> StoredValue {
-    let again = |bytes: &Vec<u8>| {
+    let reseal = |bytes: &Vec<u8>| {
         let Ok(mut plain) = sealer.open(&value.key, bytes) else { return bytes.clone() };
-        for at in 0..plain.len().saturating_sub(address.len() - 1) {
-            let found = &mut plain[at..at + address.len()];
+        for offset in 0..plain.len().saturating_sub(address.len() - 1) {
+            let found = &mut plain[offset..offset + address.len()];
             if found == ADA.as_bytes() {
                 found.copy_from_slice(address.as_bytes());
             }
@@ -201,10 +201,10 @@ fn copy(value: &StoredValue, (key, address): (&Key, &str), sealer: &Sealer, entr
         sealer.seal(key, &plain, entropy)
     };
     let content = match &value.content {
-        Content::Record(record, ends) => {
-            Content::Record(LoadedRecord { value: again(&record.value), ..record.clone() }, *ends)
+        Content::Record(record, expires_at) => {
+            Content::Record(LoadedRecord { value: reseal(&record.value), ..record.clone() }, *expires_at)
         }
-        Content::Log(entries, ends) => Content::Log(entries.iter().map(again).collect(), *ends),
+        Content::Log(entries, expires_at) => Content::Log(entries.iter().map(reseal).collect(), *expires_at),
         other => other.clone(),
     };
     StoredValue { key: key.clone(), content }

@@ -1,5 +1,5 @@
-//! Copies of the backups and the journal in a bucket of an S3-compatible service. Nothing is deleted there: a lifecycle rule
-//! of the bucket decides how long they are kept.
+//! Copies of the backups and the journal in a bucket of an S3-compatible service. Nothing is deleted there: a lifecycle
+//! rule of the bucket decides how long they are kept.
 
 use std::collections::HashMap;
 use std::io;
@@ -16,7 +16,7 @@ use url::Url;
 
 use super::files;
 
-/// The time limit of a request, which sends up to 10 MiB.
+/// The timeout of a request, which sends up to 10 MiB.
 const TIMEOUT: &str = "10 minutes";
 
 /// The variable with the path of a file that has the content of `AWS_SECRET_ACCESS_KEY`.
@@ -39,38 +39,38 @@ pub enum BucketError {
 
 impl Bucket {
     /// Opens `s3://bucket/folder`. Region, address and credentials are taken from the variables of AWS (`AWS_REGION`,
-    /// `AWS_ENDPOINT_URL`, `AWS_ACCESS_KEY_ID`, …), or from the role of the machine or the container. The secret key can
-    /// also be in a file.
+    /// `AWS_ENDPOINT_URL`, `AWS_ACCESS_KEY_ID`, …), or from the role of the machine or the container. The secret key
+    /// can also be in a file.
     pub fn open(url: &Url) -> Result<Self, BucketError> {
         let mut store = AmazonS3Builder::from_env().with_bucket_name(url.host_str().unwrap_or_default());
         if let Some(path) = std::env::var_os(SECRET_KEY_FILE).map(PathBuf::from) {
-            let unreadable = |error| with_file_name(&format!("{SECRET_KEY_FILE} {}", path.display()), &error);
-            store = store.with_secret_access_key(std::fs::read_to_string(&path).map_err(unreadable)?.trim());
+            let add_file_name = |error| with_file_name(&format!("{SECRET_KEY_FILE} {}", path.display()), &error);
+            store = store.with_secret_access_key(std::fs::read_to_string(&path).map_err(add_file_name)?.trim());
         }
         let store = store.with_config(AmazonS3ConfigKey::Client(ClientConfigKey::Timeout), TIMEOUT).build()?;
         let folder = ObjectPath::from_url_path(url.path()).map_err(object_store::Error::from)?;
         Ok(Self { store: Arc::new(store), folder })
     }
 
-    /// Uploads the backups and journals of a folder that the bucket does not have, or has with another size. Returns how
-    /// many. One that cannot be read does not stop the others.
+    /// Uploads the backups and journals of a folder that the bucket does not have, or has with another size. Returns
+    /// the number of uploads. An unreadable file does not stop the others.
     pub async fn copy(&self, folder: &Path) -> Result<usize, BucketError> {
         let remote_sizes = self.sizes().await?;
-        let (mut copied, mut failed) = (0, None);
+        let (mut copied, mut last_error) = (0, None);
         let journals = files::journals_in(folder)?.into_iter().map(|(_, path)| path);
         for path in files::backups_in(folder)?.into_iter().chain(journals) {
             match self.copy_file(&path, &remote_sizes).await {
                 Ok(is_new) => copied += usize::from(is_new),
-                Err(error) => failed = Some(error),
+                Err(error) => last_error = Some(error),
             }
         }
-        failed.map_or(Ok(copied), Err)
+        last_error.map_or(Ok(copied), Err)
     }
 
     /// Returns `false` if the bucket has the file already.
     async fn copy_file(&self, path: &Path, remote_sizes: &HashMap<ObjectPath, u64>) -> Result<bool, BucketError> {
-        let unreadable = |error| with_file_name(&path.display().to_string(), &error);
-        let mut file = tokio::fs::File::open(path).await.map_err(unreadable)?;
+        let add_file_name = |error| with_file_name(&path.display().to_string(), &error);
+        let mut file = tokio::fs::File::open(path).await.map_err(add_file_name)?;
         let name = path.file_name().unwrap_or_default().to_string_lossy();
         let target = self.folder.clone().join(name.as_ref());
         if remote_sizes.get(&target) == Some(&file.metadata().await?.len()) {
@@ -82,7 +82,7 @@ impl Bucket {
             let _ = upload.abort().await;
             return Err(error.into());
         }
-        // After this the writer must not be used again, also where it fails.
+        // The writer must not be used after `shutdown`, even if that fails.
         upload.shutdown().await?;
         Ok(true)
     }
@@ -93,7 +93,7 @@ impl Bucket {
     }
 }
 
-/// Returns an error that says which file it is about.
+/// Prefixes an error with the file name.
 fn with_file_name(file: &str, error: &io::Error) -> io::Error {
     io::Error::new(error.kind(), format!("{file}: {error}"))
 }

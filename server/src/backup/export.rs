@@ -16,7 +16,7 @@ use crate::platform::SystemClock;
 /// A backup in progress.
 pub(crate) struct Export {
     pages: BoxStream<'static, Answer<Vec<StoredValue>>>,
-    /// Set if the scan is no snapshot, so that each vault has to be read together with its pages.
+    /// Set if the scan is not a snapshot, so that each vault has to be read together with its pages.
     vaults: Option<Vaults>,
     sealer: BackupSealer,
     header: Option<Vec<u8>>,

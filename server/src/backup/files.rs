@@ -1,4 +1,4 @@
-//! The folder with backups and their journal. A backup gets its name when it is complete.
+//! The folder with backups and their journal. A backup has a temporary name until it is complete.
 
 use std::collections::BTreeSet;
 use std::fs::{DirBuilder, File, OpenOptions};
@@ -20,7 +20,7 @@ const PREFIX: &str = "postern-";
 const BACKUP_SUFFIX: &str = ".backup";
 const JOURNAL_SUFFIX: &str = ".journal";
 
-/// How far the clocks of two machines may be apart.
+/// The tolerated clock skew between machines that share the folder.
 const MAX_CLOCK_SKEW: Duration = Duration::from_hours(1);
 
 /// An unfinished backup of this age counts as abandoned.
@@ -34,9 +34,9 @@ pub struct BackupFile {
 }
 
 impl BackupFile {
-    /// Begins a backup. In a folder it gets a name with the time. An existing file is never replaced.
+    /// Creates the file, with a timestamped name if `target` is a folder. Never replaces an existing file.
     pub fn create(target: &Path, now: Timestamp) -> io::Result<Self> {
-        let path = if target.is_dir() { target.join(name_at(now)) } else { target.to_owned() };
+        let path = if target.is_dir() { target.join(backup_file_name(now)) } else { target.to_owned() };
         if path.exists() {
             return Err(io::Error::new(io::ErrorKind::AlreadyExists, format!("{} exists", path.display())));
         }
@@ -52,18 +52,18 @@ impl BackupFile {
         self.file.write_all(chunk)
     }
 
-    /// Gives the file to the owner of `folder` if it is in there.
+    /// Changes the file's owner to that of `folder`, if the file is in that folder.
     pub fn chown_if_in(&self, folder: &Path) -> io::Result<()> {
         let Ok(owner) = std::fs::metadata(folder) else { return Ok(()) };
-        let own = std::fs::metadata(folder_of(&self.path))?;
-        if (own.dev(), own.ino()) == (owner.dev(), owner.ino()) {
-            // Not by its name: the owner of the folder could put a link to any other file there.
+        let parent = std::fs::metadata(folder_of(&self.path))?;
+        if (parent.dev(), parent.ino()) == (owner.dev(), owner.ino()) {
+            // Uses the descriptor, because the folder's owner could replace the path with a symlink.
             fchown(&self.file, Some(owner.uid()), Some(owner.gid()))?;
         }
         Ok(())
     }
 
-    /// Makes the file durable, and then gives it its name, which is returned.
+    /// Syncs and renames the file. Returns its final path.
     pub fn finish(self) -> io::Result<PathBuf> {
         self.file.sync_all()?;
         std::fs::rename(&self.partial, &self.path)?;
@@ -74,19 +74,19 @@ impl BackupFile {
 
 impl Drop for BackupFile {
     fn drop(&mut self) {
-        // A finished file has another name already.
+        // A finished file has already been renamed.
         let _ = std::fs::remove_file(&self.partial);
     }
 }
 
-/// Returns the name of a backup in a folder. Several instances can use the same folder, so it ends with a random number.
-fn name_at(now: Timestamp) -> String {
+/// The name has a random suffix, because several instances can share a folder.
+fn backup_file_name(now: Timestamp) -> String {
     let mut random = [0; 4];
     SystemEntropy.fill(&mut random);
-    format!("{}-{}{BACKUP_SUFFIX}", prefix_at(now), HEXLOWER.encode(&random))
+    format!("{}-{}{BACKUP_SUFFIX}", timestamp_prefix(now), HEXLOWER.encode(&random))
 }
 
-fn prefix_at(now: Timestamp) -> String {
+fn timestamp_prefix(now: Timestamp) -> String {
     let seconds = Timestamp::from_secs(now.as_millis() / 1_000);
     format!("{PREFIX}{}", seconds.rfc3339().replace(':', ""))
 }
@@ -98,12 +98,12 @@ pub(super) fn create_folder(folder: &Path) -> io::Result<()> {
 
 /// Creates a file of the journal. `number` is that of its first entry.
 pub(super) fn new_journal(folder: &Path, now: Timestamp, number: u64) -> io::Result<(PathBuf, File)> {
-    let path = folder.join(format!("{}-{number:016x}{JOURNAL_SUFFIX}", prefix_at(now)));
+    let path = folder.join(format!("{}-{number:016x}{JOURNAL_SUFFIX}", timestamp_prefix(now)));
     let file = OpenOptions::new().append(true).create_new(true).mode(0o600).open(&path)?;
     Ok((path, file))
 }
 
-/// Returns the folder of a file, which a bare name does not mention.
+/// Returns the parent folder, or `.` for a bare file name.
 pub fn folder_of(path: &Path) -> &Path {
     path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
@@ -115,17 +115,17 @@ fn age(path: &Path) -> Option<Duration> {
 
 /// Applies the retention policy, always keeping the backup just `created`. Backups dated in the future count as the
 /// oldest. Also removes abandoned partial files, and journal files that the newest backups do not need.
-pub fn prune(folder: &Path, keep: Retention, created: &Path) -> io::Result<()> {
+pub fn prune(folder: &Path, retention: Retention, created: &Path) -> io::Result<()> {
     let mut newest_first = vec![created.to_owned()];
-    let (mut others, ahead): (Vec<_>, Vec<_>) = backups_in(folder)?.into_iter().partition(|path| age(path).is_some());
+    let (mut others, future_dated): (Vec<_>, Vec<_>) = backups_in(folder)?.into_iter().partition(|path| age(path).is_some());
     others.retain(|path| path != created);
     newest_first.extend(others.into_iter().rev());
-    newest_first.extend(ahead.into_iter().filter(|path| path != created));
+    newest_first.extend(future_dated.into_iter().filter(|path| path != created));
     let created = newest_first.iter().map(|path| age(path).map(|age| SystemClock.now() - age));
-    let retained = retained(&created.collect::<Vec<_>>(), keep);
+    let retained = retained(&created.collect::<Vec<_>>(), retention);
     let surplus = (0..).zip(&newest_first).filter(|(number, _)| !retained.contains(number));
     surplus.map(|(_, path)| path).try_for_each(std::fs::remove_file)?;
-    let oldest = newest_first.iter().take(keep.newest).next_back();
+    let oldest = newest_first.iter().take(retention.newest).next_back();
     if let Some(Ok(oldest)) = oldest.map(|path| read_header(path)) {
         remove_journals_before(folder, oldest.created_at)?;
     }
@@ -139,19 +139,19 @@ pub fn prune(folder: &Path, keep: Retention, created: &Path) -> io::Result<()> {
     Ok(())
 }
 
-/// Returns which backups are kept: the newest ones, and the last one of each of the newest weeks and months that have one.
-/// `created` is when each was made, newest first; `None`: unknown.
-fn retained(created: &[Option<Timestamp>], keep: Retention) -> BTreeSet<usize> {
-    let mut retained: BTreeSet<_> = (0..keep.newest.min(created.len())).collect();
+/// Returns which backups are kept: the newest ones, and the last one of each of the newest weeks and months that have
+/// one. `created` is when each was made, newest first; `None`: unknown.
+fn retained(created: &[Option<Timestamp>], retention: Retention) -> BTreeSet<usize> {
+    let mut retained: BTreeSet<_> = (0..retention.newest.min(created.len())).collect();
     let (mut weeks, mut months) = (Vec::new(), Vec::new());
     for (number, created) in created.iter().enumerate().filter_map(|(number, created)| Some((number, (*created)?))) {
         // Weeks begin on Monday, and 1 January 1970 was a Thursday.
         let (week, month) = ((created.unix_secs() / 86_400 + 3) / 7, created.rfc3339()[..7].to_owned());
-        if weeks.len() < keep.weeks && !weeks.contains(&week) {
+        if weeks.len() < retention.weeks && !weeks.contains(&week) {
             weeks.push(week);
             retained.insert(number);
         }
-        if months.len() < keep.months && !months.contains(&month) {
+        if months.len() < retention.months && !months.contains(&month) {
             months.push(month);
             retained.insert(number);
         }
@@ -161,17 +161,17 @@ fn retained(created: &[Option<Timestamp>], keep: Retention) -> BTreeSet<usize> {
 
 /// Removes the files of the journal that were not written since this time.
 fn remove_journals_before(folder: &Path, time: Timestamp) -> io::Result<()> {
-    let age_of_time = time.until(SystemClock.now());
+    let max_age = time.until(SystemClock.now());
     for (_, path) in journals_in(folder)? {
-        // Another machine, whose clock may differ, can have the folder.
-        if age(&path).is_some_and(|age| age > age_of_time + MAX_CLOCK_SKEW) {
+        // The folder may be on a file server with a different clock.
+        if age(&path).is_some_and(|age| age > max_age + MAX_CLOCK_SKEW) {
             std::fs::remove_file(path)?;
         }
     }
     Ok(())
 }
 
-/// Returns the newest backup in a folder, and its age. Ignores files from the future, which a wrong clock has made.
+/// Returns the newest backup in a folder, and its age. Ignores files dated in the future.
 pub fn newest_in(folder: &Path) -> Option<(PathBuf, Duration)> {
     let backups = backups_in(folder).ok()?.into_iter();
     backups.filter_map(|path| age(&path).map(|age| (path, age))).min_by_key(|(_, age)| *age)
@@ -182,7 +182,7 @@ pub fn backups_in(folder: &Path) -> io::Result<Vec<PathBuf>> {
     files_in(folder, BACKUP_SUFFIX)
 }
 
-/// Returns the files of the journal in a folder, in the order of the numbers of their first entries, which are returned too.
+/// Returns the first commit number and the path of each journal file, sorted by number.
 pub(super) fn journals_in(folder: &Path) -> io::Result<Vec<(u64, PathBuf)>> {
     let number = |path: &Path| u64::from_str_radix(path.file_stem()?.to_str()?.rsplit_once('-')?.1, 16).ok();
     let files = files_in(folder, JOURNAL_SUFFIX)?.into_iter();
@@ -192,15 +192,15 @@ pub(super) fn journals_in(folder: &Path) -> io::Result<Vec<(u64, PathBuf)>> {
 }
 
 fn files_in(folder: &Path, suffix: &str) -> io::Result<Vec<PathBuf>> {
-    let mut found = Vec::new();
+    let mut paths = Vec::new();
     for entry in std::fs::read_dir(folder)? {
         let name = entry?.file_name();
         if name.to_str().is_some_and(|name| name.starts_with(PREFIX) && name.ends_with(suffix)) {
-            found.push(folder.join(name));
+            paths.push(folder.join(name));
         }
     }
-    found.sort_unstable();
-    Ok(found)
+    paths.sort_unstable();
+    Ok(paths)
 }
 
 #[cfg(test)]
@@ -208,11 +208,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn backup_has_its_name_when_it_is_complete_and_leaves_nothing_otherwise() {
+    fn backup_file_is_renamed_on_finish_and_removed_on_drop() {
         let folder = tempfile::tempdir().expect("a folder");
         let files = || std::fs::read_dir(folder.path()).expect("a folder").count();
         let mut file = BackupFile::create(folder.path(), Timestamp::from_secs(0)).expect("a file");
-        file.append(b"half").expect("room");
+        file.append(b"half").expect("append succeeds");
         assert_eq!((files(), backups_in(folder.path()).expect("a folder").len()), (1, 0));
         drop(file);
         assert_eq!(files(), 0);
@@ -234,33 +234,33 @@ mod tests {
         for name in ["postern-1-a.backup", "postern-3-a.backup", "postern-2-a.backup", "postern-0.txt", "mine.backup"] {
             write(name);
         }
-        let ahead = File::open(write("postern-9-a.backup")).expect("a file");
-        let now = ahead.metadata().and_then(|it| it.modified()).expect("a time");
-        ahead.set_modified(now + PARTIAL_FILE_TTL).expect("a time");
+        let future_dated = File::open(write("postern-9-a.backup")).expect("a file");
+        let now = future_dated.metadata().and_then(|item| item.modified()).expect("a time");
+        future_dated.set_modified(now + PARTIAL_FILE_TTL).expect("a time");
         let created = write("postern-4-a.backup");
         File::open(write("postern-0.backup.part"))
             .expect("a file")
             .set_modified(now - PARTIAL_FILE_TTL * 2)
             .expect("a time");
         prune(folder.path(), Retention { newest: 2, weeks: 0, months: 0 }, &created).expect("a folder");
-        let left = std::fs::read_dir(folder.path()).expect("a folder").map(|it| it.expect("a file").file_name());
-        let mut left: Vec<_> = left.collect();
-        left.sort();
-        assert_eq!(left, ["mine.backup", "postern-0.txt", "postern-3-a.backup", "postern-4-a.backup"]);
+        let remaining = std::fs::read_dir(folder.path()).expect("a folder").map(|item| item.expect("a file").file_name());
+        let mut remaining: Vec<_> = remaining.collect();
+        remaining.sort();
+        assert_eq!(remaining, ["mine.backup", "postern-0.txt", "postern-3-a.backup", "postern-4-a.backup"]);
     }
 
     #[test]
-    fn journal_is_removed_as_far_as_no_backup_needs_it() {
+    fn journal_files_older_than_cutoff_are_removed() {
         let folder = tempfile::tempdir().expect("a folder");
         let now = SystemClock.now();
         for (hours, number) in [(0, 3), (5, 2), (9, 1)] {
             let (_, file) = new_journal(folder.path(), now, number).expect("a file");
-            let modified = file.metadata().and_then(|it| it.modified()).expect("a time");
+            let modified = file.metadata().and_then(|item| item.modified()).expect("a time");
             file.set_modified(modified - Duration::from_hours(hours)).expect("a time");
         }
         remove_journals_before(folder.path(), now - Duration::from_hours(6)).expect("a folder");
-        let left = journals_in(folder.path()).expect("a folder");
-        assert_eq!(left.iter().map(|(number, _)| *number).collect::<Vec<_>>(), [2, 3]);
+        let remaining = journals_in(folder.path()).expect("a folder");
+        assert_eq!(remaining.iter().map(|(number, _)| *number).collect::<Vec<_>>(), [2, 3]);
     }
 
     #[test]

@@ -2,9 +2,9 @@
 //!
 //! 1. a line `postern backup 2`
 //! 2. a line of JSON: the [`Header`]
-//! 3. chunks: a length (4 bytes, big-endian) and as many bytes of MessagePack, a list of [`StoredValue`]s
+//! 3. chunks: a length (4 bytes, big-endian) and that many bytes of MessagePack, a list of [`StoredValue`]s
 //! 4. the length 0
-//! 5. a length and as many bytes: the SHA-256 hash of all bytes before, sealed with the master key. It shows that nothing
+//! 5. a length and that many bytes: the SHA-256 hash of all bytes before, sealed with the master key. It shows that nothing
 //!    is missing or was changed.
 //!
 //! Records and log entries are encrypted as they are in the store, so a backup is as secret as its master key.
@@ -31,11 +31,11 @@ pub struct Header {
     pub store_version: u32,
     /// When it was made, in RFC 3339.
     pub created: String,
-    /// The same in milliseconds since 1970.
+    /// The creation time in Unix milliseconds.
     pub created_at: Timestamp,
     /// The identity of the store.
     pub identity: String,
-    /// The number of the last change in it, if a journal can continue it.
+    /// The number of the last included commit. `None` if the store has no journal.
     pub position: Option<u64>,
     /// Whether `postern backup --move` made it.
     pub is_move: bool,
@@ -72,7 +72,7 @@ pub(super) fn encode(value: &impl Serialize) -> Vec<u8> {
     rmp_serde::to_vec(value).unwrap_or_default()
 }
 
-/// A chunk is far smaller than 4 GiB: a scan returns values in pages.
+/// Adds a length prefix. A chunk is far smaller than 4 GiB, because a scan returns values in pages.
 pub(super) fn frame(bytes: &[u8]) -> Vec<u8> {
     let length = u32::try_from(bytes.len()).unwrap_or(u32::MAX);
     [&length.to_be_bytes()[..], bytes].concat()
@@ -130,7 +130,7 @@ impl<R: BufRead> Decoder<R> {
         rmp_serde::from_slice(&chunk).map(Some).map_err(|_| FormatError::Corrupt)
     }
 
-    /// Returns the hash of what was read and the sealed one, after the last values.
+    /// Returns the computed hash and the file's sealed hash. Must be called after the last values.
     pub fn end(mut self) -> Result<([u8; 32], Vec<u8>), FormatError> {
         let sealed = read_frame(&mut self.input)?;
         if self.input.read(&mut [0])? > 0 {
@@ -140,7 +140,7 @@ impl<R: BufRead> Decoder<R> {
     }
 }
 
-/// Reads a length and as many bytes. Memory is used only for bytes that exist.
+/// Reads a length-prefixed frame. Does not preallocate, because the length is untrusted.
 fn read_frame(input: &mut impl BufRead) -> Result<Vec<u8>, FormatError> {
     let mut length = [0; 4];
     input.read_exact(&mut length)?;
@@ -198,14 +198,14 @@ mod tests {
     }
 
     #[test]
-    fn backup_is_read_as_it_was_written() {
+    fn backup_round_trips() {
         let (bytes, header) = backup();
         assert_eq!(Decoder::begin(&bytes[..]).expect("a backup").1, header);
         assert_eq!(read(&bytes).expect("a backup"), [values(), values()].concat());
     }
 
     #[test]
-    fn changed_or_cut_backup_is_refused_wherever_that_is() {
+    fn corruption_or_truncation_at_any_offset_is_rejected() {
         let (bytes, _) = backup();
         for at in 0..bytes.len() {
             assert!(read(&bytes[..at]).is_err(), "cut at {at}");

@@ -1,13 +1,13 @@
-//! The journal: the changes of the embedded store since the backups in a folder, so that any moment between them can be
-//! restored.
+//! The journal: the changes of the embedded store since the backups in a folder, for point-in-time recovery.
 //!
-//! A file begins with the line `postern journal 2` and a number (8 bytes, big-endian): no change between that one and the
-//! first entry is missing. Each commit follows as a length (4 bytes, big-endian) and as many bytes of MessagePack, an
-//! [`Entry`], and then a length and as many bytes: the SHA-256 hash of the file up to there, sealed with the master key. The
-//! last entry may be truncated.
+//! A file begins with the line `postern journal 2` and a number (8 bytes, big-endian): no change between that one and
+//! the first entry is missing. Each commit follows as a length (4 bytes, big-endian) and that many bytes of
+//! MessagePack, an [`Entry`], and then a length and that many bytes: the SHA-256 hash of the file up to there, sealed
+//! with the master key. The last entry may be truncated.
 //!
 //! A separate thread writes the files, so that a slow disk delays no request. If the process is killed or the machine
-//! fails, the last changes can be missing. Such a gap is noticed by the numbers of the commits, and a new backup is made.
+//! fails, the last changes can be missing. Such a gap is noticed by the numbers of the commits, and a new backup is
+//! made.
 
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Read as _, Write as _};
@@ -32,10 +32,10 @@ const MAGIC: &[u8] = b"postern journal 2\n";
 /// The length of a sealed hash in bytes: 32, and 45 that sealing adds.
 const SEALED_HASH_LENGTH: u32 = 77;
 
-/// The time after which a new file is begun, so that old ones can be copied elsewhere and removed.
+/// The time after which a new file is started, so that old ones can be copied elsewhere and removed.
 const ROTATION_INTERVAL: Duration = Duration::from_hours(1);
 
-/// How many commits may wait to be written. Further ones are left out, which makes a gap.
+/// How many commits may wait to be written. Further ones are dropped, which leaves a gap.
 const QUEUE_CAPACITY: usize = 1_024;
 
 /// The changes of one commit.
@@ -56,11 +56,11 @@ pub struct Journal {
 impl Journal {
     /// Continues the journal in a folder, which may not exist yet. `last` is the number of the store's last commit.
     pub fn start(folder: &Path, sealer: BackupSealer, last: u64) -> io::Result<(Self, JournalCoverage)> {
-        let since = continued_since(folder, last).unwrap_or_else(|error| {
+        let since = coverage_start(folder, last).unwrap_or_else(|error| {
             tracing::warn!(%error, "the journal cannot be read; it restarts with the next backup");
             None
         });
-        let coverage = JournalCoverage(Arc::new(Mutex::new(Commits { since: since.unwrap_or(last), last })));
+        let coverage = JournalCoverage(Arc::new(Mutex::new(CommitRange { since: since.unwrap_or(last), last })));
         let (sender, entries) = sync_channel(QUEUE_CAPACITY);
         let writer = JournalWriter { folder: folder.to_owned(), sealer, file: None, coverage: coverage.clone() };
         let thread = JoinOnDrop::spawn("journal", move || writer.run(&entries))?;
@@ -77,11 +77,11 @@ impl ChangeLog for Journal {
 
 /// Which changes are in the journal. Shared with the schedule of backups.
 #[derive(Clone)]
-pub struct JournalCoverage(Arc<Mutex<Commits>>);
+pub struct JournalCoverage(Arc<Mutex<CommitRange>>);
 
 /// The commits that are in the journal without a gap.
-struct Commits {
-    /// The number of the one before the first.
+struct CommitRange {
+    /// The exclusive lower bound.
     since: u64,
     last: u64,
 }
@@ -102,7 +102,7 @@ impl JournalCoverage {
 
     fn add(&self, number: u64) {
         let since = self.since(number);
-        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = Commits { since, last: number };
+        *self.0.lock().unwrap_or_else(PoisonError::into_inner) = CommitRange { since, last: number };
     }
 }
 
@@ -126,8 +126,8 @@ impl JournalWriter {
     fn run(mut self, entries: &Receiver<Entry>) {
         let mut is_failing = false;
         while let Ok(entry) = entries.recv() {
-            let written = self.append(&entry);
-            if let Err(error) = &written {
+            let result = self.append(&entry);
+            if let Err(error) = &result {
                 self.abandon_file();
                 if !is_failing {
                     let folder = self.folder.display();
@@ -135,7 +135,7 @@ impl JournalWriter {
                                              but only the next backup will contain them");
                 }
             }
-            is_failing = written.is_err();
+            is_failing = result.is_err();
         }
     }
 
@@ -158,11 +158,11 @@ impl JournalWriter {
         Ok(())
     }
 
-    /// Closes a file that may end in a partial entry. One without a complete entry is removed, since on a full disk each
-    /// commit would leave one.
+    /// Closes a file that may end in a partial entry. One without a complete entry is removed, since on a full disk
+    /// each commit would leave one.
     fn abandon_file(&mut self) {
         if let Some(file) = self.file.take().filter(|file| !file.header.is_empty()) {
-            // It may be gone.
+            // The file may have been removed already.
             let _ = std::fs::remove_file(file.path);
         }
     }
@@ -193,20 +193,20 @@ impl JournalReader {
         Ok(Some(Self { input, hash, since: u64::from_be_bytes(since), is_truncated: false }))
     }
 
-    /// Returns the next entry, or `None` at the end or where an entry is truncated. `verifies` is called with a hash and the
-    /// sealed one.
-    pub(super) fn next(&mut self, verifies: impl Fn(&[u8; 32], &[u8]) -> bool) -> Result<Option<Entry>, FormatError> {
+    /// Returns the next entry, or `None` at the end or where an entry is truncated. `verify_hash` receives the computed
+    /// hash and the sealed hash.
+    pub(super) fn next(&mut self, verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool) -> Result<Option<Entry>, FormatError> {
         if self.input.fill_buf()?.is_empty() {
             return Ok(None);
         }
-        let entry = self.read_entry(verifies)?;
+        let entry = self.read_entry(verify_hash)?;
         self.is_truncated = entry.is_none();
         Ok(entry)
     }
 
     /// Returns `None` if the file ends inside the entry. A corrupt length also points past the end of the file, so both
     /// lengths are checked: MessagePack delimits itself, and a sealed hash has a fixed size.
-    fn read_entry(&mut self, verifies: impl Fn(&[u8; 32], &[u8]) -> bool) -> Result<Option<Entry>, FormatError> {
+    fn read_entry(&mut self, verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool) -> Result<Option<Entry>, FormatError> {
         let Some(length) = self.read_length()? else { return Ok(None) };
         let bytes = self.read_up_to(length)?;
         let (is_short, mut rest) = (bytes.len() < length as usize, bytes.as_slice());
@@ -225,7 +225,7 @@ impl JournalReader {
             return Ok(None);
         }
         self.hash.update(frame(&bytes));
-        if !verifies(&self.hash.clone().finalize().into(), &sealed) {
+        if !verify_hash(&self.hash.clone().finalize().into(), &sealed) {
             return Err(FormatError::Corrupt);
         }
         self.hash.update(frame(&sealed));
@@ -243,17 +243,17 @@ impl JournalReader {
     }
 }
 
-/// Returns the number since which the journal in a folder has all changes until `last`, if it has that one. Entries are not
-/// verified.
-fn continued_since(folder: &Path, last: u64) -> Result<Option<u64>, FormatError> {
+/// Returns the commit after which the journal has no gap, or `None` if it does not end with commit `last`. Entries are
+/// not verified.
+fn coverage_start(folder: &Path, last: u64) -> Result<Option<u64>, FormatError> {
     let journals = if folder.exists() { files::journals_in(folder)? } else { Vec::new() };
     let Some((_, path)) = journals.iter().rfind(|(first, _)| *first <= last) else { return Ok(None) };
     let Some(mut reader) = JournalReader::open(path)? else { return Ok(None) };
-    let mut found = None;
+    let mut last_number = None;
     while let Some(entry) = reader.next(|_, _| true)? {
-        found = Some(entry.number);
+        last_number = Some(entry.number);
     }
-    Ok((found == Some(last)).then_some(reader.since))
+    Ok((last_number == Some(last)).then_some(reader.since))
 }
 
 #[cfg(test)]
@@ -269,7 +269,7 @@ mod tests {
     /// Returns a journal of two entries, and the offsets at which they end.
     fn journal() -> (Vec<u8>, [usize; 2]) {
         let mut bytes = [MAGIC, &[0; 8]].concat();
-        let ends = [1, 2].map(|number| {
+        let end_offsets = [1, 2].map(|number| {
             let change =
                 Change::Written { key: Key::new("ada", "holder"), value: vec![7; 20].into(), expires_at: None };
             let entry = Entry { at: Timestamp::from_secs(1_000), number, changes: vec![change] };
@@ -277,7 +277,7 @@ mod tests {
             bytes.extend(frame(&seal(&Sha256::digest(&bytes))));
             bytes.len()
         });
-        (bytes, ends)
+        (bytes, end_offsets)
     }
 
     /// Returns the number of entries, and whether a further one is truncated.
@@ -303,10 +303,10 @@ mod tests {
 
     #[test]
     fn truncated_journal_yields_its_complete_entries() {
-        let (bytes, ends) = journal();
+        let (bytes, end_offsets) = journal();
         for length in MAGIC.len() + 9..=bytes.len() {
-            let complete = ends.iter().filter(|end| **end <= length).count();
-            assert_eq!(read(&bytes[..length]).ok(), Some((complete, !ends.contains(&length))), "{length} bytes");
+            let complete = end_offsets.iter().filter(|end| **end <= length).count();
+            assert_eq!(read(&bytes[..length]).ok(), Some((complete, !end_offsets.contains(&length))), "{length} bytes");
         }
     }
 }

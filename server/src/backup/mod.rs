@@ -1,5 +1,5 @@
-//! Backups: everything in the store, as one file that is the same for the embedded store and for Redis. Restoring it into
-//! the other kind of store moves a portal.
+//! Backups: everything in the store, as one file that is the same for the embedded store and for Redis. Restoring it
+//! into the other kind of store moves a portal.
 //!
 //! A journal records what changes in the embedded store between backups, for point-in-time recovery.
 

@@ -28,8 +28,8 @@ pub struct Replay {
 #[derive(Default)]
 struct Log {
     newest_first: Vec<Vec<u8>>,
-    most: usize,
-    ends: Option<Timestamp>,
+    capacity: usize,
+    expires_at: Option<Timestamp>,
     /// Whether the entries in the backup were dropped.
     is_complete: bool,
 }
@@ -44,36 +44,36 @@ pub enum ReplayError {
 }
 
 impl Replay {
-    /// Returns the state of a backup itself.
+    /// Creates a replay without changes, positioned at the backup.
     pub fn new(backup: &Header) -> Self {
         let (records, logs) = (HashMap::new(), HashMap::new());
         Self { as_of: backup.created_at, position: backup.position, is_truncated: false, records, logs }
     }
 
-    /// Reads the journal in a folder, up to `until` or to its end. `verifies` is called with the hashes of entries and the
-    /// sealed ones. After an error, the changes before it can still be applied.
+    /// Reads the journal in a folder, up to `until` or to its end. `verify_hash` receives the computed and the sealed
+    /// hash of each entry. After an error, the changes before it can still be applied.
     pub fn read(
         &mut self,
         folder: &Path,
         until: Option<Timestamp>,
-        verifies: impl Fn(&[u8; 32], &[u8]) -> bool,
+        verify_hash: impl Fn(&[u8; 32], &[u8]) -> bool,
     ) -> Result<(), ReplayError> {
         let Some(mut next) = self.position.map(|position| position + 1) else { return Ok(()) };
         let created_at = self.as_of;
-        let named = |path: &Path| {
+        let file_error = |path: &Path| {
             let path = path.display().to_string();
             move |error| ReplayError::File(path, error)
         };
-        let mut journals = files::journals_in(folder).map_err(|error| named(folder)(error.into()))?;
+        let mut journals = files::journals_in(folder).map_err(|error| file_error(folder)(error.into()))?;
         // Earlier files, and those of other stores, may be sealed with a master key that is not needed any more.
         journals.retain(|(first, _)| first.abs_diff(next) < MAX_COMMIT_DISTANCE);
         let first = journals.iter().rposition(|(first, _)| *first <= next).unwrap_or(0);
         for (_, path) in &journals[first..] {
-            let reader = JournalReader::open(path).map_err(named(path))?;
+            let reader = JournalReader::open(path).map_err(file_error(path))?;
             self.is_truncated = reader.is_none();
             let Some(mut reader) = reader else { continue };
-            while let Some(entry) = reader.next(&verifies).map_err(named(path))? {
-                // Such entries are from before the backup, or from before the store's file was put back.
+            while let Some(entry) = reader.next(&verify_hash).map_err(file_error(path))? {
+                // Such entries are from before the backup, or from before the store's file was rolled back.
                 if entry.at < created_at || entry.number < next {
                     continue;
                 }
@@ -94,8 +94,8 @@ impl Replay {
 
     /// Returns the values of the backup with the changes applied.
     pub fn apply_to(mut self, mut values: Vec<StoredValue>) -> Vec<StoredValue> {
-        self.complete(&values);
-        values.retain(|value| self.keeps(value));
+        self.merge_backup_logs(&values);
+        values.retain(|value| self.is_unchanged(value));
         values.extend(self.values());
         values
     }
@@ -109,53 +109,53 @@ impl Replay {
             Change::Deleted(key) => {
                 self.records.insert(key, None);
             }
-            Change::Appended(LogEntry { log, value, most, ends }) => {
+            Change::Appended(LogEntry { log, value, most: capacity, ends: expires_at }) => {
                 let log = self.logs.entry(log).or_default();
-                if log.ends.is_some_and(|ended| ended <= at) {
+                if log.expires_at.is_some_and(|expiry| expiry <= at) {
                     log.newest_first.clear();
                     log.is_complete = true;
                 }
                 log.newest_first.insert(0, value);
-                log.newest_first.truncate(most);
-                log.is_complete |= log.newest_first.len() == most;
-                (log.most, log.ends) = (most, ends);
+                log.newest_first.truncate(capacity);
+                log.is_complete |= log.newest_first.len() == capacity;
+                (log.capacity, log.expires_at) = (capacity, expires_at);
             }
         }
     }
 
     /// Adds the entries that logs have in the backup. Must be called once with all of its values.
-    fn complete(&mut self, values: &[StoredValue]) {
+    fn merge_backup_logs(&mut self, values: &[StoredValue]) {
         for value in values {
             if let Content::Log(older, _) = &value.content
                 && let Some(log) = self.logs.get_mut(&value.key).filter(|log| !log.is_complete)
             {
-                let missing = log.most.saturating_sub(log.newest_first.len());
+                let missing = log.capacity.saturating_sub(log.newest_first.len());
                 log.newest_first.extend(older.iter().take(missing).cloned());
             }
         }
     }
 
     /// Returns whether a value of the backup was the same at the later time.
-    fn keeps(&self, value: &StoredValue) -> bool {
+    fn is_unchanged(&self, value: &StoredValue) -> bool {
         let is_replaced = match value.content {
             Content::Record(..) => self.records.contains_key(&value.key),
             Content::Log(..) => self.logs.contains_key(&value.key),
             Content::Attempts(..) | Content::Sum(_) => false,
         };
-        !is_replaced && self.is_restored(value)
+        !is_replaced && self.should_restore(value)
     }
 
     /// The deletion of a value that was about to expire is not recorded, but deleted accounts have a log of their own.
-    fn is_restored(&self, value: &StoredValue) -> bool {
+    fn should_restore(&self, value: &StoredValue) -> bool {
         value.is_lasting(self.as_of) || is_account_key(&value.key)
     }
 
     /// Returns the changed values as they were at the time. Those that a backup would not contain are left out.
     fn values(&self) -> impl Iterator<Item = StoredValue> {
         let records = self.records.iter().filter_map(|(key, record)| Some((key, record.clone()?)));
-        let logs = self.logs.iter().map(|(key, log)| (key, Content::Log(log.newest_first.clone(), log.ends)));
+        let logs = self.logs.iter().map(|(key, log)| (key, Content::Log(log.newest_first.clone(), log.expires_at)));
         let values = records.chain(logs).map(|(key, content)| StoredValue { key: key.clone(), content });
-        values.filter(|value| self.is_restored(value))
+        values.filter(|value| self.should_restore(value))
     }
 }
 
@@ -163,9 +163,9 @@ impl Replay {
 mod tests {
     use super::*;
 
-    fn entry(value: u8, most: usize, ends: i64) -> Change {
-        let ends = Some(Timestamp::from_secs(ends * 24 * 3_600));
-        Change::Appended(LogEntry { log: Key::new("ada", "events"), value: vec![value], most, ends })
+    fn entry(value: u8, capacity: usize, days: i64) -> Change {
+        let expires_at = Some(Timestamp::from_secs(days * 24 * 3_600));
+        Change::Appended(LogEntry { log: Key::new("ada", "events"), value: vec![value], most: capacity, ends: expires_at })
     }
 
     /// Replays changes, one a second, over a log of two entries.
@@ -182,8 +182,8 @@ mod tests {
         }
         let base = Content::Log(vec![vec![2], vec![1]], None);
         let base = StoredValue { key: Key::new("ada", "events"), content: base };
-        replay.complete(std::slice::from_ref(&base));
-        assert!(!replay.keeps(&base));
+        replay.merge_backup_logs(std::slice::from_ref(&base));
+        assert!(!replay.is_unchanged(&base));
         let mut values = replay.values();
         match values.next().map(|value| value.content) {
             Some(Content::Log(newest_first, _)) => newest_first.concat(),
@@ -197,11 +197,11 @@ mod tests {
         let replay = Replay { as_of, position: None, is_truncated: false, records, logs };
         let record = LoadedRecord { value: Vec::new(), revision: Revision(0) };
         let content = Content::Record(record, Some(Timestamp::from_secs(60)));
-        assert!(replay.keeps(&StoredValue { key: Key::new("ada", "holder"), content }));
+        assert!(replay.is_unchanged(&StoredValue { key: Key::new("ada", "holder"), content }));
     }
 
     #[test]
-    fn log_has_its_entries_of_the_backup_behind_the_later_ones_until_they_are_dropped() {
+    fn replayed_log_keeps_backup_entries_unless_trimmed_or_expired() {
         assert_eq!(log_after(vec![entry(3, 9, 100), entry(4, 9, 100)]), [4, 3, 2, 1]);
         assert_eq!(log_after(vec![entry(3, 9, 100), entry(4, 3, 100)]), [4, 3, 2]);
         assert_eq!(log_after(vec![entry(3, 1, 100), entry(4, 9, 100)]), [4, 3], "replaced");

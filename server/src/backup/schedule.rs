@@ -89,11 +89,11 @@ impl BackupSchedule {
             let message = "has backups of another portal; give each portal a folder of its own, or move them away";
             return Err(io::Error::other(format!("{} {message}", settings.folder.display())));
         }
-        let is_continued =
+        let covers_backup =
             |coverage: &JournalCoverage| header.as_ref().is_some_and(|header| coverage.continues(header));
         // After a gap in the journal, only a new backup makes later moments restorable.
-        let is_due = !self.coverage.as_ref().is_none_or(is_continued);
-        Ok(if is_due { Duration::ZERO } else { settings.every.saturating_sub(age) })
+        let is_due = !self.coverage.as_ref().is_none_or(covers_backup);
+        Ok(if is_due { Duration::ZERO } else { settings.interval.saturating_sub(age) })
     }
 
     async fn back_up(&self, settings: &BackupSettings) -> io::Result<PathBuf> {
@@ -104,7 +104,7 @@ impl BackupSchedule {
         for (id, count) in contents.by_master_key {
             ::metrics::gauge!(metrics::SEALED_RECORDS, "master_key" => id).set(metrics::to_f64(count));
         }
-        prune(&settings.folder, settings.keep, &path)?;
+        prune(&settings.folder, settings.retention, &path)?;
         Ok(path)
     }
 }

@@ -1,5 +1,5 @@
-//! `postern check-config --connect`: checks that store, master key, mail server and certificate match the configuration.
-//! Changes nothing, and can run beside a running portal.
+//! `postern check-config --connect`: checks that store, master key, mail server and certificate match the
+//! configuration. Changes nothing, and can run beside a running portal.
 
 use std::io;
 use std::path::Path;
@@ -19,7 +19,7 @@ pub(super) async fn run(config: &Config) -> Result<()> {
     let mut results = vec![("store", store(config).await), ("mail", mail(config).await)];
     if let Some(files) = config.certificate_files() {
         let host = config.public_origin.host();
-        let result = Certificate::read(files, host).map(|found| format!("valid for {host} until {}", found.not_after));
+        let result = Certificate::read(files, host).map(|leaf| format!("valid for {host} until {}", leaf.not_after));
         results.push(("certificate", result));
     }
     for (subject, result) in &results {
@@ -36,24 +36,24 @@ pub(super) async fn run(config: &Config) -> Result<()> {
 pub async fn store(config: &Config) -> Result<String> {
     if !store::is_shared(config) {
         let folder = &config.data_dir;
-        if let Some(found) = check_running_portal(config).await? {
-            return Ok(found);
+        if let Some(summary) = check_running_portal(config).await? {
+            return Ok(summary);
         }
         if !store::exists(config) {
             check_writable(folder).with_context(|| format!("cannot create data_dir {}", folder.display()))?;
             return Ok(format!("not created yet; the first start creates it in {} (data_dir)", folder.display()));
         }
     }
-    let opened = store::open(config).await?;
-    opened.store().ping().await?;
-    let masters = config.known_master_keys()?.unwrap_or_default();
+    let open_store = store::open(config).await?;
+    open_store.store().ping().await?;
+    let master_keys = config.known_master_keys()?.unwrap_or_default();
     let now = SystemClock.now();
     let expected = store::read_marker(&config.data_dir)?;
-    let checked = maintenance::check(&*opened.store(), &masters, expected.as_deref(), now).await?;
-    let about = opened.status().await;
-    let kind = if about.is_shared { "Redis" } else { "the embedded store" };
-    let version = about.version.map(|version| format!(" {version}")).unwrap_or_default();
-    Ok(match checked {
+    let state = maintenance::check(&*open_store.store(), &master_keys, expected.as_deref(), now).await?;
+    let status = open_store.status().await;
+    let kind = if status.is_shared { "Redis" } else { "the embedded store" };
+    let version = status.version.map(|version| format!(" {version}")).unwrap_or_default();
+    Ok(match state {
         StoreState::Initialized { identity, .. } if expected.is_some() => {
             format!("{kind}{version} responds, the master key opens it, and it is the one in use before ({identity})")
         }
@@ -65,8 +65,8 @@ pub async fn store(config: &Config) -> Result<String> {
 /// Lets the running portal check its store, since only one process can open the embedded store. Returns `None` if no
 /// portal is running.
 async fn check_running_portal(config: &Config) -> Result<Option<String>> {
-    let masters = config.known_master_keys()?.unwrap_or_default();
-    let canary = maintenance::seal_canary(&masters, &SystemEntropy);
+    let master_keys = config.known_master_keys()?.unwrap_or_default();
+    let canary = maintenance::seal_canary(&master_keys, &SystemEntropy);
     let Some(connection) = Connection::open(&config.data_dir).await? else { return Ok(None) };
     connection.send(&Request::CheckConfig { canary }, |_| Ok(())).await.context("the running portal")?;
     Ok(Some(format!("the portal running in {} responds and has the same master key", config.data_dir.display())))

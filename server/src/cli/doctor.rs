@@ -139,7 +139,7 @@ fn check_backups(config: &Config) -> Finding {
         return (Advice, format!("none in {folder} yet; the portal makes the first at startup"));
     };
     let text = format!("the latest in {folder} is {} h old", age.as_secs() / 3_600);
-    if age <= 2 * settings.every { (Good, text) } else { (Problem, text + "; search the log for \"backup failed\"") }
+    if age <= 2 * settings.interval { (Good, text) } else { (Problem, text + "; search the log for \"backup failed\"") }
 }
 
 async fn check_clock(server: &str) -> Finding {
@@ -214,22 +214,22 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_mistake_of_a_proxy_is_named() {
+    fn proxy_misconfigurations_are_reported() {
         let origin = PublicOrigin::parse("https://mfa.example.org").expect("an origin");
-        let right = ProxyReport {
+        let valid = ProxyReport {
             peer: [10, 0, 0, 5].into(),
             is_trusted: true,
             client: "192.0.2.7".to_owned(),
             forwarded_for: vec!["192.0.2.7".to_owned()],
         };
         let severity = |report: &ProxyReport| check_forwarding(report, &origin).0;
-        assert_eq!(severity(&right), Good);
-        assert_eq!(severity(&ProxyReport { is_trusted: false, ..right.clone() }), Problem);
-        assert_eq!(severity(&ProxyReport { forwarded_for: Vec::new(), ..right.clone() }), Problem);
+        assert_eq!(severity(&valid), Good);
+        assert_eq!(severity(&ProxyReport { is_trusted: false, ..valid.clone() }), Problem);
+        assert_eq!(severity(&ProxyReport { forwarded_for: Vec::new(), ..valid.clone() }), Problem);
         let chain = vec!["192.0.2.7, 198.51.100.1".to_owned()];
-        let of_outer_proxy = ProxyReport { client: "198.51.100.1".to_owned(), forwarded_for: chain, ..right.clone() };
-        assert_eq!(severity(&of_outer_proxy), Problem);
-        let unnamed = ProxyReport { is_trusted: false, forwarded_for: Vec::new(), ..right };
-        assert_eq!(severity(&unnamed), Advice, "something must terminate TLS");
+        let untrusted_outer_proxy = ProxyReport { client: "198.51.100.1".to_owned(), forwarded_for: chain, ..valid.clone() };
+        assert_eq!(severity(&untrusted_outer_proxy), Problem);
+        let without_proxy = ProxyReport { is_trusted: false, forwarded_for: Vec::new(), ..valid };
+        assert_eq!(severity(&without_proxy), Advice, "something must terminate TLS");
     }
 }

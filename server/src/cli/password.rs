@@ -17,31 +17,31 @@ pub(super) fn run() -> Result<()> {
     let stdin = io::stdin();
     let password =
         if stdin.is_terminal() { prompt_twice(rpassword::prompt_password)? } else { read_line(&mut stdin.lock())? };
-    println!("{}", make_hash(&password)?);
+    println!("{}", hash_password(&password)?);
     Ok(())
 }
 
-fn make_hash(password: &Secret<String>) -> Result<String> {
+fn hash_password(password: &Secret<String>) -> Result<String> {
     ensure!(password.expose().chars().count() >= MIN_CHARS, "the password must have at least {MIN_CHARS} characters");
     let mut salt = [0; 16];
     SystemEntropy.fill(&mut salt);
     Ok(PasswordHash::make(password.expose().as_bytes(), salt)?)
 }
 
-fn prompt_twice(mut ask: impl FnMut(&'static str) -> io::Result<String>) -> Result<Secret<String>> {
-    let password = Secret::new(ask("Password: ")?);
-    let again = Secret::new(ask("Repeat the password: ")?);
-    ensure!(password == again, "the passwords do not match");
+fn prompt_twice(mut prompt: impl FnMut(&'static str) -> io::Result<String>) -> Result<Secret<String>> {
+    let password = Secret::new(prompt("Password: ")?);
+    let confirmation = Secret::new(prompt("Repeat the password: ")?);
+    ensure!(password == confirmation, "the passwords do not match");
     Ok(password)
 }
 
 /// Reads a line without the line break. Spaces are kept, as they belong to the password.
 fn read_line(input: &mut impl BufRead) -> io::Result<Secret<String>> {
-    let mut typed = String::new();
-    input.read_line(&mut typed)?;
-    let length = typed.trim_end_matches(['\r', '\n']).len();
-    typed.truncate(length);
-    Ok(Secret::new(typed))
+    let mut line = String::new();
+    input.read_line(&mut line)?;
+    let length = line.trim_end_matches(['\r', '\n']).len();
+    line.truncate(length);
+    Ok(Secret::new(line))
 }
 
 #[cfg(test)]
@@ -49,24 +49,24 @@ mod tests {
     use super::*;
 
     #[test]
-    fn password_is_hashed_as_typed_without_the_end_of_its_line() {
-        let typed = read_line(&mut " correct horse battery \r\n".as_bytes()).expect("a line");
-        let hash = PasswordHash::parse(&make_hash(&typed).expect("a hash")).expect("a hash");
+    fn password_keeps_spaces_and_needs_minimum_length() {
+        let input = read_line(&mut " correct horse battery \r\n".as_bytes()).expect("a line");
+        let hash = PasswordHash::parse(&hash_password(&input).expect("a hash")).expect("a hash");
         assert!(hash.matches(b" correct horse battery "));
         assert!(
-            matches!(make_hash(&Secret::new("fourteen chars".to_owned())), Err(error) if error.to_string().contains("at least 15"))
+            matches!(hash_password(&Secret::new("fourteen chars".to_owned())), Err(error) if error.to_string().contains("at least 15"))
         );
     }
 
     #[test]
     fn two_different_passwords_are_refused() {
-        let ask = |first: &str, second: &str| {
-            let mut typed = [second.to_owned(), first.to_owned()].to_vec();
-            prompt_twice(|_| typed.pop().ok_or_else(|| io::ErrorKind::UnexpectedEof.into()))
+        let prompt = |first: &str, second: &str| {
+            let mut input = [second.to_owned(), first.to_owned()].to_vec();
+            prompt_twice(|_| input.pop().ok_or_else(|| io::ErrorKind::UnexpectedEof.into()))
         };
-        assert_eq!(ask("correct horse", "correct horse").expect("the same").expose(), "correct horse");
+        assert_eq!(prompt("correct horse", "correct horse").expect("passwords match").expose(), "correct horse");
         assert!(
-            matches!(ask("correct horse", "corect horse"), Err(error) if error.to_string().contains("do not match"))
+            matches!(prompt("correct horse", "corect horse"), Err(error) if error.to_string().contains("do not match"))
         );
     }
 }

@@ -61,11 +61,11 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
         println!("Portals open the store here again. Delete the file of the move.");
         return Ok(());
     };
-    let masters = config.known_master_keys()?.ok_or_else(|| config.no_master_keys())?;
+    let master_keys = config.known_master_keys()?.ok_or_else(|| config.no_master_keys())?;
     let methods = factors::built_in(config.totp_skew.into()).methods();
-    let restorer = Restorer::new(&masters, platform.entropy, &methods, Vaults::page_keys, now)
+    let restorer = Restorer::new(&master_keys, platform.entropy, &methods, Vaults::page_keys, now)
         .ok_or_else(|| config.no_master_keys())?;
-    let command = Restore { config, args: &args, masters, restorer, now };
+    let command = Restore { config, args: &args, master_keys, restorer, now };
     let mut snapshot = command.read(path, args.at)?;
     let vaults_as_of = snapshot.as_of;
     if args.at.is_some() && !args.discard_newer {
@@ -96,7 +96,7 @@ pub async fn restore(config: &Config, args: RestoreArgs) -> Result<()> {
 struct Restore<'a> {
     config: &'a Config,
     args: &'a RestoreArgs,
-    masters: Vec<MasterBytes>,
+    master_keys: Vec<MasterBytes>,
     restorer: Restorer,
     now: Timestamp,
 }
@@ -108,8 +108,8 @@ impl Restore<'_> {
         let (header, values) =
             self.read_backup(&path, at).map_err(|error| anyhow!("{} cannot be restored: {error}", path.display()))?;
         let mut replay = Replay::new(&header);
-        let verifies = |hash: &[u8; 32], sealed: &[u8]| self.restorer.verifies(hash, sealed);
-        if let Err(error) = replay.read(backup::folder_of(&path), at, verifies) {
+        let verify_hash = |hash: &[u8; 32], sealed: &[u8]| self.restorer.verifies(hash, sealed);
+        if let Err(error) = replay.read(backup::folder_of(&path), at, verify_hash) {
             self.accept_loss(&format!("{error}. Changes after {} cannot be replayed", replay.as_of))?;
         }
         let Header { created, version, .. } = &header;
@@ -163,9 +163,9 @@ impl Restore<'_> {
         Ok(())
     }
 
-    async fn plan(&self, snapshot: Snapshot, replaced: Option<&dyn Store>) -> Result<RestorePlan> {
-        let replaced = replaced.filter(|_| !self.args.discard_newer);
-        let plan = self.restorer.plan(snapshot, replaced).await;
+    async fn plan(&self, snapshot: Snapshot, old_store: Option<&dyn Store>) -> Result<RestorePlan> {
+        let old_store = old_store.filter(|_| !self.args.discard_newer);
+        let plan = self.restorer.plan(snapshot, old_store).await;
         if plan.report.has_diverged {
             bail!(
                 "the existing store has accounts, vaults or API keys, but does not continue this backup: it belongs to \
@@ -173,7 +173,7 @@ impl Restore<'_> {
             );
         }
         plan.report.problems.iter().try_for_each(|problem| self.accept_loss(problem))?;
-        if replaced.is_some() && !plan.report.used_newer_store {
+        if old_store.is_some() && !plan.report.used_newer_store {
             println!(
                 "the existing store does not continue this backup, or has a newer format: only its deletions of \
                  accounts are kept"
@@ -184,15 +184,15 @@ impl Restore<'_> {
 
     /// Restores into Redis, which cannot rename a set of keys atomically.
     async fn restore_in_place(&self, snapshot: Snapshot) -> Result<(RestoreReport, String)> {
-        let opened = store::open(self.config).await?;
-        let (target, as_of) = (opened.store(), snapshot.as_of);
+        let open_store = store::open(self.config).await?;
+        let (target, as_of) = (open_store.store(), snapshot.as_of);
         store::check_no_instances(&*target).await?;
         let exists = !target.is_vacant(&[], self.now).await?;
         if exists && !self.args.replace {
             bail!("the store is not empty: use --replace, which keeps its newer data");
         }
         let plan = self.plan(snapshot, exists.then_some(&*target)).await?;
-        self.write(plan, &opened, as_of).await
+        self.write(plan, &open_store, as_of).await
     }
 
     /// Builds a new embedded store and renames it last, so that an interruption leaves the existing one as it was.
@@ -216,8 +216,8 @@ impl Restore<'_> {
             Err(error) if error.kind() != ErrorKind::NotFound => return Err(error.into()),
             _ => staging.make_data_dir()?,
         }
-        let installed = async {
-            let written = self.write(plan, &store::open(&staging).await?, as_of).await?;
+        let result = async {
+            let outcome = self.write(plan, &store::open(&staging).await?, as_of).await?;
             if lock.is_some() {
                 println!("the previous store is kept as {}", EmbeddedStore::preserve(folder, self.now)?.display());
             } else if store::exists(self.config) {
@@ -225,12 +225,12 @@ impl Restore<'_> {
             }
             std::fs::rename(EmbeddedStore::path_in(&staging.data_dir), EmbeddedStore::path_in(folder))?;
             File::open(folder)?.sync_all()?;
-            Ok(written)
+            Ok(outcome)
         }
         .await;
         // If this fails, the next restore removes the folder.
         let _ = std::fs::remove_dir_all(&staging.data_dir);
-        installed
+        result
     }
 
     /// Returns the configuration with a data folder that has no identity marker of the replaced store.
@@ -243,7 +243,7 @@ impl Restore<'_> {
     /// Returns the report and the identity of the restored store.
     async fn write(&self, plan: RestorePlan, target: &OpenStore, as_of: Timestamp) -> Result<(RestoreReport, String)> {
         let report = plan.write(&*target.store()).await?;
-        let portal = app::portal_on(&self.staging_config(), target, &self.masters).await?;
+        let portal = app::open_services_on_store(&self.staging_config(), target, &self.master_keys).await?;
         portal.maintenance.complete_restore(&report, as_of).await?;
         Ok((report, portal.maintenance.store_identity().to_owned()))
     }

@@ -14,9 +14,9 @@ settings! {
         /// Directory for scheduled backups, preferably on another disk. If unset, none are made.
         folder: Option<PathBuf> = optional("backup.dir", parse::directory),
         /// Interval between backups: 1h to 720h.
-        every: Duration = setting("backup.every", "24h", parse::duration(1..=720, "h")),
+        interval: Duration = setting("backup.every", "24h", parse::duration(1..=720, "h")),
         /// Number of backups to keep. `14,8,12` also keeps 8 weekly and 12 monthly ones.
-        keep: Retention = setting("backup.keep", "14", retention).allow_array(),
+        retention: Retention = setting("backup.keep", "14", parse_retention).allow_array(),
         /// `s3://bucket/folder` to upload backups to. Credentials come from `AWS_*` variables or the instance role.
         bucket: Option<Url> = optional("backup.bucket", bucket),
     }
@@ -25,8 +25,8 @@ settings! {
 #[derive(Clone, Debug)]
 pub struct BackupSettings {
     pub folder: PathBuf,
-    pub every: Duration,
-    pub keep: Retention,
+    pub interval: Duration,
+    pub retention: Retention,
     pub bucket: Option<Url>,
 }
 
@@ -39,13 +39,13 @@ pub struct Retention {
 }
 
 pub(super) fn section() -> Field<Option<BackupSettings>> {
-    BackupSection::section().validate(|BackupSection { folder, every, keep, bucket }, reader| {
+    BackupSection::section().validate(|BackupSection { folder, interval, retention, bucket }, reader| {
         reader.require_with("backup.dir", "backup.bucket");
-        Some(folder.map(|folder| BackupSettings { folder, every, keep, bucket }))
+        Some(folder.map(|folder| BackupSettings { folder, interval, retention, bucket }))
     })
 }
 
-fn retention(text: &str) -> ParseResult<Retention> {
+fn parse_retention(text: &str) -> ParseResult<Retention> {
     let mut parts = text.split(',');
     let newest = parse::integer(1..=1_000)(parts.next().unwrap_or_default())?;
     let weeks = parts.next().map_or(Ok(0), parse::integer(0..=520))?;
@@ -70,16 +70,16 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_of_backups_are_read_and_more_than_three_are_refused() {
-        assert_eq!(retention("14"), Ok(Retention { newest: 14, weeks: 0, months: 0 }));
-        assert_eq!(retention("14, 8,12"), Ok(Retention { newest: 14, weeks: 8, months: 12 }));
+    fn retention_accepts_one_to_three_numbers() {
+        assert_eq!(parse_retention("14"), Ok(Retention { newest: 14, weeks: 0, months: 0 }));
+        assert_eq!(parse_retention("14, 8,12"), Ok(Retention { newest: 14, weeks: 8, months: 12 }));
         for text in ["", "0", "14,", "14,x", "1,2,3,4", "-1"] {
-            retention(text).expect_err(text);
+            parse_retention(text).expect_err(text);
         }
     }
 
     #[test]
-    fn bucket_has_neither_credentials_nor_an_address() {
+    fn bucket_url_with_credentials_or_endpoint_is_rejected() {
         assert!(bucket("s3://company/mfa").is_ok() && bucket("s3://company").is_ok());
         for text in
             ["", "company", "https://company/mfa", "s3://key:secret@company", "s3://minio:9000/company", "s3:///x"]

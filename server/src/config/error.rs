@@ -38,6 +38,6 @@ impl ConfigErrors {
 pub(super) type ParseResult<T> = Result<T, String>;
 
 /// Formats the error for an invalid value. Must not be used for secrets.
-pub(super) fn expected(what: impl Display, got: &str) -> String {
-    format!("expected {what}, got {got:?}")
+pub(super) fn expected(description: impl Display, actual: &str) -> String {
+    format!("expected {description}, got {actual:?}")
 }

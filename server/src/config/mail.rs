@@ -143,7 +143,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn mail_goes_by_tls_by_starttls_or_within_this_machine() {
+    fn smtp_url_requires_tls_except_on_loopback() {
         for (url, encryption, host, port) in [
             ("smtps://ada:pa%40ss@mail.example.org", SmtpEncryption::Tls, "mail.example.org", 465),
             ("smtp://mail.example.org?tls=required", SmtpEncryption::StartTls, "mail.example.org", 587),
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_password_is_decoded_and_does_not_print() {
+    fn smtp_password_is_percent_decoded_and_redacted_in_debug() {
         let server = SmtpServer::parse("smtps://ada%40example.org:p%C3%A4ss%2Fw@mail.example.org").expect("a server");
         assert!(!format!("{server:?}").contains("ss/w"));
         let (user, password) = server.credentials.expect("a login");
@@ -179,9 +179,9 @@ mod tests {
     }
 
     #[test]
-    fn a_sender_is_an_address_with_or_without_a_name() {
-        let named = parse_sender("Postern <mfa@example.org>").expect("a sender");
-        assert_eq!((named.name.as_deref(), named.email.domain()), (Some("Postern"), "example.org"));
+    fn sender_is_one_address_with_optional_display_name() {
+        let sender = parse_sender("Postern <mfa@example.org>").expect("a sender");
+        assert_eq!((sender.name.as_deref(), sender.email.domain()), (Some("Postern"), "example.org"));
         assert_eq!(parse_sender("mfa@example.org").expect("a sender").name, None);
         for bad in
             ["Postern", "mfa@localhost", "a@example.org, b@example.org", "A <a@example.org>\r\nBcc: b@example.org"]

@@ -69,7 +69,8 @@ settings! {
             .allow_array()
             .confidential(Secrecy::Secret)
             .validate(master_keys::validate),
-        /// `redis://`, `rediss://`, `redis-sentinel://` or `redis-cluster://` URL. If unset, the embedded store is used.
+        /// `redis://`, `rediss://`, `redis-sentinel://` or `redis-cluster://` URL. If unset, the embedded store is
+        /// used.
         pub redis_url: Option<Secret<String>> = optional("redis.url", parse::redis_url).confidential(Secrecy::Sensitive),
         pub redis: RedisSettings = RedisSettings::section(),
         pub mail: Mail = mail::section(),

@@ -11,7 +11,7 @@ use super::error::expected;
 pub struct PublicOrigin {
     ascii: String,
     host: String,
-    https: bool,
+    is_https: bool,
 }
 
 impl PublicOrigin {
@@ -31,8 +31,8 @@ impl PublicOrigin {
         if host.ends_with('.') {
             return Err(expected("a host name without a trailing dot", text));
         }
-        let origin = Self { ascii, host: host.to_owned(), https: url.scheme() == "https" };
-        if !origin.https && !origin.is_loopback() {
+        let origin = Self { ascii, host: host.to_owned(), is_https: url.scheme() == "https" };
+        if !origin.is_https && !origin.is_loopback() {
             return Err(expected(format!("https://{host}, as WebAuthn requires"), text));
         }
         Ok(origin)
@@ -54,11 +54,11 @@ impl PublicOrigin {
     }
 
     pub fn scheme(&self) -> &'static str {
-        if self.https { "https" } else { "http" }
+        if self.is_https { "https" } else { "http" }
     }
 
     pub fn is_https(&self) -> bool {
-        self.https
+        self.is_https
     }
 
     /// Whether the host is `localhost` or a name below it, which never leave the machine (RFC 6761 §6.3).
@@ -78,7 +78,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_public_origin_is_an_https_origin_with_a_name_or_localhost() {
+    fn https_and_localhost_origins_are_accepted_and_normalised() {
         for (text, ascii, host) in [
             ("https://mfa.example.org", "https://mfa.example.org", "mfa.example.org"),
             ("https://MFA.Example.org:443/", "https://mfa.example.org", "mfa.example.org"),
@@ -92,8 +92,8 @@ mod tests {
     }
 
     #[test]
-    fn everything_else_is_refused_with_what_would_be_right() {
-        for (text, why) in [
+    fn invalid_origin_is_rejected_with_hint() {
+        for (text, hint) in [
             ("http://127.0.0.1:3000", "or localhost"),
             ("http://[::1]:3000", "or localhost"),
             ("https://192.0.2.1", "expected a host name"),
@@ -106,7 +106,7 @@ mod tests {
             ("mfa.example.org", "expected a URL"),
         ] {
             let message = PublicOrigin::parse(text).expect_err(text);
-            assert!(message.contains(why), "{text}: {message}");
+            assert!(message.contains(hint), "{text}: {message}");
         }
     }
 }

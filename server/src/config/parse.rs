@@ -24,9 +24,9 @@ pub(super) const NO_SYSTEM_ROOTS: &str =
 
 const MIN_SECRET_LEN: usize = 16;
 
-/// Parses with [`FromStr`]. `what` describes a valid value.
-pub(super) fn from_str<T: FromStr>(what: &'static str) -> impl Fn(&str) -> ParseResult<T> {
-    move |text| text.parse().map_err(|_| expected(what, text))
+/// Parses with [`FromStr`]. `description` describes a valid value.
+pub(super) fn from_str<T: FromStr>(description: &'static str) -> impl Fn(&str) -> ParseResult<T> {
+    move |text| text.parse().map_err(|_| expected(description, text))
 }
 
 pub(super) fn integer<T: FromStr + PartialOrd + Display>(range: RangeInclusive<T>) -> impl Fn(&str) -> ParseResult<T> {

@@ -35,8 +35,8 @@ impl ConfigSources {
     /// Combines the environment of this process with the arguments of its command line.
     pub(crate) fn from_process(file: Option<PathBuf>, flags: Vec<(&'static str, String)>) -> Self {
         let (mut variables, mut not_utf8) = (Vec::new(), Vec::new());
-        let named = std::env::vars_os().map(|(name, value)| (name.to_string_lossy().into_owned(), value));
-        for (name, value) in named.filter(|(name, _)| name.starts_with(VARIABLE_PREFIX)) {
+        let environment = std::env::vars_os().map(|(name, value)| (name.to_string_lossy().into_owned(), value));
+        for (name, value) in environment.filter(|(name, _)| name.starts_with(VARIABLE_PREFIX)) {
             match value.into_string() {
                 Ok(value) => variables.push((name, value)),
                 Err(_) => not_utf8.push(name),
@@ -50,8 +50,8 @@ impl ConfigSources {
         if let Some(path) = &self.file {
             return Some((path.clone(), Source::Flag("config".into())));
         }
-        let named = self.variables.iter().find(|(name, value)| name == FILE_VARIABLE && !value.is_empty());
-        if let Some((name, value)) = named {
+        let variable = self.variables.iter().find(|(name, value)| name == FILE_VARIABLE && !value.is_empty());
+        if let Some((name, value)) = variable {
             return Some((value.into(), Source::Variable(name.clone())));
         }
         let default = Path::new(DEFAULT_FILE);
@@ -246,8 +246,8 @@ impl TomlFile {
     }
 }
 
-/// Converts a value to the syntax of environment variables. Every setting accepts a string. Integers are accepted if the
-/// default is a number or a duration, and booleans if it is a boolean.
+/// Converts a value to the syntax of environment variables. Every setting accepts a string. Integers are accepted if
+/// the default is a number or a duration, and booleans if it is a boolean.
 fn toml_to_text(setting: &Setting, value: &DeValue<'_>) -> ParseResult<String> {
     let default = setting.default.unwrap_or_default();
     let is_number = default.parse::<u64>().is_ok() || humantime::parse_duration(default).is_ok();

@@ -137,10 +137,10 @@ impl AcmeClient {
 
     async fn order(&self, host: &str) -> Result<OrderedCertificate> {
         let identifier = [Identifier::Dns(host.to_owned())];
-        let new = NewOrder::new(&identifier);
-        let mut order = match self.account(false).await?.new_order(&new).await {
+        let request = NewOrder::new(&identifier);
+        let mut order = match self.account(false).await?.new_order(&request).await {
             Err(instant_acme::Error::Api(problem)) if problem.r#type.as_deref() == Some(UNKNOWN_ACCOUNT) => {
-                self.account(true).await?.new_order(&new).await?
+                self.account(true).await?.new_order(&request).await?
             }
             order => order?,
         };
@@ -179,8 +179,8 @@ impl AcmeClient {
             return Ok(builder.from_credentials(serde_json::from_str(stored.credentials.expose())?).await?);
         }
         let contact = [&*format!("mailto:{contact}")];
-        let new = NewAccount { contact: &contact, terms_of_service_agreed: true, only_return_existing: false };
-        let (account, credentials) = builder.create(&new, directory.clone(), None).await?;
+        let request = NewAccount { contact: &contact, terms_of_service_agreed: true, only_return_existing: false };
+        let (account, credentials) = builder.create(&request, directory.clone(), None).await?;
         let credentials = Secret::new(serde_json::to_string(&credentials)?);
         let stored = AuthorityAccount { directory: directory.clone(), credentials };
         self.store.save_authority_account(&stored).await?;
@@ -193,7 +193,7 @@ async fn challenge_errors(order: &mut Order) -> String {
     let (mut reasons, mut authorizations) = (Vec::new(), order.authorizations());
     while let Some(Ok(mut authorization)) = authorizations.next().await {
         if let Ok(state) = authorization.refresh().await {
-            reasons.extend(state.challenges.iter().filter_map(|it| it.error.as_ref()?.detail.clone()));
+            reasons.extend(state.challenges.iter().filter_map(|challenge| challenge.error.as_ref()?.detail.clone()));
         }
     }
     reasons.join("; ")
@@ -270,9 +270,9 @@ mod tests {
     #[test]
     fn renewal_is_within_the_suggested_period() {
         let window = SuggestedWindow { start: datetime!(2027-01-01 0:00 UTC), end: datetime!(2027-01-03 0:00 UTC) };
-        let moments = [0, u32::MAX / 2 + 1, u32::MAX].map(|random| pick_time(&window, random).rfc3339());
-        assert_eq!(moments.each_ref().map(|moment| &moment[..13]), ["2027-01-01T00", "2027-01-02T00", "2027-01-03T00"]);
-        let over = SuggestedWindow { start: window.end, end: window.start };
-        assert_eq!(pick_time(&over, u32::MAX).rfc3339()[..10], *"2027-01-03");
+        let times = [0, u32::MAX / 2 + 1, u32::MAX].map(|random| pick_time(&window, random).rfc3339());
+        assert_eq!(times.each_ref().map(|time| &time[..13]), ["2027-01-01T00", "2027-01-02T00", "2027-01-03T00"]);
+        let inverted = SuggestedWindow { start: window.end, end: window.start };
+        assert_eq!(pick_time(&inverted, u32::MAX).rfc3339()[..10], *"2027-01-03");
     }
 }

@@ -206,7 +206,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn connection_whose_header_takes_long_counts_as_idle() {
+    fn connection_with_slow_headers_counts_as_idle() {
         let (activity, since) = (Activity::new(), Instant::now());
         activity.lock().phase = Phase::Header(since);
         assert!(activity.idle_since(since).is_none());

@@ -31,12 +31,12 @@ pub struct Bounds {
 
 impl Bounds {
     /// Returns the limits for a total number of connections.
-    pub fn of(total: usize) -> Self {
+    pub fn from_total(total: usize) -> Self {
         Self { total, per_network: (total / NETWORK_DIVISOR).max(MIN_PER_NETWORK).min(total) }
     }
 
     /// Returns the limits for `wanted` connections, or for fewer if the process cannot open enough file descriptors.
-    pub fn within_descriptors(wanted: usize) -> Self {
+    pub fn within_descriptor_limit(wanted: usize) -> Self {
         let descriptors = process::descriptor_limit().unwrap_or(usize::MAX);
         let possible = descriptors.saturating_sub(process::RESERVED_DESCRIPTORS).max(1);
         if possible < wanted {
@@ -47,7 +47,7 @@ impl Bounds {
                 "limits.connections is reduced: the process cannot open enough file descriptors"
             );
         }
-        Self::of(wanted.min(possible))
+        Self::from_total(wanted.min(possible))
     }
 }
 
@@ -131,12 +131,12 @@ impl Table {
     /// Closes the longest-idle connection among those that count against the limit which `network` has reached.
     fn evict_idle(&mut self, network: Option<Network>, exceeded: QuotaExceeded) {
         let site = network.and_then(|network| network.site());
-        let belongs = |entry: &Entry| match exceeded {
+        let is_in_scope = |entry: &Entry| match exceeded {
             QuotaExceeded::Network => entry.network == network,
             QuotaExceeded::Site => entry.network.and_then(|network| network.site()) == site,
             QuotaExceeded::Total => true,
         };
-        let candidates = self.open.iter().filter(|(_, entry)| belongs(entry));
+        let candidates = self.open.iter().filter(|(_, entry)| is_in_scope(entry));
         let now = Instant::now();
         let idle = candidates.filter_map(|(id, entry)| Some((entry.activity.idle_since(now)?, *id)));
         let Some((_, id)) = idle.min() else { return };
@@ -186,8 +186,8 @@ mod tests {
 
     use super::*;
 
-    fn network(last: u8) -> Network {
-        Network::from(IpAddr::from([192, 0, 2, last]))
+    fn network(last_octet: u8) -> Network {
+        Network::from(IpAddr::from([192, 0, 2, last_octet]))
     }
 
     fn admit(registry: &Registry, network: Option<Network>) -> (Admission, Arc<Activity>) {
@@ -204,12 +204,12 @@ mod tests {
     #[test]
     fn one_network_cannot_take_all_connections() {
         let registry = Registry::new(Bounds { total: 5, per_network: 3 });
-        let held: Vec<_> = (0..3).map(|_| admit(&registry, Some(network(1)))).collect();
-        assert!(held.iter().all(|(admission, _)| matches!(admission, Admission::Admitted(_))));
+        let permits: Vec<_> = (0..3).map(|_| admit(&registry, Some(network(1)))).collect();
+        assert!(permits.iter().all(|(admission, _)| matches!(admission, Admission::Admitted(_))));
         assert!(matches!(admit(&registry, Some(network(1))).0, Admission::Rejected));
         let (other, _) = admit(&registry, Some(network(2)));
         assert!(matches!(other, Admission::Admitted(_)));
-        drop(held);
+        drop(permits);
         assert_eq!(registry.count(), 1);
         assert!(matches!(admit(&registry, Some(network(1))).0, Admission::Admitted(_)));
     }
@@ -218,69 +218,69 @@ mod tests {
     fn networks_of_one_ipv6_site_cannot_take_all_connections() {
         let registry = Registry::new(Bounds { total: 10, per_network: 2 });
         let network = |site: u16, number: u16| IpAddr::from([0x2001, 0xdb8, site, number, 0, 0, 0, 1]).into();
-        let held: Vec<_> = (0..8).map(|number| admit(&registry, Some(network(1, number)))).collect();
-        assert!(held.iter().all(|(admission, _)| matches!(admission, Admission::Admitted(_))));
+        let permits: Vec<_> = (0..8).map(|number| admit(&registry, Some(network(1, number)))).collect();
+        assert!(permits.iter().all(|(admission, _)| matches!(admission, Admission::Admitted(_))));
         assert!(matches!(admit(&registry, Some(network(1, 8))).0, Admission::Rejected));
         assert!(matches!(admit(&registry, Some(network(2, 1))).0, Admission::Admitted(_)));
-        drop(held);
+        drop(permits);
         assert!(matches!(admit(&registry, Some(network(1, 8))).0, Admission::Admitted(_)));
     }
 
     #[test]
-    fn trusted_proxies_are_bound_by_the_total_alone() {
+    fn trusted_proxies_are_subject_only_to_total_limit() {
         let registry = Registry::new(Bounds { total: 3, per_network: 1 });
-        let held: Vec<_> = (0..3).map(|_| admit(&registry, None)).collect();
-        assert!(held.iter().all(|(admission, _)| matches!(admission, Admission::Admitted(_))));
+        let permits: Vec<_> = (0..3).map(|_| admit(&registry, None)).collect();
+        assert!(permits.iter().all(|(admission, _)| matches!(admission, Admission::Admitted(_))));
         assert!(matches!(admit(&registry, None).0, Admission::Rejected));
     }
 
     #[test]
-    fn idle_connection_is_closed_for_a_newcomer_of_the_same_network() {
+    fn new_connection_evicts_idle_one_of_same_network() {
         let registry = Registry::new(Bounds { total: 10, per_network: 2 });
         let (_busy, _) = admit(&registry, Some(network(1)));
         let (idle, activity) = admit(&registry, Some(network(1)));
-        let (_elsewhere, other) = admit(&registry, Some(network(2)));
+        let (_other_network, other) = admit(&registry, Some(network(2)));
         make_idle(&activity);
         make_idle(&other);
-        let (newcomer, _) = admit(&registry, Some(network(1)));
-        assert!(matches!(newcomer, Admission::Replaced(_)));
+        let (new_connection, _) = admit(&registry, Some(network(1)));
+        assert!(matches!(new_connection, Admission::Replaced(_)));
         assert_eq!(registry.count(), 3);
-        assert!(matches!(admit(&registry, Some(network(1))).0, Admission::Rejected), "the other network's stays");
+        assert!(matches!(admit(&registry, Some(network(1))).0, Admission::Rejected), "other networks are not evicted");
         drop(idle);
-        assert_eq!(registry.count(), 3, "its place was given away already");
+        assert_eq!(registry.count(), 3, "eviction already released its permit");
     }
 
     #[test]
-    fn every_network_has_a_share_and_it_is_near_before_it_is_full() {
-        assert_eq!(Bounds::of(2048), Bounds { total: 2048, per_network: 256 });
-        assert_eq!(Bounds::of(64), Bounds { total: 64, per_network: 16 });
-        assert_eq!(Bounds::of(8), Bounds { total: 8, per_network: 8 });
-        let registry = Registry::new(Bounds::of(10));
-        let mut held: Vec<_> = (0..8).map(|last| admit(&registry, Some(network(last)))).collect();
+    fn network_limit_and_warning_threshold_derive_from_total() {
+        assert_eq!(Bounds::from_total(2048), Bounds { total: 2048, per_network: 256 });
+        assert_eq!(Bounds::from_total(64), Bounds { total: 64, per_network: 16 });
+        assert_eq!(Bounds::from_total(8), Bounds { total: 8, per_network: 8 });
+        let registry = Registry::new(Bounds::from_total(10));
+        let mut permits: Vec<_> = (0..8).map(|last_octet| admit(&registry, Some(network(last_octet)))).collect();
         assert!(!registry.is_near_limit());
-        held.push(admit(&registry, Some(network(9))));
+        permits.push(admit(&registry, Some(network(9))));
         assert!(registry.is_near_limit());
     }
 
     #[test]
-    fn requests_of_a_network_have_a_limit_and_those_of_nobody_have_none() {
+    fn request_quota_applies_only_to_requests_with_network() {
         let quota = RequestQuota::new(2);
         let begin = || quota.begin(Some(Network::LOCAL));
-        let held = [begin(), begin()];
-        assert!(held.iter().all(Option::is_some) && begin().is_none());
+        let permits = [begin(), begin()];
+        assert!(permits.iter().all(Option::is_some) && begin().is_none());
         assert!(quota.begin(None).is_some());
-        drop(held);
+        drop(permits);
         assert!(begin().is_some());
     }
 
     #[test]
-    fn networks_of_one_ipv6_site_have_a_limit_together() {
+    fn networks_of_one_ipv6_site_share_request_quota() {
         let quota = RequestQuota::new(2);
         let begin =
             |site: u16, number: u16| quota.begin(Some(IpAddr::from([0x2001, 0xdb8, site, number, 0, 0, 0, 1]).into()));
-        let held: Vec<_> = (0..8).map(|number| begin(1, number)).collect();
-        assert!(held.iter().all(Option::is_some) && begin(1, 8).is_none() && begin(2, 1).is_some());
-        drop(held);
+        let permits: Vec<_> = (0..8).map(|number| begin(1, number)).collect();
+        assert!(permits.iter().all(Option::is_some) && begin(1, 8).is_none() && begin(2, 1).is_some());
+        drop(permits);
         assert!(begin(1, 8).is_some());
     }
 }

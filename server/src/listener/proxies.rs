@@ -1,7 +1,7 @@
 //! The reverse proxies that an operator trusts (`trusted_proxies`), and how they report the client of a request.
 //!
-//! Only `X-Forwarded-For` is read, from its end, one entry for each trusted proxy. If an entry is unreadable or missing, the
-//! request counts for the nearest trusted proxy.
+//! Only `X-Forwarded-For` is read, from its end, one entry for each trusted proxy. If an entry is unreadable or
+//! missing, the request counts for the nearest trusted proxy.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -26,18 +26,18 @@ pub struct TrustedProxies(Arc<[IpNet]>);
 pub struct Client {
     pub address: IpAddr,
     /// Why `address` is the proxy's and not the client's.
-    pub unknown: Option<Unknown>,
+    pub header_error: Option<ForwardedForError>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Unknown {
+pub enum ForwardedForError {
     /// There is no `X-Forwarded-For`.
     Missing,
     /// The relevant entry is not an address.
     Unreadable,
 }
 
-impl Unknown {
+impl ForwardedForError {
     /// Returns the name in logs and metrics.
     pub const fn name(self) -> &'static str {
         match self {
@@ -60,19 +60,19 @@ impl TrustedProxies {
 
     /// Follows the chain of addresses from the peer through trusted proxies to the first address that is not trusted.
     pub fn client(&self, peer: IpAddr, headers: &HeaderMap) -> Client {
-        let known = |address| Client { address, unknown: None };
+        let known = |address| Client { address, header_error: None };
         if !self.contains(peer) {
             return known(peer);
         }
         let lines = headers.get_all(FORWARDED_FOR).iter();
         let hops = lines.flat_map(|line| line.as_bytes().split(|byte| *byte == b',')).collect::<Vec<_>>();
         if hops.is_empty() {
-            return Client { address: peer, unknown: Some(Unknown::Missing) };
+            return Client { address: peer, header_error: Some(ForwardedForError::Missing) };
         }
         let mut proxy = peer;
         for hop in hops.iter().rev() {
             let Some(address) = parse_hop(hop) else {
-                return Client { address: proxy, unknown: Some(Unknown::Unreadable) };
+                return Client { address: proxy, header_error: Some(ForwardedForError::Unreadable) };
             };
             proxy = address;
             if !self.contains(address) {
@@ -123,18 +123,18 @@ mod tests {
 
     use super::*;
 
-    fn client(ours: &str, peer: &str, forwarded: &[&'static str]) -> (String, Option<Unknown>) {
-        let ours = ours.split_whitespace().map(|net| net.parse().expect("a network")).collect::<Vec<IpNet>>();
+    fn client(trusted: &str, peer: &str, forwarded: &[&'static str]) -> (String, Option<ForwardedForError>) {
+        let trusted = trusted.split_whitespace().map(|net| net.parse().expect("a network")).collect::<Vec<IpNet>>();
         let mut headers = HeaderMap::new();
         for line in forwarded {
             headers.append(FORWARDED_FOR, line.parse().expect("a header"));
         }
-        let Client { address, unknown } =
-            TrustedProxies::new(&ours).client(peer.parse().expect("an address"), &headers);
-        (address.to_string(), unknown)
+        let Client { address, header_error } =
+            TrustedProxies::new(&trusted).client(peer.parse().expect("an address"), &headers);
+        (address.to_string(), header_error)
     }
 
-    fn known(address: &str) -> (String, Option<Unknown>) {
+    fn known(address: &str) -> (String, Option<ForwardedForError>) {
         (address.to_owned(), None)
     }
 
@@ -170,25 +170,25 @@ mod tests {
     }
 
     #[test]
-    fn client_that_is_not_named_counts_for_the_nearest_proxy_and_says_why() {
-        let unreadable = |address: &str| (address.to_owned(), Some(Unknown::Unreadable));
+    fn missing_or_invalid_forwarded_for_falls_back_to_nearest_proxy() {
+        let unreadable = |address: &str| (address.to_owned(), Some(ForwardedForError::Unreadable));
         for entry in
             ["not an address", "", "unknown", "_hidden", "203.0.113.9:", "203.0.113.9:99999", "[2001:db8::1", "a:1"]
         {
             assert_eq!(client("192.0.2.1/32", "192.0.2.1", &[entry]), unreadable("192.0.2.1"), "{entry:?}");
         }
         assert_eq!(client("192.0.2.0/24", "192.0.2.1", &["unknown, 192.0.2.2"]), unreadable("192.0.2.2"));
-        assert_eq!(client("192.0.2.1/32", "192.0.2.1", &[]), ("192.0.2.1".to_owned(), Some(Unknown::Missing)));
+        assert_eq!(client("192.0.2.1/32", "192.0.2.1", &[]), ("192.0.2.1".to_owned(), Some(ForwardedForError::Missing)));
     }
 
     /// Generates an address in one of the notations that proxies use.
-    fn written(address: IpAddr, port: u16) -> impl Strategy<Value = String> {
-        let ways = match address {
+    fn address_notations(address: IpAddr, port: u16) -> impl Strategy<Value = String> {
+        let notations = match address {
             IpAddr::V4(_) => vec![format!("{address}"), format!("{address}:{port}"), format!("[{address}]:{port}")],
             IpAddr::V6(_) => vec![format!("{address}"), format!("[{address}]"), format!("[{address}%eth0]:{port}")],
         };
-        let quoted = ways.iter().map(|way| format!(" \"{way}\"\t")).collect::<Vec<_>>();
-        proptest::sample::select([ways, quoted].concat())
+        let quoted = notations.iter().map(|notation| format!(" \"{notation}\"\t")).collect::<Vec<_>>();
+        proptest::sample::select([notations, quoted].concat())
     }
 
     #[test]
@@ -203,13 +203,13 @@ mod tests {
         let limited = |peer: &str, forwarded| limited_at("/", "", peer, forwarded);
         assert_eq!(limited("203.0.113.9", None).as_deref(), Some("203.0.113.9"));
         assert_eq!(limited("192.0.2.1", Some("203.0.113.9")).as_deref(), Some("203.0.113.9"));
-        for its_own in [None, Some("unknown"), Some("192.0.2.2")] {
-            assert_eq!(limited("192.0.2.1", its_own), None, "{its_own:?}");
+        for forwarded_for in [None, Some("unknown"), Some("192.0.2.2")] {
+            assert_eq!(limited("192.0.2.1", forwarded_for), None, "{forwarded_for:?}");
         }
         for path in FORWARD_AUTH_PATHS {
             assert_eq!(limited_at(path, "", "192.0.2.1", Some("203.0.113.9")), None);
-            assert!(limited_at(path, "", "203.0.113.9", None).is_some(), "a stranger asks");
-            assert!(limited_at(path, "a", "192.0.2.1", Some("203.0.113.9")).is_some(), "a client can send it slowly");
+            assert!(limited_at(path, "", "203.0.113.9", None).is_some(), "untrusted peers are limited");
+            assert!(limited_at(path, "a", "192.0.2.1", Some("203.0.113.9")).is_some(), "requests with a body are limited");
         }
     }
 
@@ -217,7 +217,7 @@ mod tests {
         #[test]
         fn forged_entries_before_the_proxys_own_are_ignored(
             (address, entry) in (any::<IpAddr>(), any::<u16>())
-                .prop_flat_map(|(address, port)| (Just(address), written(address, port))),
+                .prop_flat_map(|(address, port)| (Just(address), address_notations(address, port))),
             forged in proptest::collection::vec("[ -~]{0,30}", 0..4),
             is_one_line in any::<bool>(),
         ) {
@@ -229,7 +229,7 @@ mod tests {
             }
             let headers = lines.iter().map(|line| (FORWARDED_FOR, line.parse().expect("a header"))).collect();
             let client = proxies.client("192.0.2.1".parse().expect("an address"), &headers);
-            prop_assert_eq!(client, Client { address, unknown: None });
+            prop_assert_eq!(client, Client { address, header_error: None });
         }
     }
 }

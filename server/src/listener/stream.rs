@@ -184,10 +184,10 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn peer_that_does_not_empty_the_buffer_of_tls_has_a_time_limit_too() {
+    async fn stalled_flush_and_shutdown_time_out() {
         let limits = ConnectionLimits { write: Duration::from_millis(1), ..ConnectionLimits::default() };
         let mut stream = TimeoutStream::new(Buffer, Arc::new(Activity::new()), limits);
-        stream.write_all(b"an answer").await.expect("it is taken");
+        stream.write_all(b"an answer").await.expect("write is buffered");
         assert_eq!(stream.flush().await.expect_err("too slow").kind(), ErrorKind::TimedOut);
         assert_eq!(stream.shutdown().await.expect_err("too slow").kind(), ErrorKind::TimedOut);
     }

@@ -202,18 +202,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn changed_certificate_is_used_once_its_key_is_there() {
+    fn certificate_is_reloaded_only_with_matching_key() {
         let folder = tempfile::tempdir().expect("a folder");
         let [certificate, key] = ["certificate.pem", "key.pem"].map(|name| folder.path().join(name));
         let files = CertificateFiles { certificate: certificate.clone(), key: key.clone() };
-        let make = || {
+        let generate_pair = || {
             let CertifiedKey { cert, signing_key } =
-                generate_simple_self_signed(["a.example".to_owned()]).expect("one");
+                generate_simple_self_signed(["a.example".to_owned()]).expect("a certificate");
             (cert.pem(), signing_key.serialize_pem())
         };
         let write = |path: &Path, text: &str| std::fs::write(path, text).expect("a file");
         let error = |host| format!("{:#}", Certificate::read(&files, host).expect_err("an error"));
-        let (first, second) = (make(), make());
+        let (first, second) = (generate_pair(), generate_pair());
         write(&certificate, &first.0);
         write(&key, &first.1);
         let tls = CertificateResolver::load(Some(&files), "a.example", &[]).expect("a certificate");

@@ -12,9 +12,9 @@ pub struct MailHealth(Mutex<MailState>);
 pub struct MailState {
     /// When the mail server last accepted an email or a connection.
     pub last_success: Option<Timestamp>,
-    /// When it last failed, and error.
+    /// The time and message of the last failure.
     pub last_failure: Option<(Timestamp, String)>,
-    /// What ends the failure; `None` if mail works.
+    /// The event that marks the server as up again; `None` while it is up.
     down_until: Option<Recovery>,
 }
 
@@ -23,8 +23,8 @@ pub struct MailState {
 pub(super) enum Recovery {
     /// The mail server accepts connections.
     Probe,
-    /// An email was delivered. Needed after the server refused the sender address, since it accepts connections all the
-    /// time.
+    /// An email was delivered. Needed after the server refused the sender address, since a successful connection proves
+    /// nothing then.
     Delivery,
 }
 

@@ -1,5 +1,5 @@
-//! Email delivery. Each email is stored encrypted until the [`Queue`] worker passes it to a [`Transport`]: an SMTP server
-//! or the demo [`Outbox`].
+//! Email delivery. Each email is stored encrypted until the [`Queue`] worker passes it to a [`Transport`]: an SMTP
+//! server or the demo [`Outbox`].
 
 mod health;
 mod queue;

@@ -101,7 +101,7 @@ pub struct QueueOptions {
     pub concurrency: usize,
     /// The maximum number of bulk emails among them.
     pub bulk_concurrency: usize,
-    /// How long the result of a delivery is retried while the store fails.
+    /// How long to retry recording a delivery's result while the store fails.
     pub ack_timeout: Duration,
     /// How long a stopping worker waits for deliveries in progress.
     pub grace: Duration,
@@ -199,8 +199,8 @@ impl Queue {
                 () = sleep(self.options.poll_interval) => {}
             }
         }
-        let rest = async { while deliveries.join_next().await.is_some() {} };
-        if timeout(self.options.grace, rest).await.is_err() {
+        let drain = async { while deliveries.join_next().await.is_some() {} };
+        if timeout(self.options.grace, drain).await.is_err() {
             tracing::warn!("stopping during deliveries; unfinished emails are sent again when their leases expire");
         }
     }
@@ -251,16 +251,16 @@ impl Queue {
                 return self.finish(job.id).await;
             }
         };
-        let ends = email.ends.min(job.ends);
-        if ends <= self.clock.now() {
+        let expires_at = email.ends.min(job.ends);
+        if expires_at <= self.clock.now() {
             tracing::warn!(to = ?email.to, "an email expired before it was sent");
             result_counter("expired").increment(1);
             return self.finish(job.id).await;
         }
-        let delivered = self.while_leased(&job, self.transport.deliver(&email, &message_id(&job))).await;
+        let result = self.while_leased(&job, self.transport.deliver(&email, &message_id(&job))).await;
         // Read once, so that the reported failure and the next attempt are based on the same time.
         let now = self.clock.now();
-        match delivered {
+        match result {
             Ok(()) => {
                 self.health.record_success(now);
                 result_counter("delivered").increment(1);
@@ -273,14 +273,14 @@ impl Queue {
                 tracing::warn!(to = ?email.to, %error, "email rejected permanently");
                 self.finish(job.id).await;
             }
-            Err(DeliveryError::ReaderDeferred(error)) => self.retry_later(&job, &email, ends, &error, now).await,
+            Err(DeliveryError::ReaderDeferred(error)) => self.retry_later(&job, &email, expires_at, &error, now).await,
             Err(DeliveryError::Transient(error)) => {
                 self.health.record_failure(now, error.clone(), Recovery::Probe);
-                self.retry_later(&job, &email, ends, &error, now).await;
+                self.retry_later(&job, &email, expires_at, &error, now).await;
             }
             Err(DeliveryError::SenderRefused(error)) => {
                 self.health.record_failure(now, error.clone(), Recovery::Delivery);
-                self.retry_later(&job, &email, ends, &error, now).await;
+                self.retry_later(&job, &email, expires_at, &error, now).await;
             }
         }
     }
@@ -291,7 +291,7 @@ impl Queue {
         let mut work = pin!(work);
         loop {
             tokio::select! {
-                done = &mut work => return done,
+                output = &mut work => return output,
                 () = sleep(self.options.renew_interval) => {}
             }
             if let Err(error) = self.store.postpone(job.id, self.clock.now() + self.options.lease).await {
@@ -300,10 +300,10 @@ impl Queue {
         }
     }
 
-    async fn retry_later(&self, job: &LeasedJob, email: &Letter, ends: Timestamp, error: &str, now: Timestamp) {
+    async fn retry_later(&self, job: &LeasedJob, email: &Letter, expires_at: Timestamp, error: &str, now: Timestamp) {
         tracing::debug!(to = ?email.to, %error, attempts = job.lease, "email deferred");
         let due = now + self.options.retry_after(job);
-        if due < ends {
+        if due < expires_at {
             result_counter("deferred").increment(1);
             self.retry_store_call(|| self.store.postpone(job.id, due)).await;
         } else {
@@ -354,13 +354,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn pauses_double_up_to_the_longest_of_their_lane() {
+    fn backoff_doubles_up_to_lane_maximum() {
         let options = QueueOptions::default();
-        let pause = |lane, lease| {
+        let backoff_secs = |lane, lease| {
             let id = JobId { lane, number: 1 };
             options.retry_after(&LeasedJob { id, value: Vec::new(), lease, ends: Timestamp::from_secs(0) }).as_secs()
         };
-        assert_eq!([1, 2, 3, 4, 5, 40].map(|lease| pause(Lane::Urgent, lease)), [1, 2, 4, 8, 15, 15]);
-        assert_eq!([1, 5, 10, 11, 40].map(|lease| pause(Lane::Bulk, lease)), [1, 16, 512, 600, 600]);
+        assert_eq!([1, 2, 3, 4, 5, 40].map(|lease| backoff_secs(Lane::Urgent, lease)), [1, 2, 4, 8, 15, 15]);
+        assert_eq!([1, 5, 10, 11, 40].map(|lease| backoff_secs(Lane::Bulk, lease)), [1, 16, 512, 600, 600]);
     }
 }

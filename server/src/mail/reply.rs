@@ -107,7 +107,7 @@ fn enhanced_status(reply: &str) -> Option<(u16, u16)> {
 /// Returns the part of a reply that may be logged. Replies quote addresses and may quote more, so only plain words and
 /// an enhanced status code (RFC 3463) are kept.
 fn redact(reply: &str) -> String {
-    let plain = |word: &&str| {
+    let is_plain_word = |word: &&str| {
         let letters = word.trim_matches(['.', ',', ':', ';', '(', ')', '\'', '"']);
         letters.len() <= 20 && letters.chars().all(|c| c.is_ascii_alphabetic() || c == '-')
     };
@@ -115,7 +115,7 @@ fn redact(reply: &str) -> String {
         let mut parts = word.split('.');
         parts.clone().count() == 3 && parts.all(|part| part.len() <= 3 && part.parse::<u16>().is_ok())
     });
-    status.chain(reply.split_whitespace().filter(plain).take(20)).collect::<Vec<_>>().join(" ")
+    status.chain(reply.split_whitespace().filter(is_plain_word).take(20)).collect::<Vec<_>>().join(" ")
 }
 
 #[cfg(test)]
@@ -123,7 +123,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_reply_is_logged_without_addresses_codes_or_links() {
+    fn logged_reply_omits_addresses_codes_and_links() {
         for (reply, logged) in [
             ("5.1.1 <ada@example.org>: Recipient address rejected", "5.1.1 Recipient address rejected"),
             ("Relaying denied.", "Relaying denied."),
@@ -136,7 +136,7 @@ mod tests {
     }
 
     #[test]
-    fn refusal_is_about_us_about_one_reader_or_about_the_letter() {
+    fn smtp_error_is_attributed_to_server_sender_recipient_or_email() {
         for (step, code, reply, expected) in [
             (Step::Greeting, "421", "4.3.2 shutting down", Scope::Server),
             (Step::Greeting, "454", "4.7.0 temporary authentication failure", Scope::Server),

@@ -1,5 +1,5 @@
-//! The SMTP client. It sends commands one by one instead of using lettre's transport, so that an error can be attributed
-//! to the connection, the sender, the recipient or the content.
+//! The SMTP client. It sends commands one by one instead of using lettre's transport, so that an error can be
+//! attributed to the connection, the sender, the recipient or the content.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime};
@@ -158,14 +158,14 @@ impl Transport for Smtp {
 fn compose(email: &Letter, from: &Mailbox, id: &str) -> anyhow::Result<Message> {
     let to = Mailbox::new(None, email.to.wire_form().parse()?);
     // Asks recipients' systems not to send automatic replies (RFC 3834 §5).
-    let auto = HeaderName::new_from_ascii_str("Auto-Submitted");
+    let auto_submitted = HeaderName::new_from_ascii_str("Auto-Submitted");
     let body = MultiPart::alternative_plain_html(email.text.expose().clone(), email.html.expose().clone());
     let message = Message::builder()
         .from(from.clone())
         .to(to)
         .date(SystemTime::UNIX_EPOCH + Duration::from_secs(email.written_at.unix_secs()))
         .message_id(Some(format!("<{id}@{}>", from.email.domain())))
-        .raw_header(HeaderValue::new(auto, "auto-generated".to_owned()))
+        .raw_header(HeaderValue::new(auto_submitted, "auto-generated".to_owned()))
         .subject(email.subject.expose().as_str())
         .multipart(body)?;
     Ok(message)

@@ -1,5 +1,5 @@
-//! Buffers request bodies before any other work, within limits of size and time, so that a slow sender occupies only its
-//! own connection.
+//! Buffers request bodies before any other work, within limits of size and time, so that a slow sender occupies only
+//! its own connection.
 //!
 //! Requests and responses with a whole vault also count against memory quotas: a request with the bytes received so
 //! far, a response until it has been sent.
@@ -34,8 +34,8 @@ pub async fn layer(State(limit): State<BodyLimit>, request: Request, next: Next)
     Ok(next.run(buffer(request, limit, |_| true).await?).await)
 }
 
-/// Reads the body into memory, whatever length it declares. `reserve` is called with the new length before each chunk is
-/// stored, and can reject it.
+/// Reads the body into memory, whatever length it declares. `reserve` is called with the new length before each chunk
+/// is stored, and can reject it.
 async fn buffer(
     request: Request,
     BodyLimit(limit): BodyLimit,
@@ -80,7 +80,7 @@ pub struct LargeBodyLimiter {
 
 impl LargeBodyLimiter {
     pub fn new(large: BodyLimit, small: BodyLimit) -> Self {
-        let [requests, responses] = [REQUEST_QUOTA, RESPONSE_QUOTA].map(|(total, each)| Quota::new(total, each));
+        let [requests, responses] = [REQUEST_QUOTA, RESPONSE_QUOTA].map(|(total, per_network)| Quota::new(total, per_network));
         Self { large, small, requests, responses, in_flight: Arc::new(Semaphore::new(MAX_LARGE_REQUESTS)) }
     }
 
@@ -101,7 +101,8 @@ pub async fn large_layer(
     let request = buffer(request, limit, |length| request_permit.resize(limiter.cost(length)).is_ok()).await?;
     let _slot = limiter.in_flight.acquire().await;
     let mut permit = limiter.responses.permit(network);
-    // `POST` returns the whole vault. Its quota is reserved in advance, because a committed change must not be rejected.
+    // `POST` returns the whole vault. Its quota is reserved in advance, because a committed change must not be
+    // rejected.
     if request.method() == Method::POST {
         permit.resize(limiter.large.0).map_err(|_| busy())?;
     }
@@ -143,7 +144,7 @@ mod tests {
     use super::*;
 
     /// Limits of one request at a time, two of the largest bodies and two of the largest responses for each network.
-    fn small() -> LargeBodyLimiter {
+    fn test_limiter() -> LargeBodyLimiter {
         LargeBodyLimiter {
             large: BodyLimit(10),
             small: BodyLimit(5),
@@ -153,81 +154,81 @@ mod tests {
         }
     }
 
-    fn network(last: u8) -> Network {
-        Network::from(std::net::IpAddr::from([192, 0, 2, last]))
+    fn network(last_octet: u8) -> Network {
+        Network::from(std::net::IpAddr::from([192, 0, 2, last_octet]))
     }
 
-    async fn answer(router: &Router, last: u8, body: Body) -> Response {
+    async fn send(router: &Router, last_octet: u8, body: Body) -> Response {
         let limits = ConnectionLimits { body: Duration::from_millis(10), ..ConnectionLimits::default() };
-        let request = Request::post("/").extension(network(last)).extension(limits).body(body).expect("a request");
-        router.clone().oneshot(request).await.expect("an answer")
+        let request = Request::post("/").extension(network(last_octet)).extension(limits).body(body).expect("a request");
+        router.clone().oneshot(request).await.expect("a response")
     }
 
-    async fn status(router: &Router, last: u8, body: Body) -> StatusCode {
-        answer(router, last, body).await.status()
+    async fn status(router: &Router, last_octet: u8, body: Body) -> StatusCode {
+        send(router, last_octet, body).await.status()
     }
 
-    fn of(length: usize) -> Body {
+    fn body_of_len(length: usize) -> Body {
         Body::from(vec![b'a'; length])
     }
 
-    /// A body that sends `begun` and then stalls.
-    fn slow(begun: &'static [u8]) -> Body {
-        let begun = stream::once(async move { Ok::<_, std::io::Error>(Bytes::from_static(begun)) });
-        Body::from_stream(begun.chain(stream::pending()))
+    /// A body that sends `prefix` and then stalls.
+    fn stalled_body(prefix: &'static [u8]) -> Body {
+        let prefix = stream::once(async move { Ok::<_, std::io::Error>(Bytes::from_static(prefix)) });
+        Body::from_stream(prefix.chain(stream::pending()))
     }
 
     #[tokio::test]
-    async fn slow_body_is_refused_in_time_and_holds_nothing_afterwards() {
+    async fn slow_body_times_out_and_releases_quota() {
         let read = post(async |body: Bytes| body.len().to_string());
-        let large = small();
-        let router = Router::new().route("/", read).layer(from_fn_with_state(large.clone(), large_layer));
-        assert_eq!(status(&router, 1, slow(b"aaaaaaaa")).await, StatusCode::REQUEST_TIMEOUT);
+        let limiter = test_limiter();
+        let router = Router::new().route("/", read).layer(from_fn_with_state(limiter.clone(), large_layer));
+        assert_eq!(status(&router, 1, stalled_body(b"aaaaaaaa")).await, StatusCode::REQUEST_TIMEOUT);
         for (length, expected) in [(5, 200), (10, 200), (11, 413)] {
-            assert_eq!(status(&router, 1, of(length)).await, expected, "{length}");
+            assert_eq!(status(&router, 1, body_of_len(length)).await, expected, "{length}");
         }
-        assert!(large.requests.permit(network(1)).resize(20).is_ok(), "all of it is free");
+        assert!(limiter.requests.permit(network(1)).resize(20).is_ok(), "quota is released");
     }
 
     #[tokio::test]
-    async fn bodies_count_by_what_has_arrived_and_one_network_cannot_hold_all() {
+    async fn request_quota_counts_received_bytes_per_network() {
         let read = post(async |body: Bytes| body.len().to_string());
-        let large = small();
-        let router = Router::new().route("/", read).layer(from_fn_with_state(large.clone(), large_layer));
-        let mut held = large.requests.permit(network(1));
-        assert!(held.resize(11).is_ok());
-        assert_eq!(status(&router, 1, of(10)).await, StatusCode::TOO_MANY_REQUESTS);
-        assert_eq!(status(&router, 1, of(5)).await, StatusCode::OK, "a small one counts nothing");
-        assert_eq!(status(&router, 1, slow(b"a")).await, StatusCode::REQUEST_TIMEOUT, "nor does a beginning");
-        assert_eq!(status(&router, 2, of(10)).await, StatusCode::OK, "another network has its own");
+        let limiter = test_limiter();
+        let router = Router::new().route("/", read).layer(from_fn_with_state(limiter.clone(), large_layer));
+        let mut permit = limiter.requests.permit(network(1));
+        assert!(permit.resize(11).is_ok());
+        assert_eq!(status(&router, 1, body_of_len(10)).await, StatusCode::TOO_MANY_REQUESTS);
+        assert_eq!(status(&router, 1, body_of_len(5)).await, StatusCode::OK, "small bodies use no quota");
+        assert_eq!(status(&router, 1, stalled_body(b"a")).await, StatusCode::REQUEST_TIMEOUT, "only received bytes count");
+        assert_eq!(status(&router, 2, body_of_len(10)).await, StatusCode::OK, "quota is per network");
     }
 
     #[tokio::test]
-    async fn an_answer_holds_its_share_until_it_is_dropped_and_a_small_one_none() {
-        let grow = post(async |body: Bytes| vec![b'b'; if body.len() > 1 { 10 } else { 5 }]);
-        let large = small();
-        let router = Router::new().route("/", grow).layer(from_fn_with_state(large.clone(), large_layer));
-        let mut unread = vec![answer(&router, 1, of(1)).await, answer(&router, 1, of(1)).await];
-        unread.extend([answer(&router, 1, of(2)).await, answer(&router, 1, of(2)).await]);
-        assert!(unread.iter().all(|answer| answer.status() == StatusCode::OK));
-        assert_eq!(status(&router, 1, of(2)).await, StatusCode::TOO_MANY_REQUESTS);
-        assert_eq!(status(&router, 2, of(2)).await, StatusCode::OK);
+    async fn only_large_responses_hold_quota_until_dropped() {
+        let handler = post(async |body: Bytes| vec![b'b'; if body.len() > 1 { 10 } else { 5 }]);
+        let limiter = test_limiter();
+        let router = Router::new().route("/", handler).layer(from_fn_with_state(limiter.clone(), large_layer));
+        let mut unread = vec![send(&router, 1, body_of_len(1)).await, send(&router, 1, body_of_len(1)).await];
+        unread.extend([send(&router, 1, body_of_len(2)).await, send(&router, 1, body_of_len(2)).await]);
+        assert!(unread.iter().all(|response| response.status() == StatusCode::OK));
+        assert_eq!(status(&router, 1, body_of_len(2)).await, StatusCode::TOO_MANY_REQUESTS);
+        assert_eq!(status(&router, 2, body_of_len(2)).await, StatusCode::OK);
         drop(unread);
-        let read = to_bytes(answer(&router, 1, of(2)).await.into_body(), 100).await.expect("a body");
+        let read = to_bytes(send(&router, 1, body_of_len(2)).await.into_body(), 100).await.expect("a body");
         assert_eq!(read.len(), 10);
     }
 
     #[tokio::test]
     async fn requests_above_the_parallel_limit_wait_and_succeed() {
-        static NOW: AtomicUsize = AtomicUsize::new(0);
+        static IN_FLIGHT: AtomicUsize = AtomicUsize::new(0);
         let work = post(async || {
-            let others = NOW.fetch_add(1, Ordering::SeqCst);
+            let others = IN_FLIGHT.fetch_add(1, Ordering::SeqCst);
             tokio::task::yield_now().await;
-            NOW.fetch_sub(1, Ordering::SeqCst);
+            IN_FLIGHT.fetch_sub(1, Ordering::SeqCst);
             if others == 0 { StatusCode::OK } else { StatusCode::CONFLICT }
         });
-        let router = Router::new().route("/", work).layer(from_fn_with_state(small(), large_layer));
-        let statuses = join_all((0..20).map(|_| status(&router, 1, of(1)))).await;
+        let router = Router::new().route("/", work).layer(from_fn_with_state(test_limiter(), large_layer));
+        let statuses = join_all((0..20).map(|_| status(&router, 1, body_of_len(1)))).await;
         assert_eq!(statuses, [StatusCode::OK; 20]);
     }
 }

@@ -1,5 +1,6 @@
-//! Drains a request body that was rejected without being read. Otherwise the connection of a client that is still sending
-//! would be reset before it receives the response. If draining takes too long, the connection is closed (RFC 9112 §9.6).
+//! Drains a request body that was rejected without being read. Otherwise the connection of a client that is still
+//! sending would be reset before it receives the response. If draining takes too long, the connection is closed (RFC
+//! 9112 §9.6).
 
 use std::pin::Pin;
 use std::sync::Arc;

@@ -106,8 +106,8 @@ fn without_port(host: &str) -> &str {
     host.rsplit_once(':').map_or(host, |(name, port)| if port.ends_with(']') { host } else { name })
 }
 
-/// The CSRF check. `Sec-Fetch-Site` decides if present, otherwise `Origin`. A request with neither is not from a current
-/// browser, and is accepted only by the API.
+/// The CSRF check. `Sec-Fetch-Site` decides if present, otherwise `Origin`. A request with neither is not from a
+/// current browser, and is accepted only by the API.
 fn is_same_origin(headers: &HeaderMap, origin: &PublicOrigin, is_api: bool) -> bool {
     if let Some(site) = headers.get(FETCH_SITE) {
         return site == "same-origin" || site == "none";
@@ -123,25 +123,25 @@ fn is_same_origin(headers: &HeaderMap, origin: &PublicOrigin, is_api: bool) -> b
 mod tests {
     use super::*;
 
-    fn ours(host: &str, origin: &str) -> bool {
+    fn host_matches(host: &str, origin: &str) -> bool {
         matches_origin(host, &PublicOrigin::parse(origin).expect("an origin"))
     }
 
     #[test]
-    fn host_is_compared_without_capitals_trailing_dot_and_default_port() {
+    fn host_comparison_ignores_case_trailing_dot_and_default_port() {
         for host in
             ["mfa.example.org", "MFA.Example.ORG", "mfa.example.org.", "mfa.example.org:443", "mfa.example.org.:443"]
         {
-            assert!(ours(host, "https://mfa.example.org"), "{host}");
+            assert!(host_matches(host, "https://mfa.example.org"), "{host}");
         }
         for host in ["localhost:3000", "LOCALHOST:3000", "localhost.:3000"] {
-            assert!(ours(host, "http://localhost:3000"), "{host}");
+            assert!(host_matches(host, "http://localhost:3000"), "{host}");
         }
-        assert!(ours("localhost:80", "http://localhost") && ours("localhost", "http://localhost"));
+        assert!(host_matches("localhost:80", "http://localhost") && host_matches("localhost", "http://localhost"));
     }
 
     #[test]
-    fn every_other_host_is_not_ours() {
+    fn different_host_or_port_does_not_match_origin() {
         for host in [
             "mfa.example.org:80",
             "mfa.example.org:8443",
@@ -155,23 +155,23 @@ mod tests {
             ".",
             ":443",
         ] {
-            assert!(!ours(host, "https://mfa.example.org"), "{host}");
+            assert!(!host_matches(host, "https://mfa.example.org"), "{host}");
         }
-        assert!(!ours("localhost:3000.", "http://localhost:3000"));
-        assert!(!ours("localhost", "http://localhost:3000") && !ours("localhost:443", "http://localhost"));
+        assert!(!host_matches("localhost:3000.", "http://localhost:3000"));
+        assert!(!host_matches("localhost", "http://localhost:3000") && !host_matches("localhost:443", "http://localhost"));
     }
 
-    fn accepts(site: Option<&'static str>, origin: Option<&'static str>, program: bool) -> bool {
+    fn accepts(site: Option<&'static str>, origin: Option<&'static str>, is_api: bool) -> bool {
         let mut headers = HeaderMap::new();
         for (name, value) in [(FETCH_SITE, site), (header::ORIGIN, origin)] {
             headers.extend(value.map(|value| (name, value.parse().expect("a value"))));
         }
         let origin = PublicOrigin::parse("https://door.example.org").expect("an origin");
-        is_same_origin(&headers, &origin, program)
+        is_same_origin(&headers, &origin, is_api)
     }
 
     #[test]
-    fn a_request_from_elsewhere_is_refused_whatever_else_it_says() {
+    fn cross_origin_request_is_rejected() {
         assert!(accepts(Some("same-origin"), None, false));
         assert!(accepts(Some("none"), None, false));
         assert!(accepts(None, Some("https://door.example.org"), false));
@@ -179,12 +179,12 @@ mod tests {
         assert!(accepts(None, Some("https://door.example.org."), false));
         assert!(accepts(None, None, true));
         assert!(!accepts(None, None, false));
-        for program in [false, true] {
-            assert!(!accepts(Some("cross-site"), Some("https://door.example.org"), program));
-            assert!(!accepts(Some("same-site"), None, program));
-            assert!(!accepts(None, Some("https://evil.example"), program));
-            assert!(!accepts(None, Some("null"), program));
-            assert!(!accepts(None, Some("https://door.example.org:8443"), program));
+        for is_api in [false, true] {
+            assert!(!accepts(Some("cross-site"), Some("https://door.example.org"), is_api));
+            assert!(!accepts(Some("same-site"), None, is_api));
+            assert!(!accepts(None, Some("https://evil.example"), is_api));
+            assert!(!accepts(None, Some("null"), is_api));
+            assert!(!accepts(None, Some("https://door.example.org:8443"), is_api));
         }
     }
 }

@@ -11,16 +11,16 @@ use postern_app::session::browser;
 use postern_app::ui::Site;
 use postern_app::ui::path::{QUERIES, is_local};
 
-pub async fn layer(State(app): State<Site>, request: Request, next: Next) -> Response {
-    let language = browser::language(request.headers(), app.is_https());
-    let can_be_opened_again = matches!(*request.method(), Method::GET | Method::HEAD);
-    let page = can_be_opened_again.then(|| address(request.uri())).flatten();
+pub async fn layer(State(site): State<Site>, request: Request, next: Next) -> Response {
+    let language = browser::language(request.headers(), site.is_https());
+    let is_safe_method = matches!(*request.method(), Method::GET | Method::HEAD);
+    let page = is_safe_method.then(|| return_path(request.uri())).flatten();
     i18n::scope(Locale { language, page }, next.run(request)).await
 }
 
 /// Returns path and query, or only the path if no page reads the query.
-fn address(uri: &Uri) -> Option<String> {
+fn return_path(uri: &Uri) -> Option<String> {
     let name = uri.query().and_then(|query| query.split_once('=')).map(|(name, _)| name);
-    let whole = name.filter(|name| QUERIES.contains(name)).and_then(|_| uri.path_and_query()).map(PathAndQuery::as_str);
-    whole.into_iter().chain([uri.path()]).find(|address| is_local(address)).map(str::to_owned)
+    let with_query = name.filter(|name| QUERIES.contains(name)).and_then(|_| uri.path_and_query()).map(PathAndQuery::as_str);
+    with_query.into_iter().chain([uri.path()]).find(|path| is_local(path)).map(str::to_owned)
 }

@@ -31,7 +31,7 @@ pub struct Proxies {
 #[derive(Debug, Default)]
 struct LogLimits {
     untrusted: RateLimit,
-    unknown: RateLimit,
+    header_error: RateLimit,
     gate_untrusted: RateLimit,
     gate_malformed: RateLimit,
 }
@@ -45,7 +45,7 @@ impl Proxies {
         self.trusted.clone()
     }
 
-    /// LogLimits and counts proxies that are misconfigured.
+    /// Logs and counts proxies that are misconfigured.
     fn report(&self, peer: IpAddr, client: Client, request: &Request) {
         let headers = request.headers();
         if !self.trusted.contains(peer)
@@ -55,10 +55,10 @@ impl Proxies {
             tracing::warn!(%peer, suppressed, "ignored X-Forwarded-For: its sender is not in trusted_proxies");
         }
         // Load balancers request the health routes themselves, without a client.
-        let Some(unknown) = client.unknown.filter(|_| !health::PATHS.contains(&request.uri().path())) else { return };
-        counter!(UNKNOWN_CLIENTS, "reason" => unknown.name()).increment(1);
-        if let Some(suppressed) = self.logs.unknown.permit() {
-            let reason = unknown.name();
+        let Some(header_error) = client.header_error.filter(|_| !health::PATHS.contains(&request.uri().path())) else { return };
+        counter!(UNKNOWN_CLIENTS, "reason" => header_error.name()).increment(1);
+        if let Some(suppressed) = self.logs.header_error.permit() {
+            let reason = header_error.name();
             let (real_ip, forwarded) = (headers.contains_key(REAL_IP), headers.contains_key(header::FORWARDED));
             tracing::warn!(
                 proxy = %client.address, reason, has_x_real_ip = real_ip, has_forwarded = forwarded, suppressed,

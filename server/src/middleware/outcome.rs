@@ -25,7 +25,7 @@ pub enum ErrorFormat {
 }
 
 impl ErrorFormat {
-    pub fn of(path: &str) -> Self {
+    pub fn for_path(path: &str) -> Self {
         if path.starts_with("/api/") || health::PATHS.contains(&path) { Self::Problem } else { Self::Page }
     }
 }
@@ -40,7 +40,7 @@ pub async fn layer(
     let id = RequestId::next();
     let (method, route, path) =
         (method_label(request.method()), route_label(&request), request.uri().path().to_owned());
-    let format = ErrorFormat::of(&path);
+    let format = ErrorFormat::for_path(&path);
     request.extensions_mut().insert(format);
     // The span has the highest level, so that no filter drops it and every log line has the request id.
     let span = tracing::error_span!(target: "postern::http", "request", request_id = %id);

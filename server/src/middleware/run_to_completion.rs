@@ -15,7 +15,7 @@ pub async fn layer(request: Request, next: Next) -> Response {
     }
     match tokio::spawn(next.run(request).in_current_span()).await {
         Ok(response) => response,
-        Err(failed) => match failed.try_into_panic() {
+        Err(error) => match error.try_into_panic() {
             Ok(panic) => resume_unwind(panic),
             Err(_) => StatusCode::SERVICE_UNAVAILABLE.into_response(),
         },
@@ -37,19 +37,19 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn request_whose_sender_is_gone_comes_to_its_end() {
-        let (released, done) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
-        let (begins, ends) = (Arc::clone(&released), Arc::clone(&done));
+    async fn post_completes_after_client_disconnects() {
+        let (start, done) = (Arc::new(Notify::new()), Arc::new(Notify::new()));
+        let (handler_start, handler_done) = (Arc::clone(&start), Arc::clone(&done));
         let handler = move || async move {
-            begins.notified().await;
-            ends.notify_one();
+            handler_start.notified().await;
+            handler_done.notify_one();
         };
         let router = Router::new().route("/", post(handler)).layer(from_fn(layer));
         let request = Request::post("/").body(Body::empty()).expect("a request");
         let mut call = Box::pin(router.oneshot(request));
         assert!(poll!(&mut call).is_pending());
         drop(call);
-        released.notify_one();
+        start.notify_one();
         done.notified().await;
     }
 }

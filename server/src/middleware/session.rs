@@ -19,20 +19,20 @@ use super::outcome::ErrorFormat;
 use postern_app::i18n;
 use postern_app::i18n::Locale;
 
-/// The forms that a link authorises, whatever has become of the session since their page was loaded.
+/// Forms that are authorised by a link token, and so work even if the session has expired.
 const LINK_FORMS: [&str; 3] = [REPORT_CHANGE, RESTORE_ADDRESS, RECOVER];
 
 /// The state of [`require`].
 #[derive(Clone)]
-pub struct Visits {
-    pub app: Site,
+pub struct RequireSession {
+    pub site: Site,
     /// Whether a request by this method begins a session if the browser has none.
-    pub begins: fn(&Method) -> bool,
+    pub starts_session: fn(&Method) -> bool,
 }
 
 /// Provides [`CurrentSession`] to handlers, and commits it unless the response is a server error.
 pub async fn layer(
-    State((app, sessions)): State<(Site, Arc<Sessions>)>,
+    State((site, sessions)): State<(Site, Arc<Sessions>)>,
     Extension(network): Extension<Network>,
     Extension(format): Extension<ErrorFormat>,
     mut request: Request,
@@ -50,30 +50,30 @@ pub async fn layer(
         }
         Answer::Ok(response)
     };
-    response.await.unwrap_or_else(|error| error_response(format, &error, &app, uri.path()))
+    response.await.unwrap_or_else(|error| error_response(format, &error, &site, uri.path()))
 }
 
 /// Provides the `Visit` of a valid session to handlers. Without one, it begins a session or responds with 401.
 pub async fn require(
-    State(Visits { app, begins }): State<Visits>,
+    State(RequireSession { site, starts_session }): State<RequireSession>,
     Extension(format): Extension<ErrorFormat>,
     session: CurrentSession,
     mut request: Request,
     next: Next,
 ) -> Response {
-    let (begins, path) = (begins(request.method()), request.uri().path());
-    let replaces = format == ErrorFormat::Page && (begins && !needs_account(path) || LINK_FORMS.contains(&path));
-    let begins = replaces || begins && !cookies::contains(request.headers(), cookies::session_name(app.is_https()));
+    let (may_start, path) = (starts_session(request.method()), request.uri().path());
+    let replaces_expired = format == ErrorFormat::Page && (may_start && !needs_account(path) || LINK_FORMS.contains(&path));
+    let should_start = replaces_expired || may_start && !cookies::contains(request.headers(), cookies::session_name(site.is_https()));
     let resumed = match session.resume().await {
         Ok(SessionStatus::Active(visit, state)) => Ok((visit, state)),
-        Ok(_) if begins => session.begin().await.map(|visit| (visit, None)),
-        Ok(SessionStatus::SignedOut) => return ended(format, ErrorPage::SignedOut),
-        Ok(SessionStatus::Missing) => return ended(format, ErrorPage::SessionExpired),
+        Ok(_) if should_start => session.begin().await.map(|visit| (visit, None)),
+        Ok(SessionStatus::SignedOut) => return session_ended_response(format, ErrorPage::SignedOut),
+        Ok(SessionStatus::Missing) => return session_ended_response(format, ErrorPage::SessionExpired),
         Err(error) => Err(error),
     };
     let (visit, state) = match resumed {
         Ok(resumed) => resumed,
-        Err(error) => return error_response(format, &error, &app, path),
+        Err(error) => return error_response(format, &error, &site, path),
     };
     request.extensions_mut().insert(visit);
     let language = state.as_ref().and_then(|state| state.account()).map(|account| account.language);
@@ -87,19 +87,19 @@ pub async fn require(
 }
 
 /// Returns whether a page is about the signed-in account. Such a page explains that the session has ended; every other
-/// page replaces it, so that a dead cookie blocks nothing.
+/// page replaces it, so that a stale cookie blocks nothing.
 fn needs_account(path: &str) -> bool {
     path.starts_with(Page::Account.path()) || path == Page::StepUp.path()
 }
 
-fn error_response(format: ErrorFormat, error: &UseCaseError, app: &Site, path: &str) -> Response {
+fn error_response(format: ErrorFormat, error: &UseCaseError, site: &Site, path: &str) -> Response {
     match format {
         ErrorFormat::Problem => error.to_problem().into_response(),
-        ErrorFormat::Page => error_reply(error, app, path).into_response(),
+        ErrorFormat::Page => error_reply(error, site, path).into_response(),
     }
 }
 
-fn ended(format: ErrorFormat, message: ErrorPage) -> Response {
+fn session_ended_response(format: ErrorFormat, message: ErrorPage) -> Response {
     if format == ErrorFormat::Problem {
         return Problem::no_session().into_response();
     }

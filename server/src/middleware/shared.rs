@@ -89,14 +89,14 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn handler_is_cloned_as_often_below_ten_middlewares_as_below_one() {
+    async fn handler_clone_count_is_independent_of_middleware_depth() {
         let pass = async |request: Request, next: Next| next.run(request).await;
         let mut clones = Vec::new();
         for middlewares in [1, 10] {
             let layered = (0..middlewares)
                 .fold(Router::new().route_service("/", Handler), |router, _| router.layer(shared(from_fn(pass))));
             let before = CLONES.load(Ordering::Relaxed);
-            layered.oneshot(Request::new(Body::empty())).await.expect("an answer");
+            layered.oneshot(Request::new(Body::empty())).await.expect("a response");
             clones.push(CLONES.load(Ordering::Relaxed) - before);
         }
         assert_eq!(clones[0], clones[1]);

@@ -31,10 +31,10 @@ const MAX_POLLS: u32 = 600;
 /// The state of the layer.
 #[derive(Clone)]
 pub struct Submissions {
-    pub app: Site,
+    pub site: Site,
     pub sessions: Arc<Sessions>,
     /// Whether submissions are identified by session. Otherwise they are identified by network.
-    pub of_sessions: bool,
+    pub is_per_session: bool,
 }
 
 pub async fn layer(State(submissions): State<Submissions>, request: Request, next: Next) -> Response {
@@ -43,18 +43,18 @@ pub async fn layer(State(submissions): State<Submissions>, request: Request, nex
     }
     let uri = request.uri().clone();
     let response = submissions.run_once(request, next, uri.path()).await;
-    response.unwrap_or_else(|error| error_reply(&error, &submissions.app, uri.path()).into_response())
+    response.unwrap_or_else(|error| error_reply(&error, &submissions.site, uri.path()).into_response())
 }
 
 impl Submissions {
     async fn run_once(&self, request: Request, next: Next, path: &str) -> Answer<Response> {
-        let conflict = |page: ErrorPage| page.reply(StatusCode::CONFLICT, &self.app, path).into_response();
+        let conflict = |page: ErrorPage| page.reply(StatusCode::CONFLICT, &self.site, path).into_response();
         let (parts, body) = request.into_parts();
         let Ok(body) = to_bytes(body, MAX_FORM_BYTES).await else { return Ok(StatusCode::BAD_REQUEST.into_response()) };
         let submitter = match SubmissionToken::from_form(&body) {
             None => None,
-            Some(token) if token.is_too_old(self.app.now()) => return Ok(conflict(ErrorPage::PageTooOld)),
-            Some(_) if self.of_sessions => self.sessions.submitter(&parts.headers).await?,
+            Some(token) if token.is_too_old(self.site.now()) => return Ok(conflict(ErrorPage::PageTooOld)),
+            Some(_) if self.is_per_session => self.sessions.submitter(&parts.headers).await?,
             // Only the page that sends the form knows its token. Cookies may change between two submissions.
             Some(_) => parts.extensions.get().copied().map(Submitter::Network),
         };
@@ -72,7 +72,7 @@ impl Submissions {
                     let response = stored.as_deref().and_then(StoredResponse::decode);
                     let Some(mut response) = response else { return Ok(conflict(ErrorPage::AlreadySubmitted)) };
                     // A browser with a session has newer cookies than the stored ones.
-                    if self.of_sessions && self.sessions.exists(&request.into_parts().0.headers).await {
+                    if self.is_per_session && self.sessions.exists(&request.into_parts().0.headers).await {
                         response.headers_mut().remove(header::SET_COOKIE);
                     }
                     return Ok(response);

@@ -34,7 +34,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slashes_at_the_end_are_dropped_and_no_other_host_is_led_to() {
+    fn trailing_slashes_are_removed_without_open_redirect() {
         for (requested, location) in [
             ("/totp/", Some("/totp")),
             ("/totp///?a=b/", Some("/totp?a=b/")),

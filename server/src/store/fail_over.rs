@@ -46,7 +46,7 @@ enum Successor {
 
 #[derive(Default)]
 struct History {
-    /// The successor of each replaced revision, with its position in the order of remembering.
+    /// The successor of each replaced revision, with its sequence number.
     successors: HashMap<Version, (Successor, u64)>,
     /// The number of writes remembered so far.
     sequence: u64,
@@ -117,40 +117,40 @@ impl FailOverStore {
 
     /// Whether a loaded record is outdated because a write was lost: this process had replaced or deleted it before the
     /// store was read, when `sequence` writes were known. A record that was replaced after that is not a loss.
-    fn is_stale(&self, key: &Key, found: Option<&LoadedRecord>, sequence: u64) -> bool {
-        let Some(stored) = found else { return false };
+    fn is_stale(&self, key: &Key, record: Option<&LoadedRecord>, sequence: u64) -> bool {
+        let Some(stored) = record else { return false };
         let version = (key.clone(), stored.revision.0);
         self.history().successors.get(&version).is_some_and(|(_, at)| *at <= sequence)
     }
 
-    /// Returns the current record. Repeats lost writes first if `found` is outdated.
+    /// Returns the current record. Repeats lost writes first if `record` is outdated.
     async fn current(
         &self,
         key: &Key,
-        mut found: Option<LoadedRecord>,
+        mut record: Option<LoadedRecord>,
         mut sequence: u64,
         now: Timestamp,
     ) -> Result<Option<LoadedRecord>> {
         for _ in 0..MAX_REPLAYS {
-            let Some(stored) = found.as_ref().filter(|_| self.is_stale(key, found.as_ref(), sequence)) else {
-                return Ok(found);
+            let Some(stored) = record.as_ref().filter(|_| self.is_stale(key, record.as_ref(), sequence)) else {
+                return Ok(record);
             };
             self.replay(key, stored.revision, now).await?;
             sequence = self.sequence();
-            found = self.inner.load(key, now).await?;
+            record = self.inner.load(key, now).await?;
         }
-        if self.is_stale(key, found.as_ref(), sequence) {
+        if self.is_stale(key, record.as_ref(), sequence) {
             return Err(StoreFault("the store lost an acknowledged write that cannot be repeated".to_owned()));
         }
-        Ok(found)
+        Ok(record)
     }
 
-    /// Repeats the writes that came after `lost_at`, each with its original revision. Another process that loads a
-    /// record in between recognises it as outdated and continues.
-    async fn replay(&self, key: &Key, lost_at: Revision, now: Timestamp) -> Result<()> {
+    /// Repeats the writes that came after `stale_revision`, each with its original revision. Another process that loads
+    /// a record in between recognises it as outdated and continues.
+    async fn replay(&self, key: &Key, stale_revision: Revision, now: Timestamp) -> Result<()> {
         tracing::error!("the store lost an acknowledged write, as in a fail-over; repeating it");
         metrics::counter!(LOST_WRITES).increment(1);
-        let mut current = lost_at;
+        let mut current = stale_revision;
         while let Some(successor) = self.successor(key, current) {
             match successor {
                 Successor::Removed => {
@@ -177,8 +177,8 @@ impl StoreDecorator for FailOverStore {
 
     async fn load(&self, key: &Key, now: Timestamp) -> Result<Option<LoadedRecord>> {
         let sequence = self.sequence();
-        let found = self.inner.load(key, now).await?;
-        self.current(key, found, sequence, now).await
+        let record = self.inner.load(key, now).await?;
+        self.current(key, record, sequence, now).await
     }
 
     async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
@@ -188,12 +188,12 @@ impl StoreDecorator for FailOverStore {
         }
         let key = write.key.clone();
         let cached = (size(&write) <= MAX_VALUE_BYTES).then(|| Arc::new(write.clone()));
-        let written = self.inner.write(write, now).await?;
-        if let WriteOutcome::Done(revision) = written {
+        let outcome = self.inner.write(write, now).await?;
+        if let WriteOutcome::Done(revision) = outcome {
             let successor = cached.map_or(Successor::Evicted, |cached| Successor::ReplacedBy(cached, revision));
             self.history().remember((key, previous.0), successor, now);
         }
-        Ok(written)
+        Ok(outcome)
     }
 
     async fn delete(&self, key: &Key, expect: Expect, now: Timestamp) -> Result<bool> {
@@ -226,8 +226,8 @@ impl StoreDecorator for FailOverStore {
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)> {
         let sequence = self.sequence();
-        let (attempt, found) = self.inner.attempt(count, policy, record, now).await?;
-        Ok((attempt, self.current(record, found, sequence, now).await?))
+        let (attempt, loaded) = self.inner.attempt(count, policy, record, now).await?;
+        Ok((attempt, self.current(record, loaded, sequence, now).await?))
     }
 }
 
@@ -240,7 +240,7 @@ mod tests {
     const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 
     #[tokio::test]
-    async fn record_that_is_written_over_while_it_is_loaded_is_no_loss() {
+    async fn overwrite_during_load_is_not_treated_as_lost_write() {
         let inner = Arc::new(MemoryStore::default());
         let (store, key) = (FailOverStore::new(inner.clone()), Key::new("slot", "record"));
         let port: &dyn Store = &store;
@@ -249,11 +249,11 @@ mod tests {
             panic!("a write")
         };
         let sequence = store.sequence();
-        let found = inner.load(&key, NOW).await.expect("an answer");
-        let overwritten = port.write(write(Expect::Revision(first), b"2"), NOW).await.expect("an answer");
-        let loaded = store.current(&key, found, sequence, NOW).await.expect("no fault").expect("a record");
+        let record = inner.load(&key, NOW).await.expect("store call succeeds");
+        let overwritten = port.write(write(Expect::Revision(first), b"2"), NOW).await.expect("store call succeeds");
+        let loaded = store.current(&key, record, sequence, NOW).await.expect("load succeeds").expect("a record");
         assert_eq!((loaded.revision, loaded.value), (first, b"1".to_vec()));
-        let stored = inner.load(&key, NOW).await.expect("an answer").expect("a record");
+        let stored = inner.load(&key, NOW).await.expect("store call succeeds").expect("a record");
         assert_eq!(overwritten, WriteOutcome::Done(stored.revision), "nothing was written again");
     }
 }

@@ -8,8 +8,8 @@ use postern_core::port::{Clock as _, Entropy as _, Expect, Key, Store, StoreFaul
 
 use crate::platform::{SystemClock, SystemEntropy};
 
-const NAME: &str = "instance";
-const LIFETIME: Duration = Duration::from_secs(30);
+const RECORD_NAME: &str = "instance";
+const LEASE_TTL: Duration = Duration::from_secs(30);
 const RENEWAL_INTERVAL: Duration = Duration::from_secs(10);
 
 /// A record that exists while this process serves requests.
@@ -22,14 +22,14 @@ impl InstanceLease {
     pub async fn acquire(store: Arc<dyn Store>) -> Self {
         let mut id = [0; 8];
         SystemEntropy.fill(&mut id);
-        let lease = Self { store, key: Key::new(HEXLOWER.encode(&id), NAME) };
+        let lease = Self { store, key: Key::new(HEXLOWER.encode(&id), RECORD_NAME) };
         lease.renew().await;
         lease
     }
 
     /// Renews the lease until `work` ends, and then releases it.
     pub async fn hold_during<T>(self, work: impl Future<Output = T>) -> T {
-        let renewing = async {
+        let renew_loop = async {
             loop {
                 tokio::time::sleep(RENEWAL_INTERVAL).await;
                 self.renew().await;
@@ -37,7 +37,7 @@ impl InstanceLease {
         };
         let output = tokio::select! {
             output = work => output,
-            never = renewing => never,
+            never = renew_loop => never,
         };
         // If this fails, the lease expires.
         let _ = self.store.delete(&self.key, Expect::Anything, SystemClock.now()).await;
@@ -46,7 +46,7 @@ impl InstanceLease {
 
     async fn renew(&self) {
         let now = SystemClock.now();
-        let write = Write::new(self.key.clone(), Expect::Anything, Vec::new(), Some(now + LIFETIME));
+        let write = Write::new(self.key.clone(), Expect::Anything, Vec::new(), Some(now + LEASE_TTL));
         // The health check reports an unavailable store.
         let _ = self.store.write(write, now).await;
     }
@@ -54,9 +54,9 @@ impl InstanceLease {
 
 /// Fails if a portal holds a lease on the store.
 pub async fn check_no_instances(store: &dyn Store) -> Result<(), StoreFault> {
-    if store.slots(NAME, SystemClock.now()).await?.is_empty() {
+    if store.slots(RECORD_NAME, SystemClock.now()).await?.is_empty() {
         return Ok(());
     }
-    let seconds = LIFETIME.as_secs();
+    let seconds = LEASE_TTL.as_secs();
     Err(StoreFault(format!("it is in use: stop the portal on all machines. If one was killed, wait {seconds} seconds")))
 }

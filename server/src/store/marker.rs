@@ -8,10 +8,10 @@ use std::path::{Path, PathBuf};
 
 use super::error::OpenError;
 
-const FILE: &str = "store-id";
+const FILE_NAME: &str = "store-id";
 
 pub fn marker_path(folder: &Path) -> PathBuf {
-    folder.join(FILE)
+    folder.join(FILE_NAME)
 }
 
 /// Returns the identity of the store that was used before, or `None` if there was none.
@@ -39,16 +39,16 @@ pub fn write_marker(folder: &Path, identity: &str) {
 
 fn write_atomically(folder: &Path, path: &Path, identity: &str) -> std::io::Result<()> {
     DirBuilder::new().recursive(true).mode(0o700).create(folder)?;
-    let new = path.with_extension("new");
-    // It may be left from before. Whoever owns the folder could have put a link to another file there.
-    match std::fs::remove_file(&new) {
+    let temp_path = path.with_extension("new");
+    // Removes any leftover file, which could be a symlink planted by the folder's owner.
+    match std::fs::remove_file(&temp_path) {
         Err(error) if error.kind() != ErrorKind::NotFound => return Err(error),
         _ => {}
     }
-    let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&new)?;
+    let mut file = OpenOptions::new().write(true).create_new(true).mode(0o600).open(&temp_path)?;
     file.write_all(format!("{identity}\n").as_bytes())?;
     file.sync_all()?;
-    std::fs::rename(&new, path)?;
+    std::fs::rename(&temp_path, path)?;
     File::open(folder)?.sync_all()
 }
 
@@ -59,7 +59,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn identity_is_not_written_through_a_link() {
+    fn marker_write_does_not_follow_symlinks() {
         let folder = tempfile::tempdir().expect("a folder");
         let other = folder.path().join("other");
         std::fs::write(&other, "precious").expect("a file");

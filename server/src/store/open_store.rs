@@ -52,7 +52,7 @@ pub async fn open(config: &Config) -> Result<OpenStore, OpenError> {
 }
 
 /// Opens the configured store for the serving process. Waits for a Redis that is still starting.
-pub async fn await_open(config: &Config) -> Result<OpenStore, OpenError> {
+pub async fn open_with_retry(config: &Config) -> Result<OpenStore, OpenError> {
     open_with(config, config.redis.clone()).await
 }
 
@@ -75,13 +75,13 @@ pub fn exists(config: &Config) -> bool {
     is_shared(config) || EmbeddedStore::is_in(&config.data_dir)
 }
 
-/// Gives the files of the store to the owner of the data folder, for a command that root has run. Follows no links: the
-/// owner could put one to any other file there.
+/// Changes the owner of the store's files to that of the data folder, after a command ran as root. Does not follow
+/// symlinks, which that owner could point at any file.
 pub fn chown_files(config: &Config) -> std::io::Result<()> {
     let owner = std::fs::metadata(&config.data_dir)?;
     for path in [EmbeddedStore::path_in(&config.data_dir), marker_path(&config.data_dir)] {
         match std::fs::symlink_metadata(&path) {
-            Ok(found) if (found.uid(), found.gid()) != (owner.uid(), owner.gid()) => {
+            Ok(file) if (file.uid(), file.gid()) != (owner.uid(), owner.gid()) => {
                 lchown(&path, Some(owner.uid()), Some(owner.gid()))?;
             }
             _ => {}
@@ -91,9 +91,9 @@ pub fn chown_files(config: &Config) -> std::io::Result<()> {
 }
 
 impl OpenStore {
-    /// Returns the same store, which measures the duration of every operation.
+    /// Adds a decorator that records the duration of every operation.
     #[must_use]
-    pub fn measured(self) -> Self {
+    pub fn with_metrics(self) -> Self {
         Self { store: Arc::new(TimedStore::new(self.store)), ..self }
     }
 
@@ -111,7 +111,7 @@ impl OpenStore {
         StoreStatus { is_shared, version, is_up }
     }
 
-    /// Returns what an operator should change about a store that works. The embedded store needs nothing.
+    /// Returns configuration advice for `postern doctor`. There is none for the embedded store.
     pub async fn advice(&self, now: Timestamp) -> Result<Vec<String>, StoreFault> {
         match &self.adapter {
             Adapter::Embedded(_) => Ok(Vec::new()),
@@ -119,8 +119,7 @@ impl OpenStore {
         }
     }
 
-    /// Returns the number of the last commit with journaled changes. `None` for Redis, which has changes that this process
-    /// does not make.
+    /// Returns the number of the last commit with journaled changes. `None` for Redis, which has no journal.
     pub fn last_commit(&self) -> Option<u64> {
         match &self.adapter {
             Adapter::Embedded(store) => store.last_commit(),
@@ -135,7 +134,6 @@ impl OpenStore {
         }
     }
 
-    /// Returns the session store.
     pub fn sessions(&self, backend: Arc<Backend>, clock: &Arc<dyn Clock>) -> EncryptedSessionStore {
         let Adapter::Redis(redis) = &self.adapter else { return EncryptedSessionStore::new(backend) };
         let records = RedisSessions::new(redis, Arc::clone(clock));
@@ -178,8 +176,8 @@ impl OpenStore {
     }
 }
 
-/// Decides when to compact the file: after [`IDLE_SWEEPS`] consecutive sweeps without a write, but not within [`COOLDOWN_SWEEPS`] sweeps
-/// of the last compaction.
+/// Decides when to compact the file: after [`IDLE_SWEEPS`] consecutive sweeps without a write, but not within
+/// [`COOLDOWN_SWEEPS`] sweeps of the last compaction.
 #[derive(Debug, Default)]
 struct CompactionSchedule {
     idle: u32,
@@ -203,10 +201,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn compaction_waits_for_a_quiet_time_and_rests_after_it() {
+    fn compaction_requires_idle_period_and_cooldown() {
         let mut schedule = CompactionSchedule::default();
         assert!((1..IDLE_SWEEPS).all(|_| !schedule.is_due(true)));
-        assert!(!schedule.is_due(false), "somebody wrote");
+        assert!(!schedule.is_due(false), "a write resets the idle count");
         assert!((1..IDLE_SWEEPS).all(|_| !schedule.is_due(true)));
         assert!(schedule.is_due(true));
         assert!((1..COOLDOWN_SWEEPS).all(|_| !schedule.is_due(true)));

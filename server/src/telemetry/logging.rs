@@ -146,7 +146,7 @@ mod tests {
 
     impl io::Write for Buffer {
         fn write(&mut self, line: &[u8]) -> io::Result<usize> {
-            self.0.lock().expect("one thread").write(line)
+            self.0.lock().expect("not poisoned").write(line)
         }
 
         fn flush(&mut self) -> io::Result<()> {
@@ -154,29 +154,29 @@ mod tests {
         }
     }
 
-    fn written(format: LogFormat, terminal: bool) -> String {
+    fn capture_logs(format: LogFormat, is_terminal: bool) -> String {
         let buffer = Buffer::default();
         let writer = buffer.clone();
-        let lines = format_layer(format, terminal, BoxMakeWriter::new(move || writer.clone()));
+        let lines = format_layer(format, is_terminal, BoxMakeWriter::new(move || writer.clone()));
         let filter = EnvFilter::new("trace,fred::protocol=trace");
         tracing::subscriber::with_default(Registry::default().with(filter).with(lines), || {
-            tracing::trace!(target: "fred::protocol", "SET the innermost");
+            tracing::trace!(target: "fred::protocol", "SET the secret");
             tracing::debug!(target: "tower_sessions_core", "the cookie");
             tracing::warn!(target: "fred::router", "connection lost");
             tracing::info!(target: "postern", address = "127.0.0.1:3000", "ready");
         });
-        String::from_utf8(buffer.0.lock().expect("one thread").clone()).expect("UTF-8")
+        String::from_utf8(buffer.0.lock().expect("not poisoned").clone()).expect("UTF-8")
     }
 
     #[test]
     fn debug_lines_of_verbose_crates_are_never_logged() {
-        let lines = written(LogFormat::Json, false);
+        let lines = capture_logs(LogFormat::Json, false);
         assert!(lines.contains("connection lost") && lines.contains("ready"), "{lines}");
-        assert!(!lines.contains("innermost") && !lines.contains("cookie"), "{lines}");
+        assert!(!lines.contains("secret") && !lines.contains("cookie"), "{lines}");
     }
 
     #[test]
-    fn another_filter_holds_from_then_on_and_one_that_does_not_parse_never() {
+    fn set_filter_applies_valid_filter_and_rejects_invalid_one() {
         let logger = Logger::detached("info");
         logger.set_filter("postern=debug,warn").expect("a filter");
         assert!(logger.set_filter("postern=[{").is_err());
@@ -184,14 +184,14 @@ mod tests {
     }
 
     #[test]
-    fn lines_are_json_unless_a_person_reads_them() {
-        for (format, terminal, is_json) in [
+    fn log_format_follows_setting_and_terminal_detection() {
+        for (format, is_terminal, is_json) in [
             (LogFormat::Auto, false, true),
             (LogFormat::Auto, true, false),
             (LogFormat::Pretty, false, false),
             (LogFormat::Json, true, true),
         ] {
-            let lines = written(format, terminal);
+            let lines = capture_logs(format, is_terminal);
             let last = lines.lines().last().expect("a line");
             let parsed = serde_json::from_str::<serde_json::Value>(last).ok();
             assert_eq!(parsed.is_some(), is_json, "{last}");

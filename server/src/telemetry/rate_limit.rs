@@ -38,7 +38,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_line_a_minute_is_permitted_and_tells_how_many_were_left_out() {
+    fn permits_one_line_per_minute_and_counts_suppressed_lines() {
         let (limit, start) = (RateLimit::default(), Instant::now());
         assert_eq!(limit.permit_at(start), Some(0));
         for second in 1..60 {

@@ -11,8 +11,8 @@ use http::{HeaderName, HeaderValue};
 /// The response header with the request id.
 pub const HEADER: HeaderName = HeaderName::from_static("x-request-id");
 
-static PROCESS: LazyLock<RandomState> = LazyLock::new(RandomState::new);
-static COUNT: AtomicU64 = AtomicU64::new(0);
+static HASHER: LazyLock<RandomState> = LazyLock::new(RandomState::new);
+static COUNTER: AtomicU64 = AtomicU64::new(0);
 
 /// A 64-bit id. Collisions between requests or processes are unlikely.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,7 +20,7 @@ pub struct RequestId(u64);
 
 impl RequestId {
     pub fn next() -> Self {
-        Self(PROCESS.hash_one(COUNT.fetch_add(1, Ordering::Relaxed)))
+        Self(HASHER.hash_one(COUNTER.fetch_add(1, Ordering::Relaxed)))
     }
 
     pub fn header(self) -> HeaderValue {
@@ -39,7 +39,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn request_ids_differ_and_stand_in_a_header() {
+    fn request_ids_are_unique_and_valid_header_values() {
         let ids = [RequestId::next(), RequestId::next(), RequestId::next()];
         assert!(ids[0] != ids[1] && ids[1] != ids[2] && ids[0] != ids[2]);
         assert!(ids.iter().all(|id| id.header().to_str().is_ok_and(|text| text.len() == 16)));

@@ -11,7 +11,7 @@ use postern_core::rules::quota::Counter;
 
 /// The maximum amount of work that is reserved, waiting or running at the same time.
 #[derive(Clone, Copy, Debug)]
-pub struct Bounds {
+pub struct QueueLimits {
     pub total: usize,
     /// The limit for creation, which leaves room for verification.
     pub creation: usize,
@@ -25,7 +25,7 @@ const MAX_CONSECUTIVE_VERIFICATIONS: u32 = 8;
 
 /// Queued work and reserved slots.
 pub struct FairQueue<T> {
-    bounds: Bounds,
+    limits: QueueLimits,
     total: usize,
     creation: usize,
     networks: Counter<Network>,
@@ -42,9 +42,9 @@ pub struct FairQueue<T> {
 pub struct Ticket(u64);
 
 impl<T> FairQueue<T> {
-    pub fn new(bounds: Bounds) -> Self {
+    pub fn new(limits: QueueLimits) -> Self {
         Self {
-            bounds,
+            limits,
             total: 0,
             creation: 0,
             networks: Counter::default(),
@@ -60,13 +60,13 @@ impl<T> FairQueue<T> {
     /// [`WorkError::ShareExceeded`] if the network or the subject has too many slots, and with
     /// [`WorkError::QueueFull`] if the queue is full.
     pub fn reserve(&mut self, order: &WorkOrder) -> Result<(), WorkError> {
-        let of_network = self.networks.get(&order.network);
-        let of_subject = order.subject.as_ref().map_or(0, |subject| self.subjects.get(subject));
-        if of_network >= self.bounds.per_network || of_subject >= self.bounds.per_subject {
+        let network_slots = self.networks.get(&order.network);
+        let subject_slots = order.subject.as_ref().map_or(0, |subject| self.subjects.get(subject));
+        if network_slots >= self.limits.per_network || subject_slots >= self.limits.per_subject {
             return Err(WorkError::ShareExceeded);
         }
         let is_creation = order.priority == WorkPriority::Creation;
-        if self.total >= self.bounds.total || (is_creation && self.creation >= self.bounds.creation) {
+        if self.total >= self.limits.total || (is_creation && self.creation >= self.limits.creation) {
             return Err(WorkError::QueueFull);
         }
         self.total += 1;
@@ -78,7 +78,7 @@ impl<T> FairQueue<T> {
         Ok(())
     }
 
-    /// Returns a slot after its work was completed or cancelled.
+    /// Releases a slot after its work was completed or cancelled.
     pub fn release(&mut self, order: &WorkOrder) {
         self.total = self.total.saturating_sub(1);
         self.creation = self.creation.saturating_sub(usize::from(order.priority == WorkPriority::Creation));
@@ -101,22 +101,22 @@ impl<T> FairQueue<T> {
         let creation_is_due = self.consecutive_verifications >= MAX_CONSECUTIVE_VERIFICATIONS;
         let first = if creation_is_due { WorkPriority::Creation } else { WorkPriority::Verification };
         let second = if creation_is_due { WorkPriority::Verification } else { WorkPriority::Creation };
-        let waiting = match self.lane(first).pop() {
-            Some(waiting) => waiting,
+        let entry = match self.lane(first).pop() {
+            Some(entry) => entry,
             None => self.lane(second).pop()?,
         };
-        self.consecutive_verifications = match waiting.order.priority {
+        self.consecutive_verifications = match entry.order.priority {
             WorkPriority::Verification => self.consecutive_verifications.saturating_add(1),
             WorkPriority::Creation => 0,
         };
-        Some((waiting.order, waiting.item))
+        Some((entry.order, entry.item))
     }
 
-    /// Cancels work that has not begun, and returns its slot.
+    /// Cancels work that has not begun, and releases its slot.
     pub fn cancel(&mut self, ticket: Ticket) -> Option<T> {
-        let waiting = self.verifications.remove(ticket).or_else(|| self.creations.remove(ticket))?;
-        self.release(&waiting.order);
-        Some(waiting.item)
+        let entry = self.verifications.remove(ticket).or_else(|| self.creations.remove(ticket))?;
+        self.release(&entry.order);
+        Some(entry.item)
     }
 
     fn lane(&mut self, priority: WorkPriority) -> &mut RoundRobin<T> {
@@ -148,41 +148,41 @@ impl<T> Default for RoundRobin<T> {
 }
 
 impl<T> RoundRobin<T> {
-    fn push(&mut self, waiting: Entry<T>) {
-        let network = waiting.order.network;
-        let at = self.0.iter().position(|known| known.network == network).unwrap_or_else(|| {
+    fn push(&mut self, entry: Entry<T>) {
+        let network = entry.order.network;
+        let index = self.0.iter().position(|queue| queue.network == network).unwrap_or_else(|| {
             self.0.push_back(NetworkQueue { network, subjects: VecDeque::new() });
             self.0.len() - 1
         });
-        let subjects = &mut self.0[at].subjects;
-        let is_same = |queue: &VecDeque<Entry<T>>| {
-            queue.front().is_some_and(|first| first.order.subject == waiting.order.subject)
+        let subjects = &mut self.0[index].subjects;
+        let has_same_subject = |queue: &VecDeque<Entry<T>>| {
+            queue.front().is_some_and(|first| first.order.subject == entry.order.subject)
         };
-        match subjects.iter().position(is_same) {
-            Some(at) => subjects[at].push_back(waiting),
-            None => subjects.push_back(VecDeque::from([waiting])),
+        match subjects.iter().position(has_same_subject) {
+            Some(index) => subjects[index].push_back(entry),
+            None => subjects.push_back(VecDeque::from([entry])),
         }
     }
 
     fn pop(&mut self) -> Option<Entry<T>> {
         let mut network = self.0.pop_front()?;
         let mut subject = network.subjects.pop_front()?;
-        let waiting = subject.pop_front();
+        let entry = subject.pop_front();
         if !subject.is_empty() {
             network.subjects.push_back(subject);
         }
         if !network.subjects.is_empty() {
             self.0.push_back(network);
         }
-        waiting
+        entry
     }
 
     fn remove(&mut self, ticket: Ticket) -> Option<Entry<T>> {
         let mut removed = None;
         for network in &mut self.0 {
             for subject in &mut network.subjects {
-                let at = subject.iter().position(|waiting| waiting.ticket == ticket);
-                removed = at.and_then(|at| subject.remove(at)).or(removed);
+                let index = subject.iter().position(|entry| entry.ticket == ticket);
+                removed = index.and_then(|index| subject.remove(index)).or(removed);
             }
             network.subjects.retain(|subject| !subject.is_empty());
         }
@@ -199,7 +199,7 @@ mod tests {
 
     use super::*;
 
-    const WIDE: Bounds = Bounds { total: 100, creation: 50, per_network: 20, per_subject: 10 };
+    const HIGH_LIMITS: QueueLimits = QueueLimits { total: 100, creation: 50, per_network: 20, per_subject: 10 };
 
     fn order(priority: WorkPriority, network: u8, subject: &str) -> WorkOrder {
         let order = WorkOrder::new(priority, IpAddr::from([192, 0, 2, network]).into());
@@ -211,64 +211,64 @@ mod tests {
         queue.push(order, item)
     }
 
-    fn served(queue: &mut FairQueue<&'static str>) -> Vec<&'static str> {
+    fn drain(queue: &mut FairQueue<&'static str>) -> Vec<&'static str> {
         std::iter::from_fn(|| queue.pop().map(|(order, item)| (queue.release(&order), item).1)).collect()
     }
 
     #[test]
-    fn networks_take_turns_however_much_one_of_them_has_waiting() {
-        let mut queue = FairQueue::new(WIDE);
+    fn networks_are_served_round_robin() {
+        let mut queue = FairQueue::new(HIGH_LIMITS);
         for item in ["a1", "a2", "a3", "a4"] {
             add(&mut queue, order(Creation, 1, ""), item);
         }
         add(&mut queue, order(Creation, 2, ""), "b1");
         add(&mut queue, order(Creation, 3, ""), "c1");
         add(&mut queue, order(Creation, 2, ""), "b2");
-        assert_eq!(served(&mut queue), ["a1", "b1", "c1", "a2", "b2", "a3", "a4"]);
+        assert_eq!(drain(&mut queue), ["a1", "b1", "c1", "a2", "b2", "a3", "a4"]);
     }
 
     #[test]
-    fn subjects_of_one_network_take_turns_and_each_keeps_its_order() {
-        let mut queue = FairQueue::new(WIDE);
+    fn subjects_of_one_network_are_served_round_robin_in_fifo_order() {
+        let mut queue = FairQueue::new(HIGH_LIMITS);
         for item in ["a1", "a2", "a3"] {
             add(&mut queue, order(Creation, 1, "a"), item);
         }
         add(&mut queue, order(Creation, 1, "b"), "b1");
         add(&mut queue, order(Creation, 1, ""), "none");
-        assert_eq!(served(&mut queue), ["a1", "b1", "none", "a2", "a3"]);
+        assert_eq!(drain(&mut queue), ["a1", "b1", "none", "a2", "a3"]);
     }
 
     #[test]
     fn verification_is_served_before_creation_that_came_earlier() {
-        let mut queue = FairQueue::new(WIDE);
+        let mut queue = FairQueue::new(HIGH_LIMITS);
         add(&mut queue, order(Creation, 1, ""), "create");
         add(&mut queue, order(Verification, 2, ""), "verify");
-        assert_eq!(served(&mut queue), ["verify", "create"]);
+        assert_eq!(drain(&mut queue), ["verify", "create"]);
     }
 
     #[test]
     fn creation_is_served_once_after_eight_verifications_in_a_row() {
-        let mut queue = FairQueue::new(WIDE);
+        let mut queue = FairQueue::new(HIGH_LIMITS);
         add(&mut queue, order(Creation, 1, ""), "create");
         add(&mut queue, order(Creation, 1, ""), "create");
         for _ in 0..17 {
             add(&mut queue, order(Verification, 2, ""), "verify");
         }
-        let served = served(&mut queue);
-        let at: Vec<usize> = (0..served.len()).filter(|at| served[*at] == "create").collect();
-        assert_eq!((served.len(), at), (19, vec![8, 17]));
+        let served = drain(&mut queue);
+        let positions: Vec<usize> = (0..served.len()).filter(|index| served[*index] == "create").collect();
+        assert_eq!((served.len(), positions), (19, vec![8, 17]));
     }
 
     #[test]
-    fn shares_of_network_and_subject_are_bounded_until_work_is_done() {
-        let mut queue = FairQueue::new(Bounds { per_network: 3, per_subject: 2, ..WIDE });
+    fn network_and_subject_limits_apply_until_slot_is_released() {
+        let mut queue = FairQueue::new(QueueLimits { per_network: 3, per_subject: 2, ..HIGH_LIMITS });
         let (a, b) = (order(Creation, 1, "a"), order(Creation, 1, "b"));
         add(&mut queue, a.clone(), "a1");
         add(&mut queue, a.clone(), "a2");
-        assert_eq!(queue.reserve(&a), Err(WorkError::ShareExceeded), "of the subject");
-        assert_eq!(queue.reserve(&order(Verification, 2, "a")), Err(WorkError::ShareExceeded), "from anywhere");
+        assert_eq!(queue.reserve(&a), Err(WorkError::ShareExceeded), "subject limit");
+        assert_eq!(queue.reserve(&order(Verification, 2, "a")), Err(WorkError::ShareExceeded), "on any network");
         add(&mut queue, b.clone(), "b1");
-        assert_eq!(queue.reserve(&b), Err(WorkError::ShareExceeded), "of the network");
+        assert_eq!(queue.reserve(&b), Err(WorkError::ShareExceeded), "network limit");
         assert_eq!(queue.reserve(&order(Creation, 2, "c")), Ok(()));
         // Running work counts too.
         let (running, _) = queue.pop().expect("work");
@@ -278,8 +278,8 @@ mod tests {
     }
 
     #[test]
-    fn creation_leaves_room_for_verification_and_the_whole_is_bounded() {
-        let mut queue = FairQueue::<()>::new(Bounds { total: 4, creation: 2, ..WIDE });
+    fn creation_limit_reserves_capacity_for_verification() {
+        let mut queue = FairQueue::<()>::new(QueueLimits { total: 4, creation: 2, ..HIGH_LIMITS });
         for network in 0..2 {
             queue.reserve(&order(Creation, network, "")).expect("a slot");
         }
@@ -293,15 +293,15 @@ mod tests {
     }
 
     #[test]
-    fn cancelled_work_is_not_served_and_gives_its_place_back() {
-        let mut queue = FairQueue::new(Bounds { per_subject: 2, ..WIDE });
+    fn cancelled_work_is_skipped_and_releases_its_slot() {
+        let mut queue = FairQueue::new(QueueLimits { per_subject: 2, ..HIGH_LIMITS });
         let a = order(Creation, 1, "a");
         let first = add(&mut queue, a.clone(), "a1");
         add(&mut queue, a.clone(), "a2");
         assert_eq!(queue.cancel(first), Some("a1"));
-        assert_eq!(queue.cancel(first), None, "once");
+        assert_eq!(queue.cancel(first), None, "already cancelled");
         add(&mut queue, a, "a3");
-        assert_eq!(served(&mut queue), ["a2", "a3"]);
+        assert_eq!(drain(&mut queue), ["a2", "a3"]);
         assert!(queue.networks.is_empty() && queue.subjects.is_empty() && queue.total == 0, "nothing is left behind");
     }
 }

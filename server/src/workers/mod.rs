@@ -15,14 +15,14 @@ use tokio::sync::oneshot;
 
 use crate::telemetry::metrics::JOBS_REJECTED;
 
-use fair_queue::{Bounds, FairQueue, Ticket};
+use fair_queue::{QueueLimits, FairQueue, Ticket};
 
 /// Returns the limits of the queue for a number of workers. A core verifies about 20 secrets a second, or creates two
 /// sets of recovery codes, so the last work in a full queue waits about 16 seconds. A single network can never use all
 /// slots for creation.
-const fn bounds(workers: usize) -> Bounds {
+const fn queue_limits(workers: usize) -> QueueLimits {
     let per_network = if workers == 1 { 16 } else { 32 };
-    Bounds { total: 64 * workers, creation: 32 * workers, per_network, per_subject: 4 }
+    QueueLimits { total: 64 * workers, creation: 32 * workers, per_network, per_subject: 4 }
 }
 
 /// The worker threads and their queue. Dropping it ends the threads.
@@ -60,11 +60,11 @@ impl Workers {
     ///
     /// Fails if a thread cannot be spawned.
     pub fn start(workers: NonZero<usize>) -> io::Result<Self> {
-        Self::bounded(workers, bounds(workers.get()))
+        Self::with_limits(workers, queue_limits(workers.get()))
     }
 
-    fn bounded(workers: NonZero<usize>, bounds: Bounds) -> io::Result<Self> {
-        let state = State { queue: FairQueue::new(bounds), stopping: false };
+    fn with_limits(workers: NonZero<usize>, limits: QueueLimits) -> io::Result<Self> {
+        let state = State { queue: FairQueue::new(limits), stopping: false };
         let pool = Self(Arc::new(Pool { state: Mutex::new(state), job_available: Condvar::new() }));
         for _ in 0..workers.get() {
             let pool = Arc::clone(&pool.0);
@@ -144,7 +144,7 @@ impl Drop for Slot {
 impl WorkSlot for Slot {
     async fn run(mut self: Box<Self>, work: Work) {
         let Some(order) = self.order.take() else { return };
-        let (done, is_done) = oneshot::channel();
+        let (done, completion) = oneshot::channel();
         let ticket = {
             let mut state = self.pool.lock();
             if state.stopping {
@@ -155,9 +155,9 @@ impl WorkSlot for Slot {
         };
         self.pool.job_available.notify_one();
         // If the caller stops waiting, its work is cancelled, unless it has begun.
-        let _cancelled = CancelOnDrop { pool: &self.pool, ticket };
+        let _cancel_guard = CancelOnDrop { pool: &self.pool, ticket };
         // The sender is dropped when the work is completed or cancelled, so an error is expected.
-        let _ = is_done.await;
+        let _ = completion.await;
     }
 }
 
@@ -183,10 +183,10 @@ mod tests {
 
     use super::*;
 
-    const TIGHT: Bounds = Bounds { total: 3, creation: 3, per_network: 2, per_subject: 2 };
+    const LOW_LIMITS: QueueLimits = QueueLimits { total: 3, creation: 3, per_network: 2, per_subject: 2 };
 
     fn one_worker() -> Arc<dyn BlockingPool> {
-        Arc::new(Workers::bounded(NonZero::<usize>::MIN, TIGHT).expect("threads"))
+        Arc::new(Workers::with_limits(NonZero::<usize>::MIN, LOW_LIMITS).expect("threads"))
     }
 
     fn order(network: u8) -> WorkOrder {
@@ -194,37 +194,37 @@ mod tests {
     }
 
     #[test]
-    fn forty_renewals_fit_on_two_cores_and_no_network_takes_all_room_for_creation() {
-        let mut queue = FairQueue::<()>::new(bounds(2));
+    fn default_limits_fit_forty_creations_and_no_network_can_fill_queue() {
+        let mut queue = FairQueue::<()>::new(queue_limits(2));
         for network in 0..40 {
             queue.reserve(&order(network)).expect("a slot");
         }
         for workers in 1..=64 {
-            let mut queue = FairQueue::<()>::new(bounds(workers));
+            let mut queue = FairQueue::<()>::new(queue_limits(workers));
             while queue.reserve(&order(1)).is_ok() {}
             assert_eq!(queue.reserve(&order(2)), Ok(()), "{workers}");
         }
     }
 
     #[tokio::test]
-    async fn work_runs_beside_the_thread_that_answers_and_one_at_a_time_per_worker() {
+    async fn jobs_run_off_the_calling_thread_one_per_worker() {
         let workers = one_worker();
-        let (release, released) = mpsc::channel();
-        let mut first = std::pin::pin!(workers.answer(order(1), move || released.recv().is_ok()));
+        let (release, release_receiver) = mpsc::channel();
+        let mut first = std::pin::pin!(workers.answer(order(1), move || release_receiver.recv().is_ok()));
         let mut second = std::pin::pin!(workers.answer(order(2), || 2));
         // The first work waits for a message that this thread sends later, so it must run on another thread.
         assert!(poll!(&mut first).is_pending());
         assert!(poll!(&mut second).is_pending());
-        release.send(()).expect("it waits");
-        assert!(first.await.expect("an answer"));
-        assert_eq!(second.await.expect("an answer"), 2);
+        release.send(()).expect("job is waiting");
+        assert!(first.await.expect("job completes"));
+        assert_eq!(second.await.expect("job completes"), 2);
     }
 
     #[tokio::test]
-    async fn share_and_queue_overflow_are_refused_at_once_and_work_done_makes_room() {
+    async fn jobs_over_limit_are_rejected_until_slots_are_released() {
         let workers = one_worker();
-        let (release, released) = mpsc::channel();
-        let mut running = std::pin::pin!(workers.answer(order(1), move || released.recv().is_ok()));
+        let (release, release_receiver) = mpsc::channel();
+        let mut running = std::pin::pin!(workers.answer(order(1), move || release_receiver.recv().is_ok()));
         assert!(poll!(&mut running).is_pending());
         let mut waiting = std::pin::pin!(workers.answer(order(1), || ()));
         assert!(poll!(&mut waiting).is_pending());
@@ -232,44 +232,44 @@ mod tests {
         let reserved = workers.reserve(order(2)).expect("the last slot");
         assert_eq!(workers.answer(order(3), || ()).await, Err(WorkError::QueueFull));
         drop(reserved);
-        release.send(()).expect("it waits");
+        release.send(()).expect("job is waiting");
         assert_eq!((running.await, waiting.await), (Ok(true), Ok(())));
         assert_eq!(workers.answer(order(1), || 1).await, Ok(1));
     }
 
     #[tokio::test]
-    async fn work_of_a_caller_that_went_away_is_not_done_unless_it_had_begun() {
+    async fn dropped_caller_cancels_queued_job_but_not_running_job() {
         let workers = one_worker();
-        let (began, has_begun) = mpsc::channel();
-        let (release, released) = mpsc::channel::<()>();
-        let (told, log) = mpsc::channel();
+        let (start_sender, start_receiver) = mpsc::channel();
+        let (release, release_receiver) = mpsc::channel::<()>();
+        let (log_sender, log) = mpsc::channel();
         {
-            let (first, second) = (told.clone(), told.clone());
+            let (first, second) = (log_sender.clone(), log_sender.clone());
             let mut running = std::pin::pin!(workers.answer(order(1), move || {
-                began.send(()).expect("somebody listens");
-                let _ = released.recv();
-                first.send("running").expect("somebody listens");
+                start_sender.send(()).expect("receiver is open");
+                let _ = release_receiver.recv();
+                first.send("running").expect("receiver is open");
             }));
             assert!(poll!(&mut running).is_pending());
             let mut waiting = std::pin::pin!(workers.answer(order(1), move || second.send("waiting")));
             assert!(poll!(&mut waiting).is_pending());
-            has_begun.recv().expect("it begins");
+            start_receiver.recv().expect("job starts");
         }
         // The waiting work released its slot; the running work did not.
-        drop(workers.reserve(order(1)).expect("room for one"));
-        let _one = workers.reserve(order(1)).expect("room for one");
+        drop(workers.reserve(order(1)).expect("one slot is free"));
+        let _slot = workers.reserve(order(1)).expect("one slot is free");
         assert_eq!(workers.reserve(order(1)).err(), Some(WorkError::ShareExceeded));
         drop(release);
-        workers.answer(order(2), move || told.send("last")).await.expect("an answer").expect("somebody listens");
+        workers.answer(order(2), move || log_sender.send("last")).await.expect("job completes").expect("receiver is open");
         assert_eq!(log.iter().collect::<Vec<_>>(), ["running", "last"]);
     }
 
     #[tokio::test]
-    async fn work_that_panics_is_cancelled_and_makes_room() {
+    async fn panicking_job_is_cancelled_and_releases_its_slot() {
         let workers = one_worker();
         for _ in 0..3 {
-            let broken: Result<(), _> = workers.answer(order(1), || panic!("on purpose")).await;
-            assert_eq!(broken, Err(WorkError::Cancelled));
+            let result: Result<(), _> = workers.answer(order(1), || panic!("on purpose")).await;
+            assert_eq!(result, Err(WorkError::Cancelled));
         }
         assert_eq!(workers.answer(order(1), || 7).await, Ok(7));
     }

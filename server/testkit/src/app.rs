@@ -80,7 +80,7 @@ pub struct TestApp {
     pub mail: SmtpServer,
     pub backend: Backend,
     settings: Vec<(String, String)>,
-    /// `None`: those of the settings.
+    /// Overrides the configured connection limits.
     limits: Option<ConnectionLimits>,
     more_factors: Vec<Arc<dyn FactorModule>>,
     data: TempDir,
@@ -118,8 +118,8 @@ impl TestApp {
     }
 
     /// Starts a portal with additional kinds of second factor.
-    pub async fn with_factors(backend: Backend, more: Vec<Arc<dyn FactorModule>>) -> Self {
-        Box::pin(Self::assemble(backend, &[], None, more)).await
+    pub async fn with_factors(backend: Backend, factors: Vec<Arc<dyn FactorModule>>) -> Self {
+        Box::pin(Self::assemble(backend, &[], None, factors)).await
     }
 
     /// Starts a portal with additional settings and its own limits of connections.
@@ -137,7 +137,7 @@ impl TestApp {
         let _ = any_spawner::Executor::init_tokio();
         let mail = SmtpServer::start().await;
         let data = tempfile::tempdir().expect("a folder");
-        let mut all = vec![
+        let mut variables = vec![
             ("POSTERN_ADDRESS".to_owned(), "127.0.0.1:0".to_owned()),
             ("POSTERN_DATA_DIR".to_owned(), data.path().to_string_lossy().into_owned()),
             ("POSTERN_SMTP_URL".to_owned(), mail.url()),
@@ -146,8 +146,8 @@ impl TestApp {
             ("POSTERN_PORTAL_FRONT".to_owned(), "walkthrough".to_owned()),
         ];
         for (name, value) in settings {
-            all.retain(|(known, _)| known != name);
-            all.push(((*name).to_owned(), (*value).to_owned()));
+            variables.retain(|(known, _)| known != name);
+            variables.push(((*name).to_owned(), (*value).to_owned()));
         }
         let mut app = Self {
             address: SocketAddr::from(([127, 0, 0, 1], 0)),
@@ -156,7 +156,7 @@ impl TestApp {
             clock: Arc::new(StoppedClock::default()),
             mail,
             backend,
-            settings: all,
+            settings: variables,
             limits,
             more_factors,
             data,
@@ -169,8 +169,8 @@ impl TestApp {
 
     /// Returns the configuration that all processes of this portal share.
     pub fn config(&self) -> Config {
-        let given = ConfigSources { variables: self.settings.clone(), ..ConfigSources::default() };
-        let mut config = Config::load(&given).unwrap_or_else(|mistakes| panic!("{mistakes}"));
+        let sources = ConfigSources { variables: self.settings.clone(), ..ConfigSources::default() };
+        let mut config = Config::load(&sources).unwrap_or_else(|errors| panic!("{errors}"));
         if let Some(limits) = self.limits {
             config.connections = limits;
         }
@@ -192,15 +192,15 @@ impl TestApp {
     pub async fn start_instance(&mut self) -> SocketAddr {
         let config = self.config();
         config.public_origin.as_str().clone_into(&mut self.origin);
-        let machine =
+        let platform =
             Platform { clock: self.clock.clone(), more_factors: self.more_factors.clone(), ..Platform::default() };
-        let app = App::open(&config, machine).await.expect("the portal opens");
+        let app = App::open(&config, platform).await.expect("the portal opens");
         self.metrics = app.metrics_address;
         let listener = TcpListener::bind(config.address).await.expect("a free port");
         let address = listener.local_addr().expect("bound");
         let stop = app.shutdown_token();
         let router = Arc::new(app.router.clone());
-        let task = tokio::spawn(async move { app.run(listener).await.expect("it runs") });
+        let task = tokio::spawn(async move { app.run(listener).await.expect("the program runs") });
         self.running.push(Running { router, stop, task });
         address
     }
@@ -209,7 +209,7 @@ impl TestApp {
     pub async fn restart(&mut self) {
         for Running { stop, task, .. } in self.running.drain(..) {
             stop.cancel();
-            task.await.expect("it ends");
+            task.await.expect("the program exits");
         }
         self.address = self.start_instance().await;
     }
@@ -249,7 +249,7 @@ impl TestApp {
     pub fn redis(&mut self) -> &mut RedisServer {
         match &mut self.backend {
             Backend::Redis(server) => server,
-            Backend::Embedded => panic!("this portal keeps everything in its own file"),
+            Backend::Embedded => panic!("this portal uses the embedded store"),
         }
     }
 
@@ -264,8 +264,8 @@ impl TestApp {
 
     /// Waits until `count` emails have arrived, and returns the code in the newest one.
     pub async fn code_of_email(&self, count: usize) -> String {
-        let letters = self.mail.wait_for(count).await;
-        let subject = &letters.last().expect("a letter").subject;
+        let emails = self.mail.wait_for(count).await;
+        let subject = &emails.last().expect("an email").subject;
         subject.split_whitespace().find(|word| word.bytes().all(|b| b.is_ascii_digit())).expect("a code").to_owned()
     }
 }

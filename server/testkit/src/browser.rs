@@ -1,4 +1,4 @@
-//! A browser without a screen: it keeps cookies, fills in forms by field name, follows redirects one at a time, and
+//! A simulated browser: it keeps cookies, fills in forms by field name, follows redirects one at a time, and
 //! sends `Origin` and `Sec-Fetch-Site` as browsers do. It uses none of Postern's own code.
 
 use std::collections::BTreeMap;
@@ -9,13 +9,13 @@ use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::ConnectInfo;
 use axum::http;
-use reqwest::header::{HOST, LOCATION, ORIGIN, REFERER, SET_COOKIE};
-use reqwest::{Method, RequestBuilder, StatusCode};
-use scraper::{ElementRef, Html, Selector};
+use reqwest::header::{HOST, ORIGIN, REFERER};
+use reqwest::{Method, RequestBuilder};
 use serde_json::Value;
 use tower::ServiceExt as _;
 
 use crate::openapi::OpenApi;
+pub use crate::response::Answer;
 
 #[derive(Clone)]
 pub struct Browser {
@@ -28,17 +28,7 @@ pub struct Browser {
     sends_browser_headers: bool,
     pub cookies: BTreeMap<String, String>,
     /// The portal's OpenAPI description, once this browser or a clone has loaded it.
-    described: Arc<OnceLock<Arc<OpenApi>>>,
-}
-
-/// A response.
-#[derive(Clone, Debug)]
-pub struct Answer {
-    pub status: u16,
-    pub headers: reqwest::header::HeaderMap,
-    pub body: String,
-    /// The path of the request.
-    pub path: String,
+    openapi: Arc<OnceLock<Arc<OpenApi>>>,
 }
 
 impl Browser {
@@ -54,7 +44,7 @@ impl Browser {
             origin: origin.to_owned(),
             sends_browser_headers: true,
             cookies: BTreeMap::new(),
-            described: Arc::default(),
+            openapi: Arc::default(),
         }
     }
 
@@ -113,28 +103,28 @@ impl Browser {
     }
 
     pub async fn execute(&mut self, request: reqwest::Request) -> Answer {
-        self.try_execute(request).await.expect("an answer")
+        self.try_execute(request).await.expect("a response")
     }
 
     /// Sends a request to a server that may stop before the response is complete.
     pub async fn try_execute(&mut self, request: reqwest::Request) -> reqwest::Result<Answer> {
         let path = request.url().path().to_owned();
-        let response = match self.router.upgrade() {
+        let raw_response = match self.router.upgrade() {
             Some(router) => call_router(&router, request).await?,
             None => self.client.execute(request).await?,
         };
-        let (status, headers) = (response.status().as_u16(), response.headers().clone());
-        let answer = Answer { status, headers, body: response.text().await?, path };
-        for cookie in answer.cookies() {
-            let (pair, rules) = cookie.split_once(';').unwrap_or((&cookie, ""));
+        let (status, headers) = (raw_response.status().as_u16(), raw_response.headers().clone());
+        let response = Answer { status, headers, body: raw_response.text().await?, path };
+        for cookie in response.cookies() {
+            let (pair, attributes) = cookie.split_once(';').unwrap_or((&cookie, ""));
             let (name, value) = pair.split_once('=').expect("a cookie");
-            if rules.contains("Max-Age=0") {
+            if attributes.contains("Max-Age=0") {
                 self.cookies.remove(name);
             } else {
                 self.cookies.insert(name.to_owned(), value.to_owned());
             }
         }
-        Ok(answer)
+        Ok(response)
     }
 
     /// Loads a page without following redirects.
@@ -144,38 +134,38 @@ impl Browser {
 
     /// Returns a response whose body is read in parts.
     pub async fn stream(&self, path: &str) -> reqwest::Response {
-        self.request(Method::GET, path).send().await.expect("an answer")
+        self.request(Method::GET, path).send().await.expect("a response")
     }
 
     /// Loads a page and follows redirects.
     pub async fn open(&mut self, path: &str) -> Answer {
-        let answer = self.get(path).await;
-        self.follow(answer).await
+        let response = self.get(path).await;
+        self.follow(response).await
     }
 
-    pub async fn follow(&mut self, mut answer: Answer) -> Answer {
+    pub async fn follow(&mut self, mut response: Answer) -> Answer {
         for _ in 0..5 {
-            let Some(next) = answer.location() else { return answer };
-            answer = self.get(&next).await;
+            let Some(next) = response.location() else { return response };
+            response = self.get(&next).await;
         }
-        panic!("it leads in circles: {answer:?}");
+        panic!("redirect loop: {response:?}");
     }
 
     /// Fills in the form of a page that posts to `action`, sends it, and follows the redirect.
-    pub async fn submit(&mut self, page: &Answer, action: &str, typed: &[(&str, &str)]) -> Answer {
-        let answer = self.post(page, action, typed).await;
-        assert_eq!(answer.status, 303, "{action}: {}", answer.text());
-        self.follow(answer).await
+    pub async fn submit(&mut self, page: &Answer, action: &str, inputs: &[(&str, &str)]) -> Answer {
+        let response = self.post(page, action, inputs).await;
+        assert_eq!(response.status, 303, "{action}: {}", response.text());
+        self.follow(response).await
     }
 
-    /// Fills in the form of a page that posts to `action` and sends it. Fields that are not in `typed` keep their
+    /// Fills in the form of a page that posts to `action` and sends it. Fields that are not in `inputs` keep their
     /// values.
-    pub async fn post(&mut self, page: &Answer, action: &str, typed: &[(&str, &str)]) -> Answer {
+    pub async fn post(&mut self, page: &Answer, action: &str, inputs: &[(&str, &str)]) -> Answer {
         let mut fields = page.form(action);
-        for (name, value) in typed {
+        for (name, value) in inputs {
             let field = fields.iter_mut().find(|(known, _)| known == name);
-            let (_, stands) = field.unwrap_or_else(|| panic!("the form of {action} has no field {name}"));
-            (*value).clone_into(stands);
+            let (_, field_value) = field.unwrap_or_else(|| panic!("the form of {action} has no field {name}"));
+            (*value).clone_into(field_value);
         }
         let request = self.request(Method::POST, action).form(&fields);
         self.send(self.sent_from(request, &page.path)).await
@@ -200,21 +190,21 @@ impl Browser {
         let path = format!("/api/v1{path}");
         let request = self.request(method.clone(), &path);
         let request = if body.is_null() { request } else { request.json(&body) };
-        let answer = self.send(self.sent_from(request, "/")).await;
-        // A request for another host name gets an answer that no route describes.
-        if answer.status != 421 {
-            self.description().await.check(&method, &path, &answer);
+        let response = self.send(self.sent_from(request, "/")).await;
+        // A request for another host name gets a response that no route describes.
+        if response.status != 421 {
+            self.description().await.check(&method, &path, &response);
         }
-        answer
+        response
     }
 
     /// Returns the portal's OpenAPI description.
     pub async fn description(&mut self) -> Arc<OpenApi> {
-        if self.described.get().is_none() {
+        if self.openapi.get().is_none() {
             let document = self.get("/api/openapi.json").await.expect(200);
-            let _ = self.described.set(Arc::new(OpenApi(document)));
+            let _ = self.openapi.set(Arc::new(OpenApi(document)));
         }
-        Arc::clone(self.described.get().expect("it was set"))
+        Arc::clone(self.openapi.get().expect("it was set"))
     }
 
     pub async fn api_get(&mut self, path: &str) -> Answer {
@@ -244,167 +234,10 @@ async fn call_router(router: &Router, request: reqwest::Request) -> reqwest::Res
 /// Sends bytes unchanged, and returns the response up to the end of the connection.
 pub async fn raw(address: SocketAddr, bytes: &[u8]) -> String {
     use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
-    let mut stream = tokio::net::TcpStream::connect(address).await.expect("it listens");
+    let mut stream = tokio::net::TcpStream::connect(address).await.expect("a connection");
     // A server that refuses early may have closed the connection already.
     let _ = stream.write_all(bytes).await;
-    let mut answer = Vec::new();
-    let _ = stream.read_to_end(&mut answer).await;
-    String::from_utf8_lossy(&answer).into_owned()
-}
-
-impl Answer {
-    pub fn header(&self, name: &str) -> Option<&str> {
-        self.headers.get(name).map(|value| value.to_str().expect("ASCII"))
-    }
-
-    /// Returns the values of all `Set-Cookie` headers.
-    pub fn cookies(&self) -> Vec<String> {
-        self.headers.get_all(SET_COOKIE).iter().map(|cookie| cookie.to_str().expect("ASCII").to_owned()).collect()
-    }
-
-    /// Returns the body without the submission token, which differs each time a page is rendered.
-    pub fn body_without_token(&self) -> String {
-        let mut parts = self.body.split("name=\"submission\" value=\"");
-        let first = parts.next().unwrap_or_default().to_owned();
-        parts.fold(first, |body, part| body + part.split_once('"').map_or("", |(_, rest)| rest))
-    }
-
-    /// Returns the target of a redirect.
-    pub fn location(&self) -> Option<String> {
-        let leads = StatusCode::from_u16(self.status).is_ok_and(|status| status.is_redirection());
-        leads.then(|| self.headers[LOCATION].to_str().expect("ASCII").to_owned())
-    }
-
-    #[track_caller]
-    pub fn json(&self) -> Value {
-        self.body.parse().unwrap_or_else(|error| panic!("{error}: {self:?}"))
-    }
-
-    /// Checks the status and returns the JSON body, or `null` if the body is empty.
-    #[track_caller]
-    pub fn expect(&self, status: u16) -> Value {
-        assert_eq!(self.status, status, "{}: {}", self.path, self.body);
-        if self.body.is_empty() { Value::Null } else { self.json() }
-    }
-
-    /// Checks that the response is a problem document (RFC 9457) with the additional member `message`, and returns it.
-    #[track_caller]
-    pub fn problem(&self, status: u16, code: &str) -> Value {
-        assert_eq!(self.status, status, "{}: {}", self.path, self.body);
-        assert_eq!(self.header("content-type"), Some("application/problem+json"));
-        let problem = self.json();
-        assert_eq!(problem["type"], format!("urn:postern:{code}"), "{problem}");
-        assert_eq!(problem["status"], status);
-        assert!(problem["title"].as_str().is_some_and(|title| !title.is_empty()), "{problem}");
-        assert!(problem["detail"].as_str().is_some_and(|detail| !detail.is_empty()), "{problem}");
-        assert_eq!(problem["message"], problem["detail"]);
-        let passes = matches!(status, 429 | 503) || code == "throttled";
-        assert_eq!(self.header("retry-after").is_some(), passes, "{self:?}");
-        problem
-    }
-
-    /// Returns the value of `Retry-After` in seconds.
-    #[track_caller]
-    pub fn retry_after(&self) -> u64 {
-        self.header("retry-after").expect("Retry-After").parse().expect("whole seconds")
-    }
-
-    /// Checks that the response is a page of the portal with this status and this text in its heading.
-    #[track_caller]
-    pub fn page(&self, status: u16, heading: &str) {
-        assert_eq!(self.status, status, "{}: {}", self.path, self.text());
-        assert_eq!(self.header("content-type"), Some("text/html; charset=utf-8"));
-        let found = self.texts("h1").concat();
-        assert!(found.contains(heading), "{found:?}, not {heading:?}");
-    }
-
-    pub fn html(&self) -> Html {
-        Html::parse_document(&self.body)
-    }
-
-    /// Returns the visible text in one line.
-    pub fn text(&self) -> String {
-        self.texts("body").concat()
-    }
-
-    /// Returns the text of every element that matches a selector.
-    pub fn texts(&self, selector: &str) -> Vec<String> {
-        let (html, selector) = (self.html(), select(selector));
-        html.select(&selector).map(words).collect()
-    }
-
-    /// Returns the message about the previous request, if the page has one.
-    pub fn note(&self) -> Option<String> {
-        self.texts(".note").into_iter().next()
-    }
-
-    /// Returns an attribute of the first element that matches a selector.
-    pub fn attribute(&self, selector: &str, name: &str) -> Option<String> {
-        let html = self.html();
-        html.select(&select(selector)).next()?.attr(name).map(str::to_owned)
-    }
-
-    /// Returns an attribute of every element that matches a selector.
-    pub fn attributes(&self, selector: &str, name: &str) -> Vec<String> {
-        let (html, selector) = (self.html(), select(selector));
-        html.select(&selector).filter_map(|found| found.attr(name)).map(str::to_owned).collect()
-    }
-
-    pub fn has_form(&self, action: &str) -> bool {
-        self.attribute(&format!("form[action='{action}']"), "method").is_some()
-    }
-
-    /// Returns the names and values of the fields that a form would send without further input.
-    #[track_caller]
-    pub fn form(&self, action: &str) -> Vec<(String, String)> {
-        let html = self.html();
-        let form = html.select(&select(&format!("form[method='post'][action='{action}']"))).next();
-        let form = form.unwrap_or_else(|| panic!("no form posts to {action}: {}", self.text()));
-        form.select(&select("[name]")).filter_map(field).collect()
-    }
-}
-
-fn select(selector: &str) -> Selector {
-    Selector::parse(selector).expect("a selector")
-}
-
-fn words(element: ElementRef<'_>) -> String {
-    let mut text = String::new();
-    gather(element, &mut text);
-    text.split_whitespace().collect::<Vec<_>>().join(" ")
-}
-
-/// Separates the text of elements by spaces, except for elements that only mark line breaks within a word.
-fn gather(element: ElementRef<'_>, text: &mut String) {
-    let of_a_word = element.value().name() == "wbr" || element.value().classes().any(|class| class == "whole");
-    let gap = if of_a_word { "" } else { " " };
-    text.push_str(gap);
-    for child in element.children() {
-        match (child.value().as_text(), ElementRef::wrap(child)) {
-            (Some(said), _) => text.push_str(said),
-            (_, Some(inner)) => gather(inner, text),
-            _ => {}
-        }
-    }
-    text.push_str(gap);
-}
-
-fn field(field: ElementRef<'_>) -> Option<(String, String)> {
-    let name = field.attr("name")?.to_owned();
-    let value = match (field.value().name(), field.attr("type")) {
-        ("button", _) => return None,
-        ("input", Some("radio" | "checkbox")) => {
-            field.attr("checked")?;
-            field.attr("value").unwrap_or("on")
-        }
-        ("textarea", _) => return Some((name, field.text().collect())),
-        ("select", _) => return Some((name, chosen(field))),
-        _ => field.attr("value").unwrap_or_default(),
-    };
-    Some((name, value.to_owned()))
-}
-
-fn chosen(list: ElementRef<'_>) -> String {
-    let option = list.select(&select("option[selected]")).next().or_else(|| list.select(&select("option")).next());
-    option.and_then(|option| option.attr("value")).unwrap_or_default().to_owned()
+    let mut response = Vec::new();
+    let _ = stream.read_to_end(&mut response).await;
+    String::from_utf8_lossy(&response).into_owned()
 }

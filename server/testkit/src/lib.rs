@@ -13,6 +13,7 @@ pub mod phone;
 pub mod process;
 pub mod prometheus;
 pub mod redis;
+mod response;
 pub mod sentinel;
 pub mod service;
 pub mod smtp;

@@ -8,7 +8,7 @@ use jsonschema::Validator;
 use reqwest::Method;
 use serde_json::Value;
 
-use crate::browser::Answer;
+use crate::response::Answer;
 
 #[derive(Clone)]
 pub struct OpenApi(pub Value);
@@ -18,7 +18,7 @@ impl OpenApi {
     pub fn operations(&self) -> impl Iterator<Item = (Method, &str, &Value)> {
         self.paths().flat_map(|(path, item)| {
             let methods = item.as_object().expect("an object").iter();
-            methods.map(move |(name, said)| (name.to_ascii_uppercase().parse().expect("a method"), path, said))
+            methods.map(move |(name, operation)| (name.to_ascii_uppercase().parse().expect("a method"), path, operation))
         })
     }
 
@@ -29,14 +29,14 @@ impl OpenApi {
     /// Returns the description of a route, found by the path of a request.
     fn operation(&self, method: &Method, path: &str) -> Option<&Value> {
         let item =
-            self.0["paths"].get(path).or_else(|| self.paths().find(|(it, _)| fits_path(it, path)).map(|it| it.1));
+            self.0["paths"].get(path).or_else(|| self.paths().find(|(pattern, _)| matches_template(pattern, path)).map(|entry| entry.1));
         item?.get(method.as_str().to_ascii_lowercase())
     }
 
     /// Follows references until it finds the schema.
     pub fn schema<'d>(&'d self, schema: &'d Value) -> &'d Value {
         match schema["$ref"].as_str() {
-            Some(named) => self.schema(self.0.pointer(&named[1..]).unwrap_or_else(|| panic!("{named} is nowhere"))),
+            Some(reference) => self.schema(self.0.pointer(&reference[1..]).unwrap_or_else(|| panic!("{reference} cannot be resolved"))),
             None => schema,
         }
     }
@@ -44,34 +44,34 @@ impl OpenApi {
     /// Returns the members of an object, including those in parts of its schema (`allOf`, `oneOf`).
     pub fn members<'d>(&'d self, schema: &'d Value) -> BTreeMap<&'d str, &'d Value> {
         let schema = self.schema(schema);
-        let own = schema["properties"].as_object().into_iter().flatten().map(|(name, it)| (name.as_str(), it));
+        let properties = schema["properties"].as_object().into_iter().flatten().map(|(name, member)| (name.as_str(), member));
         let parts = ["allOf", "oneOf"].into_iter().filter_map(|parts| schema[parts].as_array()).flatten();
-        own.chain(parts.flat_map(|part| self.members(part))).collect()
+        properties.chain(parts.flat_map(|part| self.members(part))).collect()
     }
 
     /// Checks that a response is one of those that the route's description lists.
     #[track_caller]
-    pub fn check(&self, method: &Method, path: &str, answer: &Answer) {
+    pub fn check(&self, method: &Method, path: &str, response: &Answer) {
         // Unknown paths and methods, and internal errors, get the same response everywhere and are not described.
-        if matches!(answer.status, 404 | 405) && self.operation(method, path).is_none() || answer.status == 500 {
+        if matches!(response.status, 404 | 405) && self.operation(method, path).is_none() || response.status == 500 {
             return;
         }
-        let what = format!("{method} {path}: {} {}", answer.status, answer.body);
-        let operation = self.operation(method, path).unwrap_or_else(|| panic!("not described: {what}"));
-        let response = &operation["responses"][answer.status.to_string()];
-        assert!(response.is_object(), "its description has no such status: {what}");
-        let Some(content) = response["content"].as_object() else {
-            assert!(answer.body.is_empty(), "its description has no body: {what}");
+        let context = format!("{method} {path}: {} {}", response.status, response.body);
+        let operation = self.operation(method, path).unwrap_or_else(|| panic!("not described: {context}"));
+        let documented = &operation["responses"][response.status.to_string()];
+        assert!(documented.is_object(), "the OpenAPI operation has no such status: {context}");
+        let Some(content) = documented["content"].as_object() else {
+            assert!(response.body.is_empty(), "the OpenAPI operation has no body: {context}");
             return;
         };
-        let kind = answer.header("content-type").expect("a type");
-        let schema = &content.get(kind).unwrap_or_else(|| panic!("{kind} is not described: {what}"))["schema"];
-        let is_text = kind.starts_with("text/plain");
-        let body = if is_text { Value::String(answer.body.clone()) } else { answer.json() };
-        let wrong = self.schema_violation(schema, &body);
-        assert!(wrong.is_none(), "{}: {what}", wrong.unwrap_or_default());
-        let waits = answer.header("retry-after").is_none() || response["headers"]["Retry-After"].is_object();
-        assert!(waits, "its description has no Retry-After: {what}");
+        let content_type = response.header("content-type").expect("a type");
+        let schema = &content.get(content_type).unwrap_or_else(|| panic!("{content_type} is not described: {context}"))["schema"];
+        let is_text = content_type.starts_with("text/plain");
+        let body = if is_text { Value::String(response.body.clone()) } else { response.json() };
+        let violation = self.schema_violation(schema, &body);
+        assert!(violation.is_none(), "{}: {context}", violation.unwrap_or_default());
+        let is_documented = response.header("retry-after").is_none() || documented["headers"]["Retry-After"].is_object();
+        assert!(is_documented, "the OpenAPI operation has no Retry-After: {context}");
     }
 
     /// Returns why a value does not match a schema (JSON Schema 2020-12, with formats). Members that the schema does not
@@ -113,8 +113,8 @@ impl OpenApi {
     }
 }
 
-fn fits_path(template: &str, path: &str) -> bool {
-    let (parts, asked) = (template.split('/'), path.split('/'));
-    parts.clone().count() == asked.clone().count()
-        && parts.zip(asked).all(|(it, part)| it.starts_with('{') || it == part)
+fn matches_template(template: &str, path: &str) -> bool {
+    let (parts, segments) = (template.split('/'), path.split('/'));
+    parts.clone().count() == segments.clone().count()
+        && parts.zip(segments).all(|(pattern, part)| pattern.starts_with('{') || pattern == part)
 }

@@ -1,4 +1,4 @@
-//! The real binary over a store that has an account, running or not.
+//! Runs operator commands of the real binary against a seeded store, with or without a running server.
 
 use std::fs;
 use std::path::PathBuf;
@@ -30,10 +30,10 @@ pub struct Postern {
 }
 
 impl Postern {
-    /// A store without accounts.
+    /// Creates an embedded store without accounts.
     pub async fn embedded() -> Self {
         let postern = Self::nowhere();
-        postern.portal().await;
+        postern.services().await;
         postern
     }
 
@@ -43,7 +43,7 @@ impl Postern {
         Self { redis: Some(redis), ..postern }
     }
 
-    /// Nothing at all.
+    /// Creates an empty data folder.
     pub fn nowhere() -> Self {
         Self { process: Process::new(&[("POSTERN_MASTER_KEY", &BASE64.encode(&MASTER))]), redis: None }
     }
@@ -52,86 +52,86 @@ impl Postern {
         self.process.folder().join("operator.sock")
     }
 
-    /// How many keys Redis holds.
+    /// Returns the number of keys in Redis.
     pub fn redis_keys(&self) -> String {
         self.redis.as_ref().expect("a portal over Redis").cli(&["dbsize"])
     }
 
-    async fn portal(&self) -> (Services, Arc<dyn Store>) {
+    async fn services(&self) -> (Services, Arc<dyn Store>) {
         let store = self.process.store().await;
-        let outside = Adapters {
+        let adapters = Adapters {
             store: Arc::clone(&store),
             clock: Arc::new(SystemClock),
             entropy: Arc::new(SystemEntropy),
             heavy: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
-        let portal =
-            Services::open(outside, &[Secret::new(MASTER)], Settings::default(), factors::built_in(1).methods())
+        let services =
+            Services::open(adapters, &[Secret::new(MASTER)], Settings::default(), factors::built_in(1).methods())
                 .await
-                .expect("it opens");
-        (portal, store)
+                .expect("the services start");
+        (services, store)
     }
 
-    /// Somebody signs in, pairs an app, and mistypes its code until there is a wait.
+    /// Creates an account with a session and a TOTP factor that is throttled after wrong codes.
     pub async fn with_ada(self) -> Self {
-        let (portal, store) = self.portal().await;
+        let (services, store) = self.services().await;
         let now = SystemClock.now();
-        let session = portal.holders.begin_visit(Network::LOCAL).await.expect("a session");
+        let session = services.holders.begin_visit(Network::LOCAL).await.expect("a session");
         let browser = Browser {
             name: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
             ..Browser::default()
         };
         let mut visit = Visit::new(session, Network::LOCAL, browser);
-        portal.email_codes.send(&visit, CodeForm::SignIn, ADA).await.expect("a letter");
+        services.email_codes.send(&visit, CodeForm::SignIn, ADA).await.expect("an email");
         let until = now + Duration::from_mins(1);
         let job = store.lease(Lane::Urgent, until, SystemClock.now()).await.expect("a store").expect("a job");
         store.finish(job.id).await.expect("a store");
-        let letter = portal.emails.open_job(&job).await.expect("a letter").expect("something to say");
-        let code = letter.text.expose().lines().find_map(|line| line.parse::<Code>().ok()).expect("a code");
-        let SignInOutcome::In(inside) = portal.sign_in.verify_email_code(&visit, &code).await.expect("in") else {
-            panic!("second")
+        let email = services.emails.open_job(&job).await.expect("an email").expect("a rendered email");
+        let code = email.text.expose().lines().find_map(|line| line.parse::<Code>().ok()).expect("a code");
+        let SignInOutcome::In(signed_in) = services.sign_in.verify_email_code(&visit, &code).await.expect("sign-in succeeds") else {
+            panic!("unexpected second-factor step")
         };
-        visit.session = inside.session;
-        let enrolment = portal.totp.begin_enrolment(&visit, Setting::default(), None).await.expect("an enrolment");
+        visit.session = signed_in.session;
+        let enrolment = services.totp.begin_enrolment(&visit, Setting::default(), None).await.expect("an enrolment");
         let secret = BASE32_NOPAD.decode(enrolment.provisioning.key.expose().as_bytes()).expect("base32");
         let app = State::new(Setting::default(), Secret::new(secret), String::new());
         let code = |digits: &str| digits.parse::<Code>().expect("a code");
-        let right = app.code_at(SystemClock.now());
-        portal.totp.verify(&visit, &code(right.expose())).await.expect("it is right");
-        let near = (-120..=120).step_by(30).map(|secs: i64| {
+        let valid_code = app.code_at(SystemClock.now());
+        services.totp.verify(&visit, &code(valid_code.expose())).await.expect("a valid code");
+        let nearby_codes = (-120..=120).step_by(30).map(|secs: i64| {
             let at = Timestamp::from_millis(now.as_millis() + secs * 1_000);
             app.code_at(at).expose().clone()
         });
-        let near: Vec<_> = near.collect();
-        let wrong = (0..20).map(|n| format!("{n:06}")).find(|code| !near.contains(code)).expect("one is wrong");
+        let nearby_codes: Vec<_> = nearby_codes.collect();
+        let wrong_code = (0..20).map(|n| format!("{n:06}")).find(|code| !nearby_codes.contains(code)).expect("a wrong code");
         for _ in 0..5 {
-            portal.totp.verify(&visit, &code(&wrong)).await.expect_err("wrong");
+            services.totp.verify(&visit, &code(&wrong_code)).await.expect_err("wrong");
         }
-        drop((portal, store));
+        drop((services, store));
         self
     }
 
-    /// A service has a user with an authenticator app; answers its key and secret.
+    /// Creates a client with one TOTP user. Also returns its API key and secret.
     pub async fn with_client(self) -> (Self, String, String) {
-        let (portal, store) = self.portal().await;
-        let clients = portal.clients.clone();
-        clients.request_key(Network::LOCAL, ADA, None).await.expect("a letter");
+        let (services, store) = self.services().await;
+        let clients = services.clients.clone();
+        clients.request_key(Network::LOCAL, ADA, None).await.expect("an email");
         let key = clients.list().await.expect("a list").remove(0).key;
         let secret = clients.activate(Network::LOCAL, ADA, &key).await.expect("a secret").to_text().expose().clone();
-        let caller = clients.authenticate(Network::LOCAL, &key, &secret).await.expect("it is known");
+        let caller = clients.authenticate(Network::LOCAL, &key, &secret).await.expect("valid credentials");
         caller.begin_totp(Setting::default(), None, None).await.expect("a user");
         drop((clients, store));
         (self, key, secret)
     }
 
-    /// Whether a key and a secret open anything, over a store that no portal has open.
+    /// Returns whether a key and secret authenticate. The portal must not have the embedded store open.
     pub async fn knows(&self, key: &str, secret: &str) -> bool {
-        let (portal, _store) = self.portal().await;
-        portal.clients.clone().authenticate(Network::LOCAL, key, secret).await.is_ok()
+        let (services, _store) = self.services().await;
+        services.clients.clone().authenticate(Network::LOCAL, key, secret).await.is_ok()
     }
 
-    /// A command with other settings: its status, and all that it says.
+    /// Runs a command with variables set or unset. Returns its exit code, and its stdout followed by its stderr.
     pub fn run(&self, args: &[&str], set: &[(&str, &str)], unset: &[&str]) -> (i32, String) {
         let mut command = self.process.command(args);
         command.envs(set.iter().copied());
@@ -139,29 +139,29 @@ impl Postern {
             command.env_remove(variable);
         }
         let Output { status, stdout, stderr } = command.output().expect("the binary is built");
-        let said = format!("{}{}", String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr));
-        (status.code().expect("it ended by itself"), said)
+        let output = format!("{}{}", String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr));
+        (status.code().expect("an exit code"), output)
     }
 
-    /// Runs the portal until it says that it is ready.
+    /// Starts the portal and waits until it is ready.
     pub fn running(mut self) -> Self {
         self.process.start_again();
         self
     }
 
-    /// `postern accounts …`: what it prints, if it succeeds.
+    /// Runs `postern accounts …` and returns its output: `Err` if the exit code is 1.
     pub fn accounts(&self, args: &[&str]) -> Result<String, String> {
-        self.says(&[&["accounts"], args].concat())
+        self.try_run(&[&["accounts"], args].concat())
     }
 
-    /// `postern clients …`, likewise.
+    /// Like [`accounts`](Self::accounts), for `postern clients …`.
     pub fn clients(&self, args: &[&str]) -> Result<String, String> {
-        self.says(&[&["clients"], args].concat())
+        self.try_run(&[&["clients"], args].concat())
     }
 
-    fn says(&self, args: &[&str]) -> Result<String, String> {
+    fn try_run(&self, args: &[&str]) -> Result<String, String> {
         let Output { status, stdout, stderr } = self.process.command(args).output().expect("the binary is built");
-        let [stdout, stderr] = [stdout, stderr].map(|bytes| String::from_utf8(bytes).expect("text"));
+        let [stdout, stderr] = [stdout, stderr].map(|bytes| String::from_utf8(bytes).expect("UTF-8"));
         match status.code() {
             Some(0) => Ok(stdout),
             Some(1) => Err(stdout + &stderr),

@@ -29,7 +29,7 @@ impl Phone {
     pub fn code_at(&self, unix_secs: u64) -> String {
         let (algorithm, digits) = (self.field("algorithm", "SHA1"), self.field("digits", "6"));
         let period = format!("{}s", self.field("period", "30"));
-        self.shows(&[&format!("--totp={algorithm}"), "-d", digits, "-s", &period, "--now", &format!("@{unix_secs}")])
+        self.run_oathtool(&[&format!("--totp={algorithm}"), "-d", digits, "-s", &period, "--now", &format!("@{unix_secs}")])
     }
 
     /// Returns the initial counter in the link.
@@ -39,20 +39,20 @@ impl Phone {
 
     /// Returns the code for a counter. oathtool supports only SHA1 for HOTP.
     pub fn code_of(&self, counter: u64) -> String {
-        self.shows(&["--hotp", "-d", self.field("digits", "6"), "-c", &counter.to_string()])
+        self.run_oathtool(&["--hotp", "-d", self.field("digits", "6"), "-c", &counter.to_string()])
     }
 
     /// Returns the codes of the first `count` counters, starting with 0.
     pub fn first_codes(&self, count: u64) -> Vec<String> {
         let last = (count - 1).to_string();
-        let codes = self.shows(&["--hotp", "-d", self.field("digits", "6"), "-c", "0", "-w", &last]);
+        let codes = self.run_oathtool(&["--hotp", "-d", self.field("digits", "6"), "-c", "0", "-w", &last]);
         codes.lines().map(str::to_owned).collect()
     }
 
-    fn shows(&self, asked: &[&str]) -> String {
+    fn run_oathtool(&self, args: &[&str]) -> String {
         let output = Command::new("oathtool")
             .arg("-b")
-            .args(asked)
+            .args(args)
             .arg(self.secret())
             .output()
             .expect("oathtool must be installed to run these tests (Debian: apt-get install oathtool)");
@@ -62,10 +62,10 @@ impl Phone {
 
     /// Returns a code that is valid neither now nor at any adjacent time step.
     pub fn wrong_code_at(&self, unix_secs: u64) -> String {
-        let near: Vec<String> = (0..7).map(|step| self.code_at(unix_secs + 90 - 30 * step)).collect();
+        let nearby_codes: Vec<String> = (0..7).map(|step| self.code_at(unix_secs + 90 - 30 * step)).collect();
         (271_828..999_999_u32)
             .map(|n| format!("{n:06}"))
-            .find(|code| !near.contains(code))
+            .find(|code| !nearby_codes.contains(code))
             .expect("there are more codes than steps")
     }
 }

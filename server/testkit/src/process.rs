@@ -70,8 +70,8 @@ impl Process {
         let data = tempfile::tempdir().expect("a folder");
         let clock = tempfile::tempdir().expect("a folder");
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, free_port()));
-        let own = [("POSTERN_ADDRESS", &*address.to_string()), ("POSTERN_DATA_DIR", &*data.path().to_string_lossy())];
-        let settings = own.iter().chain(settings).map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
+        let defaults = [("POSTERN_ADDRESS", &*address.to_string()), ("POSTERN_DATA_DIR", &*data.path().to_string_lossy())];
+        let settings = defaults.iter().chain(settings).map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
         Self { address, settings: settings.collect(), running: None, data, clock }
     }
 
@@ -82,10 +82,10 @@ impl Process {
         process
     }
 
-    /// Starts a process and waits until it prints `said`, without waiting until it is ready.
-    pub fn start_until(settings: &[(&str, &str)], said: &str) -> Self {
+    /// Starts a process and waits until it prints `text`, without waiting until it is ready.
+    pub fn start_until(settings: &[(&str, &str)], text: &str) -> Self {
         let mut process = Self::new(settings);
-        process.run_until(said);
+        process.run_until(text);
         process
     }
 
@@ -95,14 +95,14 @@ impl Process {
         self.run_until("\"ready\"");
     }
 
-    fn run_until(&mut self, said: &str) {
-        assert!(self.running.is_none(), "it runs already");
+    fn run_until(&mut self, text: &str) {
+        assert!(self.running.is_none(), "the process is already running");
         let mut child = self.command(&[]).stdout(Stdio::piped()).spawn().expect("the binary is built");
-        let output = BufReader::new(child.stdout.take().expect("its output"));
+        let output = BufReader::new(child.stdout.take().expect("piped output"));
         let (sender, lines) = channel();
         std::thread::spawn(move || output.lines().map_while(Result::ok).try_for_each(|line| sender.send(line)));
         self.running = Some(Running { child, lines, seen: Vec::new() });
-        self.line_with(said);
+        self.line_with(text);
     }
 
     /// Returns a command that runs the binary in the same folder, with the same settings and no other environment.
@@ -128,7 +128,7 @@ impl Process {
 
     pub fn config(&self) -> Config {
         let sources = ConfigSources { variables: self.settings.clone(), ..ConfigSources::default() };
-        Config::load(&sources).unwrap_or_else(|mistakes| panic!("{mistakes}"))
+        Config::load(&sources).unwrap_or_else(|errors| panic!("{errors}"))
     }
 
     /// Opens the store of the process. An embedded store can be opened only while the process is not running.
@@ -150,13 +150,13 @@ impl Process {
 
     /// Returns the address of the metrics, which the process must have been configured to serve.
     pub fn metrics(&self) -> SocketAddr {
-        let line = self.seen().iter().find(|line| line.contains("serving metrics")).expect("it tells");
+        let line = self.seen().iter().find(|line| line.contains("serving metrics")).expect("the metrics address is logged");
         let line: serde_json::Value = serde_json::from_str(line).expect("JSON");
         line["address"].as_str().expect("an address").parse().expect("an address")
     }
 
     fn running(&self) -> &Running {
-        self.running.as_ref().expect("it runs")
+        self.running.as_ref().expect("the program runs")
     }
 
     pub fn pid(&self) -> u32 {
@@ -170,16 +170,16 @@ impl Process {
 
     /// Returns the resident memory in KiB, as Linux reports it.
     pub fn resident(&self) -> u64 {
-        let status = std::fs::read_to_string(format!("/proc/{}/status", self.pid())).expect("it runs");
+        let status = std::fs::read_to_string(format!("/proc/{}/status", self.pid())).expect("the program runs");
         let line = status.lines().find_map(|line| line.strip_prefix("VmRSS:")).expect("a line");
         line.trim().trim_end_matches(" kB").parse().expect("a number")
     }
 
     /// Waits for the next line that contains `text`.
     pub fn line_with(&mut self, text: &str) -> String {
-        let Running { lines, seen, .. } = self.running.as_mut().expect("it runs");
+        let Running { lines, seen, .. } = self.running.as_mut().expect("the program runs");
         loop {
-            let line = lines.recv().unwrap_or_else(|_| panic!("it ended before it said {text}: {seen:#?}"));
+            let line = lines.recv().unwrap_or_else(|_| panic!("the process exited before printing {text}: {seen:#?}"));
             seen.push(line.clone());
             if line.contains(text) {
                 return line;
@@ -189,23 +189,23 @@ impl Process {
 
     /// Kills the process without warning, as a power failure would.
     pub fn kill(&mut self) {
-        drop(self.running.take().expect("it runs"));
+        drop(self.running.take().expect("the program runs"));
     }
 
     /// Waits until the process ends by itself. Returns its exit code.
     pub fn ended(&mut self) -> Option<i32> {
-        self.running.take().expect("it runs").child.wait().expect("it ran").code()
+        self.running.take().expect("the program runs").child.wait().expect("an exit status").code()
     }
 
     /// Stops the process and returns everything that it printed.
     pub fn stop(&mut self) -> Vec<String> {
         let pid = self.pid().to_string();
-        let mut running = self.running.take().expect("it runs");
+        let mut running = self.running.take().expect("the program runs");
         assert!(Command::new("kill").arg(pid).status().expect("kill is installed").success());
-        assert!(running.child.wait().expect("it ran").success(), "it stops in good order");
-        let mut said = std::mem::take(&mut running.seen);
-        said.extend(running.lines.iter());
-        said
+        assert!(running.child.wait().expect("an exit status").success(), "graceful shutdown failed");
+        let mut output = std::mem::take(&mut running.seen);
+        output.extend(running.lines.iter());
+        output
     }
 }
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::net::SocketAddr;
 
 /// The operations of the store that the mail queue's worker calls at irregular times.
-const WORKER: [&str; 3] = ["lease", "finish", "postpone"];
+const WORKER_OPERATIONS: [&str; 3] = ["lease", "finish", "postpone"];
 
 type Labels = BTreeMap<String, String>;
 
@@ -22,11 +22,11 @@ pub struct Scrape {
 impl Scrape {
     pub async fn of(address: SocketAddr) -> Self {
         postern::platform::prepare_tls();
-        let answer = reqwest::get(format!("http://{address}/metrics")).await.expect("an answer");
-        assert_eq!(answer.status(), 200);
-        assert_eq!(answer.headers()["content-type"], "text/plain; version=0.0.4; charset=utf-8");
-        assert!(!answer.headers().contains_key("set-cookie"));
-        Self::read(&answer.text().await.expect("text"))
+        let response = reqwest::get(format!("http://{address}/metrics")).await.expect("a response");
+        assert_eq!(response.status(), 200);
+        assert_eq!(response.headers()["content-type"], "text/plain; version=0.0.4; charset=utf-8");
+        assert!(!response.headers().contains_key("set-cookie"));
+        Self::read(&response.text().await.expect("UTF-8"))
     }
 
     #[track_caller]
@@ -35,19 +35,19 @@ impl Scrape {
         let mut help = BTreeMap::new();
         let mut family = String::new();
         for line in text.lines().filter(|line| !line.is_empty()) {
-            if let Some(said) = line.strip_prefix("# HELP ") {
-                let (name, words) = said.split_once(' ').expect("a name and words");
-                assert!(help.insert(name.to_owned(), words.to_owned()).is_none(), "{line}");
-            } else if let Some(said) = line.strip_prefix("# TYPE ") {
-                let (name, kind) = said.split_once(' ').expect("a name and a kind");
-                let words = help.remove(name).unwrap_or_else(|| panic!("{name} says what it is"));
+            if let Some(rest) = line.strip_prefix("# HELP ") {
+                let (name, help_text) = rest.split_once(' ').expect("a name and a help text");
+                assert!(help.insert(name.to_owned(), help_text.to_owned()).is_none(), "{line}");
+            } else if let Some(rest) = line.strip_prefix("# TYPE ") {
+                let (name, kind) = rest.split_once(' ').expect("a name and a kind");
+                let help_text = help.remove(name).unwrap_or_else(|| panic!("{name} has no HELP line"));
                 name.clone_into(&mut family);
-                let known = scrape.families.insert(name.to_owned(), (kind.to_owned(), words));
-                assert!(known.is_none(), "all of a name stands together: {line}");
+                let previous = scrape.families.insert(name.to_owned(), (kind.to_owned(), help_text));
+                assert!(previous.is_none(), "duplicate metric family: {line}");
             } else {
                 let sample = sample(line);
-                let ends = ["", "_bucket", "_sum", "_count"];
-                assert!(ends.iter().any(|end| sample.0 == format!("{family}{end}")), "{line} is no {family}");
+                let suffixes = ["", "_bucket", "_sum", "_count"];
+                assert!(suffixes.iter().any(|suffix| sample.0 == format!("{family}{suffix}")), "{line} does not belong to {family}");
                 scrape.samples.push(sample);
             }
         }
@@ -59,7 +59,7 @@ impl Scrape {
     #[track_caller]
     fn check(&self) {
         let series: BTreeSet<_> = self.samples.iter().map(|(name, labels, _)| (name, labels)).collect();
-        assert_eq!(series.len(), self.samples.len(), "each series stands once");
+        assert_eq!(series.len(), self.samples.len(), "duplicate series");
         for (name, (kind, _)) in &self.families {
             assert!(name.bytes().all(|b| b.is_ascii_lowercase() || b == b'_'), "{name}");
             assert_eq!(kind == "counter", name.ends_with("_total"), "{name} is a {kind}");
@@ -73,27 +73,27 @@ impl Scrape {
     #[track_caller]
     fn check_histogram(&self, name: &str) {
         for (_, labels, count) in self.samples.iter().filter(|(sample, ..)| *sample == format!("{name}_count")) {
-            let of_it = |bucket: &Labels| labels.iter().all(|(label, value)| bucket.get(label) == Some(value));
+            let in_series = |bucket: &Labels| labels.iter().all(|(label, value)| bucket.get(label) == Some(value));
             let buckets = self.samples.iter().filter(|(sample, ..)| *sample == format!("{name}_bucket"));
-            let buckets: Vec<_> = buckets.filter(|(_, bucket, _)| of_it(bucket)).collect();
-            assert!(buckets.is_sorted_by_key(|(.., count)| whole(count)), "{buckets:?}");
-            let (_, last, all) = buckets.last().expect("buckets");
-            assert_eq!((last["le"].as_str(), all), ("+Inf", count), "{name} {labels:?}");
+            let buckets: Vec<_> = buckets.filter(|(_, bucket, _)| in_series(bucket)).collect();
+            assert!(buckets.is_sorted_by_key(|(.., count)| parse_integer(count)), "{buckets:?}");
+            let (_, last, total) = buckets.last().expect("buckets");
+            assert_eq!((last["le"].as_str(), total), ("+Inf", count), "{name} {labels:?}");
         }
     }
 
     /// Returns the sum of all series of this name that have these labels. Their values must be whole numbers.
     pub fn sum(&self, name: &str, labels: &[(&str, &str)]) -> u64 {
-        let has =
-            |these: &Labels| labels.iter().all(|(label, value)| these.get(*label).is_some_and(|own| own == value));
-        let these = self.samples.iter().filter(|(sample, these, _)| sample == name && has(these));
-        these.map(|(.., value)| whole(value)).sum()
+        let has_labels =
+            |actual: &Labels| labels.iter().all(|(label, value)| actual.get(*label).is_some_and(|found| found == value));
+        let matching = self.samples.iter().filter(|(sample, actual, _)| sample == name && has_labels(actual));
+        matching.map(|(.., value)| parse_integer(value)).sum()
     }
 
     /// Returns how often each operation of the store was called, except by the mail queue's worker.
     pub fn store_calls(&self) -> BTreeMap<String, u64> {
         let count = |operation: &str| self.sum("postern_store_duration_seconds_count", &[("operation", operation)]);
-        let by_requests = self.values("operation").into_iter().filter(|operation| !WORKER.contains(operation));
+        let by_requests = self.values("operation").into_iter().filter(|operation| !WORKER_OPERATIONS.contains(operation));
         by_requests.map(|operation| (operation.to_owned(), count(operation))).collect()
     }
 
@@ -112,7 +112,7 @@ impl Scrape {
     }
 }
 
-fn whole(value: &str) -> u64 {
+fn parse_integer(value: &str) -> u64 {
     value.parse().unwrap_or_else(|error| panic!("{error}: {value}"))
 }
 
@@ -126,7 +126,7 @@ fn sample(line: &str) -> (String, Labels, Value) {
     while rest != "}" {
         let (label, after) = rest.split_once("=\"").unwrap_or_else(|| panic!("a label in {line}"));
         let (value, after) = after.split_once('"').unwrap_or_else(|| panic!("a value in {line}"));
-        assert!(!value.contains('\\'), "no label of ours needs escaping: {line}");
+        assert!(!value.contains('\\'), "unexpected escape in a label: {line}");
         assert!(labels.insert(label.to_owned(), value.to_owned()).is_none(), "{line}");
         rest = after.strip_prefix(',').unwrap_or(after);
     }

@@ -10,7 +10,7 @@ use tempfile::TempDir;
 use crate::wait::block_until;
 
 /// The first and the last hash slot of each node of a cluster of three.
-const THIRDS: [(&str, &str); 3] = [("0", "5461"), ("5462", "10922"), ("10923", "16383")];
+const SLOT_RANGES: [(&str, &str); 3] = [("0", "5461"), ("5462", "10922"), ("10923", "16383")];
 
 pub struct RedisServer {
     port: u16,
@@ -62,7 +62,7 @@ impl RedisServer {
 
     /// Starts a cluster of three nodes, each with a third of the slots.
     pub fn start_cluster_of_three() -> [Self; 3] {
-        let nodes = THIRDS.map(|(first, last)| Self::start_node(first, last));
+        let nodes = SLOT_RANGES.map(|(first, last)| Self::start_node(first, last));
         for (number, (node, bus)) in nodes.iter().enumerate().skip(1) {
             assert_eq!(node.cli(&["cluster", "set-config-epoch", &(number + 1).to_string()]), "OK");
             assert_eq!(nodes[0].0.cli(&["cluster", "meet", "127.0.0.1", &node.port().to_string(), bus]), "OK");
@@ -77,7 +77,7 @@ impl RedisServer {
     /// Starts a cluster of three primaries, each followed in the list by its replica. The node timeout is 3 seconds.
     pub fn start_replicated_cluster() -> Vec<Self> {
         let mut nodes = Vec::new();
-        for (number, (first, last)) in THIRDS.into_iter().enumerate() {
+        for (number, (first, last)) in SLOT_RANGES.into_iter().enumerate() {
             for _ in 0..2 {
                 let (node, bus) = Self::start_empty_node();
                 assert_eq!(node.cli(&["cluster", "set-config-epoch", &(nodes.len() + 1).to_string()]), "OK");
@@ -106,9 +106,9 @@ impl RedisServer {
         nodes
     }
 
-    fn await_info(&self, section: &str, sign: &str) {
+    fn await_info(&self, section: &str, marker: &str) {
         let info = || if section == "cluster" { self.cli(&["cluster", "info"]) } else { self.cli(&["info", section]) };
-        block_until(|| info().contains(sign));
+        block_until(|| info().contains(marker));
     }
 
     /// Starts a node of a cluster. Returns it with the port of its cluster bus.
@@ -121,16 +121,16 @@ impl RedisServer {
     fn start_empty_node() -> (Self, String) {
         // By default the bus port is the node's port plus 10000, which may not be a valid port.
         let bus = free_port().to_string();
-        let place = ["--cluster-enabled", "yes", "--cluster-port", &bus, "--cluster-announce-ip", "127.0.0.1"];
-        let server = Self::start_with(&[&place[..], &["--cluster-node-timeout", "3000"]].concat());
+        let options = ["--cluster-enabled", "yes", "--cluster-port", &bus, "--cluster-announce-ip", "127.0.0.1"];
+        let server = Self::start_with(&[&options[..], &["--cluster-node-timeout", "3000"]].concat());
         (server, bus)
     }
 
     fn await_cluster_of(&self, nodes: usize) {
-        let signs = ["cluster_state:ok".to_owned(), format!("cluster_size:{nodes}")];
+        let markers = ["cluster_state:ok".to_owned(), format!("cluster_size:{nodes}")];
         block_until(|| {
             let info = self.cli(&["cluster", "info"]);
-            signs.iter().all(|sign| info.contains(sign))
+            markers.iter().all(|marker| info.contains(marker))
         });
     }
 
@@ -211,19 +211,19 @@ impl RedisServer {
             .stdout(Stdio::piped())
             .spawn()
             .expect("redis-server must be installed to run these tests (Debian: apt-get install redis-server)");
-        let mut lines = BufReader::new(server.stdout.take().expect("its output")).lines().map_while(Result::ok);
+        let mut lines = BufReader::new(server.stdout.take().expect("piped output")).lines().map_while(Result::ok);
         let ready = ["Ready to accept connections", "Sentinel ID is"];
-        let up = lines.any(|line| ready.iter().any(|ready| line.contains(ready)));
+        let is_ready = lines.any(|line| ready.iter().any(|ready| line.contains(ready)));
         // The log must be read continuously, or the server would block on a full pipe.
         std::thread::spawn(move || lines.for_each(drop));
-        let watchdog = watch(server.id());
+        let watchdog = spawn_watchdog(server.id());
         let mut running = Running { server, watchdog };
-        if up {
+        if is_ready {
             self.running = Some(running);
         } else {
             running.end();
         }
-        up
+        is_ready
     }
 }
 
@@ -244,7 +244,7 @@ impl Running {
 }
 
 /// Starts a shell that kills the server when this process ends, which closes the shell's input.
-fn watch(server: u32) -> Child {
+fn spawn_watchdog(server: u32) -> Child {
     Command::new("sh")
         .args(["-c", "read _; kill -9 $0", &server.to_string()])
         .stdin(Stdio::piped())
@@ -253,7 +253,7 @@ fn watch(server: u32) -> Child {
         .expect("a shell")
 }
 
-/// Returns a port that nobody else gets: the operating system chooses higher ones for those who do not ask for one.
+/// Returns a free port below the ephemeral range, so that the operating system does not assign it to another socket.
 pub fn free_port() -> u16 {
     let is_free = |port: &u16| TcpListener::bind(("127.0.0.1", *port)).is_ok();
     std::iter::repeat_with(|| fastrand::u16(10_000..32_000)).find(is_free).expect("one is free")

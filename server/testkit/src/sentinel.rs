@@ -37,8 +37,8 @@ impl Replication {
         let sentinels: Vec<_> = started.collect();
         let replication = Self { servers, sentinels, _files: files };
         for sentinel in &replication.sentinels {
-            let known = [("num-slaves", replicas), ("num-other-sentinels", replication.sentinels.len() - 1)];
-            block_until(|| known.iter().all(|(name, number)| told(sentinel, name) == Some(number.to_string())));
+            let expected = [("num-slaves", replicas), ("num-other-sentinels", replication.sentinels.len() - 1)];
+            block_until(|| expected.iter().all(|(name, number)| primary_field(sentinel, name) == Some(number.to_string())));
         }
         block_until(|| {
             replication.servers[1..]
@@ -61,19 +61,19 @@ impl Replication {
     /// Waits until every sentinel reports a primary other than the first server.
     pub fn await_another_primary(&self) {
         let first = self.servers[0].port().to_string();
-        block_until(|| self.sentinels.iter().all(|sentinel| told(sentinel, "port").is_some_and(|port| port != first)));
+        block_until(|| self.sentinels.iter().all(|sentinel| primary_field(sentinel, "port").is_some_and(|port| port != first)));
     }
 
     /// Returns the server that the first sentinel reports as primary.
     pub fn primary(&self) -> &RedisServer {
-        let port = told(&self.sentinels[0], "port").expect("a port");
-        self.servers.iter().find(|server| server.port().to_string() == port).expect("one of ours")
+        let port = primary_field(&self.sentinels[0], "port").expect("a port");
+        self.servers.iter().find(|server| server.port().to_string() == port).expect("a known server")
     }
 }
 
-fn told(sentinel: &RedisServer, name: &str) -> Option<String> {
-    let answer = sentinel.cli(&["sentinel", "master", SERVICE]);
-    let mut lines = answer.lines();
+fn primary_field(sentinel: &RedisServer, name: &str) -> Option<String> {
+    let reply = sentinel.cli(&["sentinel", "master", SERVICE]);
+    let mut lines = reply.lines();
     lines.find(|line| *line == name)?;
     lines.next().map(str::to_owned)
 }

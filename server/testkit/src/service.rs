@@ -30,7 +30,7 @@ fn path(route: &str) -> String {
 /// Returns the headers that describe the relying party and the user of a WebAuthn ceremony.
 pub fn headers(origin: &str, user: Option<&str>) -> Vec<(&'static str, String)> {
     let host = origin.strip_prefix("https://").expect("an https origin");
-    let needed = [
+    let required = [
         ("x-mfa-RPDisplayName", "Shop"),
         ("x-mfa-RPID", host),
         ("x-mfa-RPOrigin", origin),
@@ -38,7 +38,7 @@ pub fn headers(origin: &str, user: Option<&str>) -> Vec<(&'static str, String)> 
         ("x-mfa-UserDisplayName", "Lord Byron"),
     ];
     let user = user.map(|user| ("x-mfa-UserUUID", user));
-    needed.into_iter().chain(user).map(|(name, value)| (name, value.to_owned())).collect()
+    required.into_iter().chain(user).map(|(name, value)| (name, value.to_owned())).collect()
 }
 
 impl Service {
@@ -75,10 +75,10 @@ impl Service {
     pub async fn mailed_key(&mut self, mail: &SmtpServer, address: &str) -> String {
         let before = mail.received().len();
         assert_eq!(self.bare(Method::POST, "/api-key", json!({ "email": address })).await.status, 204);
-        let letter = mail.wait_for(before + 1).await.pop().expect("a letter");
-        assert_eq!(letter.to, [address]);
+        let email = mail.wait_for(before + 1).await.pop().expect("an email");
+        assert_eq!(email.to, [address]);
         let is_key = |line: &&str| line.len() == 40 && line.bytes().all(|byte| byte.is_ascii_hexdigit());
-        letter.text.lines().find(is_key).expect("a key on a line of its own").to_owned()
+        email.text.lines().find(is_key).expect("a key on a line of its own").to_owned()
     }
 
     pub async fn activate(&mut self, address: &str) -> Answer {
@@ -145,25 +145,25 @@ impl Service {
         method: Method,
         route: &str,
         body: Value,
-        with: impl FnOnce(RequestBuilder) -> RequestBuilder,
+        customize: impl FnOnce(RequestBuilder) -> RequestBuilder,
     ) -> Answer {
         let path = path(route);
-        let request = with(self.program.request(method.clone(), &path));
+        let request = customize(self.program.request(method.clone(), &path));
         let request = if body.is_null() { request } else { request.json(&body) };
         let request = self.network.iter().fold(request, |request, from| request.header("x-forwarded-for", from));
-        let answer = self.program.send(request).await;
-        assert_eq!(answer.cookies().len(), 0, "programs get no cookies: {answer:?}");
-        self.program.description().await.check(&method, &path, &answer);
-        answer
+        let response = self.program.send(request).await;
+        assert_eq!(response.cookies().len(), 0, "programs get no cookies: {response:?}");
+        self.program.description().await.check(&method, &path, &response);
+        response
     }
 
     /// Returns whether key and secret are accepted, by deleting a user that does not exist.
     pub async fn is_authorized(&mut self) -> bool {
-        let answer = self.delete("/totp/00000000-0000-4000-8000-000000000000").await;
-        match answer.status {
+        let response = self.delete("/totp/00000000-0000-4000-8000-000000000000").await;
+        match response.status {
             404 => true,
-            401 => answer.problem(401, "no-client").is_null(),
-            _ => panic!("{answer:?}"),
+            401 => response.problem(401, "no-client").is_null(),
+            _ => panic!("{response:?}"),
         }
     }
 }

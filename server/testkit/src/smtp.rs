@@ -64,7 +64,7 @@ pub struct SmtpServer {
     acceptor: TlsAcceptor,
     ca_pem: String,
     received: Arc<watch::Sender<Vec<Received>>>,
-    visits: Arc<watch::Sender<usize>>,
+    connection_count: Arc<watch::Sender<usize>>,
     behavior: Arc<Mutex<SmtpBehavior>>,
     running: Option<JoinHandle<()>>,
 }
@@ -84,7 +84,7 @@ impl SmtpServer {
             acceptor,
             ca_pem,
             received: Arc::new(watch::Sender::default()),
-            visits: Arc::new(watch::Sender::default()),
+            connection_count: Arc::new(watch::Sender::default()),
             behavior: Arc::new(Mutex::new(SmtpBehavior::Takes)),
             running: None,
         };
@@ -101,7 +101,7 @@ impl SmtpServer {
             login: self.login,
             acceptor: self.acceptor.clone(),
             received: self.received.clone(),
-            visits: self.visits.clone(),
+            connection_count: self.connection_count.clone(),
             behavior: self.behavior.clone(),
         };
         self.running = Some(tokio::spawn(async move {
@@ -147,23 +147,23 @@ impl SmtpServer {
         self.received.borrow().clone()
     }
 
-    /// Waits until `letters` emails in total have arrived, and returns them.
-    pub async fn wait_for(&self, letters: usize) -> Vec<Received> {
+    /// Waits until `count` emails in total have arrived, and returns them.
+    pub async fn wait_for(&self, count: usize) -> Vec<Received> {
         let mut watch = self.received.subscribe();
-        let enough = watch.wait_for(|all| all.len() >= letters);
-        tokio::time::timeout(TIMEOUT, enough).await.expect("in time").expect("it runs").clone()
+        let reached = watch.wait_for(|emails| emails.len() >= count);
+        tokio::time::timeout(TIMEOUT, reached).await.expect("no timeout").expect("the program runs").clone()
     }
 
-    /// Waits until `visits` connections in total have been made.
-    pub async fn wait_for_visits(&self, visits: usize) {
-        let mut watch = self.visits.subscribe();
-        let enough = watch.wait_for(|all| *all >= visits);
-        tokio::time::timeout(TIMEOUT, enough).await.expect("in time").expect("it runs");
+    /// Waits until `count` connections in total have been made.
+    pub async fn wait_for_visits(&self, count: usize) {
+        let mut watch = self.connection_count.subscribe();
+        let reached = watch.wait_for(|total| *total >= count);
+        tokio::time::timeout(TIMEOUT, reached).await.expect("no timeout").expect("the program runs");
     }
 
     /// Returns the number of connections so far.
     pub fn visits(&self) -> usize {
-        *self.visits.borrow()
+        *self.connection_count.borrow()
     }
 }
 
@@ -182,7 +182,7 @@ struct Shared {
     login: bool,
     acceptor: TlsAcceptor,
     received: Arc<watch::Sender<Vec<Received>>>,
-    visits: Arc<watch::Sender<usize>>,
+    connection_count: Arc<watch::Sender<usize>>,
     behavior: Arc<Mutex<SmtpBehavior>>,
 }
 
@@ -192,7 +192,7 @@ impl Shared {
     }
 
     async fn serve(self, stream: TcpStream) {
-        self.visits.send_modify(|visits| *visits += 1);
+        self.connection_count.send_modify(|count| *count += 1);
         if self.behavior() == SmtpBehavior::Silent {
             return std::future::pending().await;
         }
@@ -238,11 +238,11 @@ where
     }
     let mut line = Vec::new();
     while stream.read_until(b'\n', &mut line).await? > 0 {
-        let answer = session.process(&line);
+        let reply = session.process(&line);
         line.clear();
-        stream.write_all(&answer.buffer()?).await?;
+        stream.write_all(&reply.buffer()?).await?;
         stream.flush().await?;
-        match answer.action {
+        match reply.action {
             Action::UpgradeTls => return Ok(Some(stream.into_inner())),
             Action::Close => break,
             Action::Reply | Action::NoReply => {}
@@ -273,7 +273,7 @@ impl Handler for SmtpHandler {
     fn mail(&mut self, _: IpAddr, _: &str, from: &str) -> Response {
         from.clone_into(&mut self.from);
         match self.shared.behavior() {
-            SmtpBehavior::RefusesSender(code, why) => Response::custom(code, why.to_owned()),
+            SmtpBehavior::RefusesSender(code, message) => Response::custom(code, message.to_owned()),
             _ => response::OK,
         }
     }
@@ -296,8 +296,8 @@ impl Handler for SmtpHandler {
     }
 
     fn data_end(&mut self) -> Response {
-        if let SmtpBehavior::RefusesContent(code, why) = self.shared.behavior() {
-            return Response::custom(code, why.to_owned());
+        if let SmtpBehavior::RefusesContent(code, message) = self.shared.behavior() {
+            return Response::custom(code, message.to_owned());
         }
         let Some(mail) = MessageParser::default().parse(&self.raw) else { return response::TRANSACTION_FAILED };
         let part = |text: Option<std::borrow::Cow<'_, str>>| text.map(std::borrow::Cow::into_owned).unwrap_or_default();
@@ -309,7 +309,7 @@ impl Handler for SmtpHandler {
             text: part(mail.body_text(0)),
             html: part(mail.body_html(0)),
         };
-        self.shared.received.send_modify(|all| all.push(received));
+        self.shared.received.send_modify(|emails| emails.push(received));
         response::OK
     }
 
@@ -330,9 +330,9 @@ fn certificate() -> (TlsAcceptor, String) {
     let provider = Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
     let config = ServerConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
-        .expect("ring has them")
+        .expect("ring supports the default versions")
         .with_no_client_auth()
         .with_single_cert(vec![cert.der().clone()], key)
-        .expect("they belong together");
+        .expect("the key matches the certificate");
     (TlsAcceptor::from(Arc::new(config)), cert.pem())
 }

@@ -9,18 +9,18 @@ const TIMEOUT: Duration = Duration::from_mins(2);
 const POLL_INTERVAL: Duration = Duration::from_millis(10);
 
 /// Checks repeatedly until the condition is true.
-pub async fn until(what: &str, mut holds: impl AsyncFnMut() -> bool) {
-    let asked = async {
-        while !holds().await {
+pub async fn until(description: &str, mut condition: impl AsyncFnMut() -> bool) {
+    let polling = async {
+        while !condition().await {
             tokio::time::sleep(POLL_INTERVAL).await;
         }
     };
-    within(what, asked).await;
+    within(description, polling).await;
 }
 
 /// Returns the result of `work`. Fails the test if `work` does not finish, instead of blocking forever.
-pub async fn within<T>(what: &str, work: impl Future<Output = T>) -> T {
-    tokio::time::timeout(TIMEOUT, work).await.unwrap_or_else(|_| panic!("timed out: {what}"))
+pub async fn within<T>(description: &str, work: impl Future<Output = T>) -> T {
+    tokio::time::timeout(TIMEOUT, work).await.unwrap_or_else(|_| panic!("timed out: {description}"))
 }
 
 /// As [`until`], for synchronous code.

@@ -16,8 +16,8 @@ use crate::model::{KeyFlaw, Refusal, Timestamp};
 use crate::port::{Count, Expect, Key, Window, Write};
 use crate::rules::limits;
 
-/// How many challenges may be requested in one slot.
-const CHALLENGES: Window = Window { limit: 60, span: Duration::from_mins(5) };
+/// Rate limit on challenges per store slot.
+const CHALLENGE_RATE_LIMIT: Window = Window { limit: 60, span: Duration::from_mins(5) };
 
 /// The operation that a ceremony belongs to. An answer finds only ceremonies of its own kind.
 #[derive(Clone, Copy, Debug)]
@@ -42,7 +42,7 @@ impl CeremonyKind {
         }
     }
 
-    fn place(self, slot: &str, challenge_hash: &str) -> Key {
+    fn key(self, slot: &str, challenge_hash: &str) -> Key {
         Key::new(slot, format_args!("{}/{challenge_hash}", self.name()))
     }
 }
@@ -53,19 +53,19 @@ impl CeremonyKind {
 /// Fails with [`Refusal::TooManyChallenges`] if its slot has reached the limit.
 pub async fn store<T: Serialize>(
     records: &Records,
-    (slot, what): (&str, CeremonyKind),
+    (slot, kind): (&str, CeremonyKind),
     challenge_hash: &str,
     ceremony: &T,
     now: Timestamp,
 ) -> Answer<()> {
-    if let Count::Over(until) = records.store.count(&Key::new(slot, "challenges"), &CHALLENGES, now).await? {
+    if let Count::Over(until) = records.store.count(&Key::new(slot, "challenges"), &CHALLENGE_RATE_LIMIT, now).await? {
         return Err(Refusal::TooManyChallenges { until }.into());
     }
-    let place = what.place(slot, challenge_hash);
-    let sealed = records.seal(&place, ceremony)?;
+    let key = kind.key(slot, challenge_hash);
+    let sealed = records.seal(&key, ceremony)?;
     records
         .store
-        .write(Write::new(place, Expect::Anything, sealed, Some(now + limits::CEREMONY_LIFETIME)), now)
+        .write(Write::new(key, Expect::Anything, sealed, Some(now + limits::CEREMONY_LIFETIME)), now)
         .await?;
     Ok(())
 }
@@ -76,14 +76,14 @@ pub async fn store<T: Serialize>(
 /// Fails if the store is unavailable or a record is unreadable.
 pub async fn take<T: DeserializeOwned>(
     records: &Records,
-    (slot, what): (&str, CeremonyKind),
+    (slot, kind): (&str, CeremonyKind),
     challenge_hash: &str,
     now: Timestamp,
 ) -> Result<Option<T>, InternalError> {
-    records.take(&what.place(slot, challenge_hash), now).await
+    records.take(&kind.key(slot, challenge_hash), now).await
 }
 
-/// An attempt at a security key that was counted but not judged yet.
+/// An attempt at a security key that was counted but not verified yet.
 pub struct KeyAttempt<C> {
     /// The counted attempt, to be passed to [`judge`](super::judge).
     pub counted: CountedAttempt,
@@ -93,26 +93,26 @@ pub struct KeyAttempt<C> {
     pub ceremony: C,
 }
 
-/// Counts an attempt at a security key, then takes its ceremony out of `slot`. The attempt is taken back if an internal
-/// error prevents it from being judged.
+/// Counts an attempt at a security key, then takes its ceremony out of `slot`. The attempt is refunded if an internal
+/// error prevents it from being verified.
 ///
 /// # Errors
-/// Fails with a refusal if the holder has no key that `may_answer`, or if the ceremony expired or was already answered.
+/// Fails with a refusal if the holder has no eligible key, or if the ceremony expired or was already answered.
 pub async fn begin_key_attempt<D: VerificationContext, C: DeserializeOwned>(
     context: &D,
-    (slot, what): (&str, CeremonyKind),
+    (slot, kind): (&str, CeremonyKind),
     challenge_hash: &str,
-    may_answer: fn(&State) -> bool,
+    is_eligible: fn(&State) -> bool,
     now: Timestamp,
 ) -> Answer<KeyAttempt<C>, D::Refusal> {
     let counted = count(context, &KIND, now).await?;
     let loaded = async {
         let holder = counted.holder(context)?.unwrap_or_default();
-        let keys: Vec<State> = keys_of(&holder)?.into_iter().filter(may_answer).collect();
+        let keys: Vec<State> = keys_of(&holder)?.into_iter().filter(is_eligible).collect();
         if keys.is_empty() {
             return Ok((keys, None));
         }
-        Ok((keys, take(context.records(), (slot, what), challenge_hash, now).await?))
+        Ok((keys, take(context.records(), (slot, kind), challenge_hash, now).await?))
     };
     let (keys, ceremony) = take_back_if_unjudged(context, &KIND, &counted, loaded.await, now).await?;
     if keys.is_empty() {

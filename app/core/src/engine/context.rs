@@ -1,5 +1,4 @@
-//! What differs between the callers of the engine: whose record is verified, who may answer, and what a right answer
-//! changes.
+//! Hooks by which each caller adapts the verification engine.
 
 use async_trait::async_trait;
 
@@ -9,14 +8,14 @@ use crate::model::{FactorId, FactorKind, FactorRecord, Holder, Refusal, Timestam
 use crate::port::{Key, LogEntry};
 use crate::rules::throttle::Policy;
 
-/// Defines whose factors are verified, and what a right answer changes.
+/// Defines whose factors are verified, and what a correct answer changes.
 #[async_trait]
 pub trait VerificationContext: Sync {
-    /// What [`accept`](Self::accept) needs from the holder's state before the answer was judged.
+    /// What [`accept`](Self::accept) needs from the holder's state before the answer was verified.
     type Before: Send;
-    /// What the caller gets for a right answer.
+    /// The result of a successful verification.
     type Passed: Send;
-    /// The refusals of the product.
+    /// The caller's error type for rejected requests.
     type Refusal: From<Refusal> + Send;
 
     /// Returns the store that contains the holder.
@@ -45,7 +44,7 @@ pub trait VerificationContext: Sync {
     /// Returns why the caller may not answer.
     fn admit(&self, holder: &Holder, now: Timestamp) -> Result<Self::Before, Self::Refusal>;
 
-    /// Returns whether this factor may be answered here.
+    /// Returns whether this factor may be used in this context.
     fn may_answer(&self, _record: &FactorRecord) -> bool {
         true
     }
@@ -78,7 +77,7 @@ pub trait VerificationContext: Sync {
         Ok(())
     }
 
-    /// Changes the holder for a right answer, in the same write that burns the answer.
+    /// Changes the holder for a correct answer, in the same write that consumes the answer.
     ///
     /// # Errors
     /// An error cancels the write.
@@ -91,7 +90,7 @@ pub trait VerificationContext: Sync {
     ) -> Answer<Committed<Self::Passed>, Self::Refusal>;
 }
 
-/// A factor that was passed.
+/// A successfully verified factor.
 #[derive(Clone, Debug)]
 pub struct Verified {
     /// The factor's id.
@@ -104,7 +103,7 @@ pub struct Verified {
     pub confirmed_now: bool,
 }
 
-/// What a right answer changes and returns.
+/// The result and log entry of a successful verification.
 pub struct Committed<P> {
     /// The result for the caller.
     pub passed: P,

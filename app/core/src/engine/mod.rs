@@ -1,5 +1,5 @@
-//! The verification engine: counts the attempt, loads the holder, judges the answer, and burns it in one conditional
-//! write. Every answer to an enrolled factor goes through it; what differs between the callers is a
+//! The verification engine: counts the attempt, loads the holder, verifies the answer, and consumes it in one
+//! conditional write. Every answer to an enrolled factor goes through it; what differs between the callers is a
 //! [`VerificationContext`].
 
 pub mod ceremony;

@@ -45,7 +45,7 @@ pub enum InternalError {
         why: String,
     },
     /// A record would exceed the maximum size of its kind.
-    #[error("a record at {place} would have {bytes} bytes, more than its kind may")]
+    #[error("a record at {place} would have {bytes} bytes, above its size limit")]
     TooLarge {
         /// The name part of its key.
         place: String,
@@ -61,19 +61,19 @@ pub enum InternalError {
     /// A secret could not be hashed.
     #[error(transparent)]
     Stretching(#[from] StretchError),
-    /// Expensive work was not done.
+    /// The blocking pool rejected or cancelled a task.
     #[error(transparent)]
     Work(#[from] WorkError),
-    /// A conditional write conflicted at every try.
-    #[error("a record changed under every try to write it")]
+    /// A conditional write conflicted on every retry.
+    #[error("compare-and-set retries exhausted")]
     Contended,
     /// A page was served without the middleware that identifies the session, because of a mistake in the router.
-    #[error("a page was served without the layers that find out who asks")]
+    #[error("a page was served without the session middleware")]
     MissingSession,
 }
 
 impl InternalError {
-    /// Returns whether the request is worth repeating: the store is unavailable or returned an unreadable record, too
+    /// Returns whether the request can be retried: the store is unavailable or returned an unreadable record, too
     /// many callers write the same record, or expensive work was refused or cancelled.
     pub const fn is_outage(&self) -> bool {
         matches!(self, Self::Store(_) | Self::Contended | Self::Work(_)) || self.is_damage()
@@ -84,25 +84,24 @@ impl InternalError {
         matches!(self, Self::Unreadable { .. } | Self::Factor(_))
     }
 
-    /// Returns a record for a list. A record that cannot be read is logged and left out, so that the others are still
-    /// listed.
+    /// Logs an unreadable record and maps it to `None`, so that one corrupt record does not fail a listing.
     ///
     /// # Errors
     /// Passes on every other error.
-    pub fn skip_unreadable<T>(found: Result<Option<T>, Self>) -> Result<Option<T>, Self> {
-        match found {
+    pub fn skip_unreadable<T>(result: Result<Option<T>, Self>) -> Result<Option<T>, Self> {
+        match result {
             Err(fault) if fault.is_damage() => {
                 tracing::error!(%fault, "an unreadable record is left out of a list");
                 Ok(None)
             }
-            found => found,
+            result => result,
         }
     }
 }
 
 impl<R: From<Refusal>> UseCaseError<R> {
-    /// Converts an error in the answer of a security key. A flaw becomes the refusal that `refuse` returns for it;
-    /// anything else is an internal error.
+    /// Converts an error in the response of a security key. An invalid response becomes the refusal that `refuse`
+    /// returns for it; anything else is an internal error.
     pub fn of_key_answer(error: AnswerError, refuse: impl FnOnce(KeyFlaw) -> Refusal) -> Self {
         match error {
             AnswerError::Flawed(flaw) => refuse(flaw).into(),

@@ -14,10 +14,10 @@ use crate::port::{
 use crate::rules::record_sizes;
 use crate::seal::Sealer;
 
-/// The maximum number of tries of a conditional write. People do not cause that many conflicts.
+/// The maximum number of compare-and-set attempts, far above normal contention.
 pub const TRIES: u32 = 100;
 
-/// The store, with everything needed to read and write records in it.
+/// Typed, encrypted access to the store.
 pub struct Records {
     /// The store.
     pub store: Arc<dyn Store>,
@@ -28,9 +28,9 @@ pub struct Records {
 }
 
 impl Records {
-    /// Starts a change of the record at `place`; see [`Update`].
-    pub const fn update<'a>(&'a self, place: &'a Key, now: Timestamp) -> Update<'a> {
-        Update { records: self, place, now, expect: Expect::Absent, loads: 0 }
+    /// Starts a change of the record at `key`; see [`Update`].
+    pub const fn update<'a>(&'a self, key: &'a Key, now: Timestamp) -> Update<'a> {
+        Update { records: self, key, now, expect: Expect::Absent, loads: 0 }
     }
 
     /// Returns a record with its revision, if there is one.
@@ -57,9 +57,9 @@ impl Records {
         keys: &[Key],
         now: Timestamp,
     ) -> Result<Vec<Option<T>>, InternalError> {
-        let found = self.store.load_each(keys, now).await?;
+        let loaded = self.store.load_each(keys, now).await?;
         keys.iter()
-            .zip(found)
+            .zip(loaded)
             .map(|(key, stored)| stored.map(|stored| self.open(key, &stored.value)).transpose())
             .collect()
     }
@@ -88,8 +88,8 @@ impl Records {
     ///
     /// # Errors
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
-    pub fn open<T: DeserializeOwned>(&self, place: &Key, sealed: &[u8]) -> Result<T, InternalError> {
-        open(&self.sealer, place, sealed)
+    pub fn open<T: DeserializeOwned>(&self, key: &Key, sealed: &[u8]) -> Result<T, InternalError> {
+        open(&self.sealer, key, sealed)
     }
 
     /// Decrypts and decodes a record that a scan has returned. Returns `None` for other values, and for a record that
@@ -106,10 +106,10 @@ impl Records {
     ///
     /// # Errors
     /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
-    pub fn seal_again(&self, place: &Key, sealed: &[u8]) -> Result<Vec<u8>, InternalError> {
-        let unreadable = |why: String| InternalError::Unreadable { place: place.name().to_owned(), why };
-        let plain = self.sealer.open(place, sealed).map_err(|why| unreadable(why.to_string()))?;
-        Ok(self.sealer.seal(place, &plain, &*self.entropy))
+    pub fn seal_again(&self, key: &Key, sealed: &[u8]) -> Result<Vec<u8>, InternalError> {
+        let unreadable = |error: String| InternalError::Unreadable { place: key.name().to_owned(), why: error };
+        let plaintext = self.sealer.open(key, sealed).map_err(|error| unreadable(error.to_string()))?;
+        Ok(self.sealer.seal(key, &plaintext, &*self.entropy))
     }
 
     /// Encodes, encrypts and writes a record if it meets the condition. Returns `None` if it does not.
@@ -118,22 +118,22 @@ impl Records {
     /// Fails if the store is unavailable or the record is too large.
     pub async fn write<T: Serialize>(
         &self,
-        place: &Key,
+        key: &Key,
         expect: Expect,
         value: &T,
-        ends: Option<Timestamp>,
+        expires_at: Option<Timestamp>,
         effects: SideEffects,
         now: Timestamp,
     ) -> Result<Option<Revision>, InternalError> {
-        Update { records: self, place, now, expect, loads: 0 }.write(value, ends, effects).await
+        Update { records: self, key, now, expect, loads: 0 }.write(value, expires_at, effects).await
     }
 
     /// Encodes and encrypts a record.
     ///
     /// # Errors
     /// Fails if it exceeds the maximum size of its kind.
-    pub fn seal<T: Serialize>(&self, place: &Key, value: &T) -> Result<Vec<u8>, InternalError> {
-        seal(&self.sealer, place, value, &*self.entropy)
+    pub fn seal<T: Serialize>(&self, key: &Key, value: &T) -> Result<Vec<u8>, InternalError> {
+        seal(&self.sealer, key, value, &*self.entropy)
     }
 }
 
@@ -141,11 +141,11 @@ impl Records {
 ///
 /// # Errors
 /// [`InternalError::Unreadable`] if a record cannot be decrypted or decoded.
-pub fn open<T: DeserializeOwned>(sealer: &Sealer, place: &Key, sealed: &[u8]) -> Result<T, InternalError> {
-    let unreadable = |why: String| InternalError::Unreadable { place: place.name().to_owned(), why };
-    let plain = sealer.open(place, sealed).map_err(|why| unreadable(why.to_string()))?;
+pub fn open<T: DeserializeOwned>(sealer: &Sealer, key: &Key, sealed: &[u8]) -> Result<T, InternalError> {
+    let unreadable = |error: String| InternalError::Unreadable { place: key.name().to_owned(), why: error };
+    let plaintext = sealer.open(key, sealed).map_err(|error| unreadable(error.to_string()))?;
     // The decoder's message is left out, because it quotes the data and internal errors are logged.
-    rmp_serde::from_slice(&plain).map_err(|_| unreadable("not in the form of this version".to_owned()))
+    rmp_serde::from_slice(&plaintext).map_err(|_| unreadable("unsupported record format".to_owned()))
 }
 
 /// Encodes and encrypts a record.
@@ -154,26 +154,26 @@ pub fn open<T: DeserializeOwned>(sealer: &Sealer, place: &Key, sealed: &[u8]) ->
 /// Fails if it exceeds the maximum size of its kind.
 pub fn seal<T: Serialize>(
     sealer: &Sealer,
-    place: &Key,
+    key: &Key,
     value: &T,
     entropy: &dyn Entropy,
 ) -> Result<Vec<u8>, InternalError> {
-    let plain = rmp_serde::to_vec_named(value).map(Zeroizing::new);
-    let plain =
-        plain.map_err(|why| InternalError::Unreadable { place: place.name().to_owned(), why: why.to_string() })?;
-    let most = record_sizes::max_bytes(place.name());
-    debug_assert!(most.is_some(), "{} has no size in rules/record_sizes.rs", place.name());
-    if most.is_some_and(|most| plain.len() > most) {
-        return Err(InternalError::TooLarge { place: place.name().to_owned(), bytes: plain.len() });
+    let plaintext = rmp_serde::to_vec_named(value).map(Zeroizing::new);
+    let plaintext =
+        plaintext.map_err(|error| InternalError::Unreadable { place: key.name().to_owned(), why: error.to_string() })?;
+    let max_bytes = record_sizes::max_bytes(key.name());
+    debug_assert!(max_bytes.is_some(), "{} has no size in rules/record_sizes.rs", key.name());
+    if max_bytes.is_some_and(|max_bytes| plaintext.len() > max_bytes) {
+        return Err(InternalError::TooLarge { place: key.name().to_owned(), bytes: plaintext.len() });
     }
-    Ok(sealer.seal(place, &plain, entropy))
+    Ok(sealer.seal(key, &plaintext, entropy))
 }
 
 /// A change of one record by optimistic locking: load it, change it, and write it if it has not changed since. On a
 /// conflict, start again from the load.
 ///
 /// ```text
-/// let mut update = records.update(&place, now);
+/// let mut update = records.update(&key, now);
 /// loop {
 ///     let mut client: Client = update.load().await?.ok_or(ClientRefusal::NoClient)?;
 ///     client.disabled_at.get_or_insert(now);
@@ -188,7 +188,7 @@ pub fn seal<T: Serialize>(
 #[must_use]
 pub struct Update<'a> {
     records: &'a Records,
-    place: &'a Key,
+    key: &'a Key,
     now: Timestamp,
     /// The condition of the next write: the record has not changed since it was last loaded.
     expect: Expect,
@@ -205,23 +205,24 @@ impl Update<'_> {
             return Err(InternalError::Contended);
         }
         self.loads += 1;
-        let found = self.records.load(self.place, self.now).await?;
-        self.expect = found.as_ref().map_or(Expect::Absent, |(_, revision)| Expect::Revision(*revision));
-        Ok(found.map(|(record, _)| record))
+        let loaded = self.records.load(self.key, self.now).await?;
+        self.expect = loaded.as_ref().map_or(Expect::Absent, |(_, revision)| Expect::Revision(*revision));
+        Ok(loaded.map(|(record, _)| record))
     }
 
-    /// Writes the record with `effects` in the same step. It expires at `ends`, or never. Returns `None` on a conflict.
+    /// Writes the record with `effects` in the same step. It expires at `expires_at`, or never. Returns `None` on a
+    /// conflict.
     ///
     /// # Errors
     /// Fails if the store is unavailable or the record is too large.
     pub async fn write<T: Serialize>(
         &self,
         value: &T,
-        ends: Option<Timestamp>,
+        expires_at: Option<Timestamp>,
         effects: SideEffects,
     ) -> Result<Option<Revision>, InternalError> {
-        let sealed = self.records.seal(self.place, value)?;
-        let write = Write::new(self.place.clone(), self.expect, sealed, ends).effects(effects);
+        let sealed = self.records.seal(self.key, value)?;
+        let write = Write::new(self.key.clone(), self.expect, sealed, expires_at).effects(effects);
         Ok(match self.records.store.write(write, self.now).await? {
             WriteOutcome::Done(revision) => Some(revision),
             WriteOutcome::Conflict => None,
@@ -233,7 +234,7 @@ impl Update<'_> {
     /// # Errors
     /// Fails if the store is unavailable.
     pub async fn delete(&self) -> Result<bool, InternalError> {
-        Ok(self.records.store.delete(self.place, self.expect, self.now).await?)
+        Ok(self.records.store.delete(self.key, self.expect, self.now).await?)
     }
 }
 
@@ -253,15 +254,15 @@ mod tests {
         }
     }
 
-    /// Adds one to a number, while `others` concurrent callers do the same between load and write.
-    async fn add_one(records: &Records, mut others: u32) -> Result<u32, InternalError> {
-        let place = Key::new("slot", record_sizes::SIZES[0].0);
-        let mut update = records.update(&place, NOW);
+    /// Adds one to a number, while `conflicts` concurrent callers do the same between load and write.
+    async fn add_one(records: &Records, mut conflicts: u32) -> Result<u32, InternalError> {
+        let key = Key::new("slot", record_sizes::SIZES[0].0);
+        let mut update = records.update(&key, NOW);
         loop {
             let sum = update.load::<u32>().await?.unwrap_or_default() + 1;
-            if others > 0 {
-                others -= 1;
-                records.write(&place, Expect::Anything, &sum, None, SideEffects::default(), NOW).await?;
+            if conflicts > 0 {
+                conflicts -= 1;
+                records.write(&key, Expect::Anything, &sum, None, SideEffects::default(), NOW).await?;
             }
             if update.write(&sum, None, SideEffects::default()).await?.is_some() {
                 return Ok(sum);
@@ -270,7 +271,7 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn conflicting_update_begins_again_from_the_load() {
+    async fn conflicting_update_reloads_and_retries() {
         let records = records();
         assert_eq!(add_one(&records, 0).await.expect("a sum"), 1);
         assert_eq!(add_one(&records, 3).await.expect("a sum"), 5);
@@ -279,9 +280,9 @@ mod tests {
 
     #[tokio::test]
     async fn update_deletes_only_the_record_that_was_loaded() {
-        let (records, place) = (records(), Key::new("slot", record_sizes::SIZES[0].0));
+        let (records, key) = (records(), Key::new("slot", record_sizes::SIZES[0].0));
         add_one(&records, 0).await.expect("a sum");
-        let mut update = records.update(&place, NOW);
+        let mut update = records.update(&key, NOW);
         update.load::<u32>().await.expect("a record");
         add_one(&records, 0).await.expect("a sum");
         assert!(!update.delete().await.expect("a store"));
@@ -321,15 +322,15 @@ mod tests {
     #[test]
     fn record_larger_than_its_kind_allows_is_not_sealed() {
         let records = records();
-        for (name, most, _) in record_sizes::SIZES {
-            let place = Key::new("slot", name);
+        for (name, max_bytes, _) in record_sizes::SIZES {
+            let key = Key::new("slot", name);
             let text = |length: usize| "x".repeat(length);
             // The length that MessagePack writes before a text, which depends on the size.
-            let longest = if *most > usize::from(u16::MAX) + 5 { most - 5 } else { most - 3 };
-            assert!(records.seal(&place, &text(longest)).is_ok(), "{name}");
-            let larger = records.seal(&place, &text(longest + 1));
+            let max_len = if *max_bytes > usize::from(u16::MAX) + 5 { max_bytes - 5 } else { max_bytes - 3 };
+            assert!(records.seal(&key, &text(max_len)).is_ok(), "{name}");
+            let larger = records.seal(&key, &text(max_len + 1));
             assert!(
-                matches!(larger, Err(InternalError::TooLarge { bytes, .. }) if bytes == most + 1),
+                matches!(larger, Err(InternalError::TooLarge { bytes, .. }) if bytes == max_bytes + 1),
                 "{name}: {larger:?}"
             );
         }

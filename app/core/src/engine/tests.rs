@@ -24,8 +24,8 @@ fn wrong(next: NextTry) -> Refusal {
 async fn correct_code_resets_the_count_logs_an_event_and_updates_the_holder() {
     let (context, later) = (Context::new(&[code(1), code(2), code(3)]).await, NOW + WAIT);
     refusal(submit(&context, 0, NOW).await);
-    let passed = submit(&context, 2, later).await.expect("a success");
-    assert_eq!((passed.id, passed.kind, passed.confirmed_now), (id(2), CODE, false));
+    let verified = submit(&context, 2, later).await.expect("a success");
+    assert_eq!((verified.id, verified.kind, verified.confirmed_now), (id(2), CODE, false));
     assert_eq!(context.failures(&CODE).await, 0);
     assert_eq!(context.store.recent(&context.log, 10, later).await.expect("a log"), [b"factor 2"]);
     let holder = context.holder(NOW + HOLDER_TTL).await.expect("a renewed holder");
@@ -117,7 +117,7 @@ async fn conflicting_write_is_retried_up_to_the_limit() {
 }
 
 #[tokio::test]
-async fn store_fault_takes_back_only_its_own_attempt() {
+async fn store_error_refunds_only_its_own_attempt() {
     for faults in [&["attempt"][..], &["write"], &["conflict", "load"]] {
         let context = Context::new(&[code(1)]).await;
         refusal(submit(&context, 0, NOW).await);
@@ -131,11 +131,11 @@ async fn store_fault_takes_back_only_its_own_attempt() {
 }
 
 #[tokio::test]
-async fn failure_to_take_back_an_attempt_is_retried_twice() {
+async fn failed_attempt_refund_is_retried_twice() {
     for (faults, failures) in [(2, 0), (3, 1)] {
         let context = Context::new(&[code(1)]).await;
         context.store.inject("write", 1);
-        context.store.inject("take_back", faults);
+        context.store.inject(stringify!(take_back), faults);
         assert_eq!(internal_error(submit(&context, 1, NOW).await).to_string(), "store: write");
         assert_eq!(context.failures(&CODE).await, failures);
     }

@@ -9,8 +9,8 @@ use crate::model::{FactorId, FactorKind, FactorRecord, FactorState, Holder, Next
 use crate::port::{Expect, Key, LoadedRecord, Revision, SideEffects, Store};
 use crate::rules::throttle::{Attempt, Policy};
 
-/// The maximum number of retries when an attempt is taken back.
-const TAKE_BACK_TRIES: u32 = 2;
+/// The maximum number of retries when an attempt is refunded.
+const REFUND_RETRIES: u32 = 2;
 
 /// Returns the key of the attempt count for a kind of factor of the holder at `holder`. Attempts are counted by kind,
 /// so that enrolling again does not reset the count.
@@ -27,7 +27,7 @@ pub struct CountedAttempt {
 }
 
 impl CountedAttempt {
-    /// Returns the number of this attempt since the last right answer, from 1.
+    /// Returns the number of this attempt since the last correct answer, from 1.
     pub const fn attempt(&self) -> u32 {
         self.attempt
     }
@@ -42,7 +42,7 @@ impl CountedAttempt {
     }
 }
 
-/// Counts an attempt and judges the answer.
+/// Counts an attempt and verifies the answer.
 ///
 /// # Errors
 /// Those of [`count`] and [`judge`].
@@ -56,7 +56,7 @@ pub async fn answer<D: VerificationContext>(
     judge(context, kind, submission, counted, now).await
 }
 
-/// Counts an attempt before anything is judged, and loads the holder in the same step.
+/// Counts an attempt before anything is verified, and loads the holder in the same step.
 ///
 /// # Errors
 /// Refuses while the factor is throttled or locked.
@@ -69,7 +69,7 @@ pub async fn count<D: VerificationContext>(
     for _ in 0..TRIES {
         match context.records().store.attempt(&count, &policy, context.place(), now).await? {
             (Attempt::Go(attempt), stored) => {
-                return Ok(CountedAttempt { attempt, next: next_try(&policy, attempt, now), stored });
+                return Ok(CountedAttempt { attempt, next: next_attempt(&policy, attempt, now), stored });
             }
             (Attempt::Wait(until), _) => return Err(Refusal::Throttled { until }.into()),
             (Attempt::Blocked, _) if context.reopen(kind, now).await? => {}
@@ -89,12 +89,11 @@ pub async fn load_uncounted(
     now: Timestamp,
 ) -> Result<CountedAttempt, InternalError> {
     let stored = context.records().store.load(context.place(), now).await?;
-    Ok(CountedAttempt { attempt: 0, next: next_try(&context.policy(now), 0, now), stored })
+    Ok(CountedAttempt { attempt: 0, next: next_attempt(&context.policy(now), 0, now), stored })
 }
 
-/// Judges an answer whose attempt was counted.
-///
-/// Takes the attempt back if an internal error prevented it from being judged, or if a right answer could not be
+/// Verifies an answer whose attempt was counted.
+/// Refunds the attempt if an internal error prevented it from being verified, or if a correct answer could not be
 /// written. A wrong answer stays counted whatever fails afterwards: otherwise an attacker who can cause errors could
 /// guess without limit.
 ///
@@ -112,30 +111,30 @@ pub async fn judge<D: VerificationContext>(
     let count = tries(context.place(), kind);
     let store = &*context.records().store;
     let mut conflicts = 0;
-    while let Some(found) = stored {
-        let judged = judge_and_burn(context, factor, &found, submission, next, now).await;
-        match take_back_on_fault(store, &count, attempt, judged, now).await? {
-            Judged::Passed(passed) => return Ok(passed),
-            Judged::NothingThere => break,
-            Judged::Cloned(name, id, holder) => {
+    while let Some(loaded) = stored {
+        let outcome = verify_and_consume(context, factor, &loaded, submission, next, now).await;
+        match take_back_on_fault(store, &count, attempt, outcome, now).await? {
+            Outcome::Passed(passed) => return Ok(passed),
+            Outcome::NotEnrolled => break,
+            Outcome::Cloned(name, id, holder) => {
                 context.cloned(&holder, kind, &name, now).await?;
                 return Err(Refusal::Cloned { factor: id }.into());
             }
-            Judged::Conflict => {
+            Outcome::Conflict => {
                 conflicts += 1;
-                let found: Answer<_, D::Refusal> = if conflicts < TRIES {
+                let loaded: Answer<_, D::Refusal> = if conflicts < TRIES {
                     store.load(context.place(), now).await.map_err(UseCaseError::from)
                 } else {
                     Err(InternalError::Contended.into())
                 };
-                stored = take_back_on_fault(store, &count, attempt, found, now).await?;
+                stored = take_back_on_fault(store, &count, attempt, loaded, now).await?;
             }
         }
     }
     refuse_not_enrolled(context, kind).await
 }
 
-/// Takes the attempt back if `outcome` is an internal error from before the answer was judged. Returns `outcome`.
+/// Refunds the attempt if `outcome` is an internal error from before the answer was verified. Returns `outcome`.
 ///
 /// # Errors
 /// Returns the error of `outcome`.
@@ -149,8 +148,8 @@ pub async fn take_back_if_unjudged<T, D: VerificationContext>(
     take_back_on_fault(&*context.records().store, &tries(context.place(), kind), counted.attempt, outcome, now).await
 }
 
-/// Takes back attempt number `attempt` of `count` if `outcome` is an internal error, and returns `outcome`. The caller
-/// must ensure that the answer was not judged wrong.
+/// Refunds attempt number `attempt` of `count` if `outcome` is an internal error, and returns `outcome`. The caller
+/// must ensure that the answer was not verified wrong.
 ///
 /// # Errors
 /// Returns the error of `outcome`.
@@ -162,15 +161,15 @@ pub async fn take_back_on_fault<T, R>(
     now: Timestamp,
 ) -> Answer<T, R> {
     if attempt > 0 && matches!(outcome, Err(UseCaseError::InternalError(_))) {
-        let mut taken_back = store.take_back(count, attempt, now).await;
+        let mut refund = store.take_back(count, attempt, now).await;
         // After a failed write, the embedded store reopens its file only at the next one, so a retry can succeed.
-        for _ in 0..TAKE_BACK_TRIES {
-            if taken_back.is_ok() {
+        for _ in 0..REFUND_RETRIES {
+            if refund.is_ok() {
                 break;
             }
-            taken_back = store.take_back(count, attempt, now).await;
+            refund = store.take_back(count, attempt, now).await;
         }
-        if let Err(fault) = taken_back {
+        if let Err(fault) = refund {
             tracing::warn!(%fault, "an attempt could not be taken back after an internal error");
         }
     }
@@ -186,25 +185,25 @@ pub async fn refuse_not_enrolled<T, D: VerificationContext>(context: &D, kind: &
     Err(Refusal::NotEnrolled.into())
 }
 
-enum Judged<P> {
+enum Outcome<P> {
     Passed(P),
-    NothingThere,
+    NotEnrolled,
     /// Right, but the signature counter did not increase: the factor's name and id, and its holder.
     Cloned(String, FactorId, Box<Holder>),
     Conflict,
 }
 
-async fn judge_and_burn<D: VerificationContext>(
+async fn verify_and_consume<D: VerificationContext>(
     context: &D,
     factor: &dyn Factor,
     stored: &LoadedRecord,
     submission: &Submission<'_>,
     next: NextTry,
     now: Timestamp,
-) -> Answer<Judged<D::Passed>, D::Refusal> {
+) -> Answer<Outcome<D::Passed>, D::Refusal> {
     let (mut holder, revision) = context.records().open_stored::<Holder>(context.place(), stored)?;
     let before = context.admit(&holder, now).map_err(UseCaseError::Refused)?;
-    let Some((record, verdict)) = judge_each(&mut holder, factor, context, submission, now)? else {
+    let Some((record, verdict)) = verify_candidates(&mut holder, factor, context, submission, now)? else {
         // The count of a factor that exists but may not answer here must not be reset, or guessing would be unlimited.
         let is_hidden = |record: &FactorRecord| {
             record.kind == factor.kind() && record.confirmed_at.is_some() && !context.may_answer(record)
@@ -212,7 +211,7 @@ async fn judge_and_burn<D: VerificationContext>(
         return if holder.factors.iter().any(is_hidden) {
             Err(Refusal::NotEnrolled.into())
         } else {
-            Ok(Judged::NothingThere)
+            Ok(Outcome::NotEnrolled)
         };
     };
     let (id, name) = (record.id, record.name.clone());
@@ -220,25 +219,25 @@ async fn judge_and_burn<D: VerificationContext>(
     let state = match verdict {
         Verdict::Right { state } => state,
         Verdict::Replayed { fresh_at } => return Err(Refusal::Replayed { fresh_at, next }.into()),
-        Verdict::Cloned => return Ok(Judged::Cloned(name, id, Box::new(holder))),
+        Verdict::Cloned => return Ok(Outcome::Cloned(name, id, Box::new(holder))),
         Verdict::Wrong => {
             let hint = record.confirmed_at.is_none().then(|| factor.diagnose(&record.state, submission, now)).flatten();
             return Err(Refusal::Wrong { next, hint }.into());
         }
     };
     let confirmed_now = record.confirmed_at.is_none();
-    burn(record, state, now);
+    consume(record, state, now);
     let verified = Verified { id, name, kind: factor.kind(), confirmed_now };
     let Committed { passed, event } = context.accept(&mut holder, before, &verified, now)?;
     let effects = SideEffects { reset: Some(tries(context.place(), &factor.kind())), ..SideEffects::event(event) };
     if write_holder(context, &holder, Expect::Revision(revision), effects, now).await?.is_none() {
-        return Ok(Judged::Conflict);
+        return Ok(Outcome::Conflict);
     }
-    // The answer is already burned and accepted, so a failure to record the notice does not fail the request.
+    // The answer is already consumed and accepted, so a failure to record the notice does not fail the request.
     if let Some(notice) = notice {
         figures::follow_up("notice", context.noticed(&holder, &verified, notice, now).await);
     }
-    Ok(Judged::Passed(passed))
+    Ok(Outcome::Passed(passed))
 }
 
 /// Writes a holder if it meets the condition. Returns `None` if it does not.
@@ -255,39 +254,39 @@ pub async fn write_holder(
     context.records().write(context.place(), expect, holder, context.ends(holder, now), effects, now).await
 }
 
-/// Judges an answer by each factor that it may be meant for. Returns the factor that accepts it or, if none does, the one
-/// that has accepted it before, or else the newest, which may be unconfirmed and say why the answer is wrong.
-fn judge_each<'h>(
+/// Verifies an answer by each factor that it may be meant for. Returns the factor that accepts it or, if none does, the
+/// one that has accepted it before, or else the newest, which may be unconfirmed and say why the answer is wrong.
+fn verify_candidates<'h>(
     holder: &'h mut Holder,
     factor: &dyn Factor,
     context: &impl VerificationContext,
     submission: &Submission<'_>,
     now: Timestamp,
 ) -> Result<Option<(&'h mut FactorRecord, Verdict)>, Unreadable> {
-    let mut refused = None;
-    let of_kind = holder.factors.iter_mut().filter(|record| record.kind == factor.kind());
-    for record in of_kind.filter(|record| !context.has_lapsed(record, now) && context.may_answer(record)) {
+    let mut rejection = None;
+    let candidates = holder.factors.iter_mut().filter(|record| record.kind == factor.kind());
+    for record in candidates.filter(|record| !context.has_lapsed(record, now) && context.may_answer(record)) {
         if !factor.is_for(&record.state, submission)? {
             continue;
         }
         match factor.judge(&record.state, submission, now)? {
             verdict @ Verdict::Right { .. } => return Ok(Some((record, verdict))),
-            _ if matches!(refused, Some((_, Verdict::Replayed { .. }))) => {}
-            verdict => refused = Some((record, verdict)),
+            _ if matches!(rejection, Some((_, Verdict::Replayed { .. }))) => {}
+            verdict => rejection = Some((record, verdict)),
         }
     }
-    Ok(refused)
+    Ok(rejection)
 }
 
-/// Stores the state that burns an answer. The first right answer confirms the enrolment.
-fn burn(record: &mut FactorRecord, state: FactorState, now: Timestamp) {
+/// Stores the state that consumes an answer. The first correct answer confirms the enrolment.
+fn consume(record: &mut FactorRecord, state: FactorState, now: Timestamp) {
     record.confirmed_at.get_or_insert(now);
     record.last_used_at = Some(now);
     record.state = state;
 }
 
 /// Returns when the next attempt is allowed after failure number `failures`.
-fn next_try(policy: &Policy, failures: u32, now: Timestamp) -> NextTry {
+fn next_attempt(policy: &Policy, failures: u32, now: Timestamp) -> NextTry {
     if failures >= policy.blocked_at {
         return NextTry::Never;
     }

@@ -1,5 +1,5 @@
-//! One-time codes by email. A code is verified against the [`PendingEmailCode`] of the session that requested it, because
-//! it can be sent before there is an account.
+//! One-time codes by email. A code is verified against the [`PendingEmailCode`] of the session that requested it,
+//! because it can be sent before there is an account.
 
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq;
@@ -10,7 +10,7 @@ use crate::model::{FactorKind, FactorState, Grade, MailAddress, Secret, Timestam
 /// The name of this kind.
 pub const KIND: FactorKind = FactorKind::new("email");
 
-/// What passing it proves.
+/// The assurance grade of an email code.
 pub const GRADE: Grade = Grade::Mail;
 
 /// The email factor.
@@ -83,21 +83,21 @@ impl PendingEmailCode {
     }
 }
 
-/// Draws a code with this number of digits, uniformly distributed. `random` returns a random number.
+/// Generates a code with this number of digits, uniformly distributed. `random` returns a random number.
 pub fn draw(digits: u8, mut random: impl FnMut() -> u32) -> Secret<String> {
-    let values = 10_u32.pow(u32::from(digits));
+    let modulus = 10_u32.pow(u32::from(digits));
     // Numbers in the last, incomplete part of the range would make some codes more likely, so they are drawn again.
-    let fair = u32::MAX - u32::MAX % values;
+    let unbiased_limit = u32::MAX - u32::MAX % modulus;
     let value = loop {
         let value = random();
-        if value < fair {
-            break value % values;
+        if value < unbiased_limit {
+            break value % modulus;
         }
     };
     Secret::new(format!("{value:0width$}", width = usize::from(digits)))
 }
 
-/// What is stored for a confirmed address.
+/// The stored state of a confirmed address.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct State {
     /// The address.
@@ -124,7 +124,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn codes_have_their_length_and_biased_numbers_are_drawn_again() {
+    fn codes_are_zero_padded_and_free_of_modulo_bias() {
         assert_eq!(draw(6, || 42).expose(), "000042");
         assert_eq!(draw(8, || 4_200_000_007 % 100_000_000).expose(), "00000007");
         let mut draws = [u32::MAX, 4_294_000_000, 1_234_567].into_iter();

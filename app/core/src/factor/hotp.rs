@@ -11,9 +11,9 @@ use crate::model::{Code, FactorKind, FactorState, Grade, Hint, Refusal, Secret, 
 /// The name of this kind.
 pub const KIND: FactorKind = FactorKind::new("hotp");
 
-/// The name by which a refusal refers to [`Setting::initial_count`].
+/// The field name in validation errors for [`Setting::initial_count`].
 pub const INITIAL_COUNT: &str = "initial_count";
-/// The name by which a refusal refers to [`Setting::resync_threshold`].
+/// The field name in validation errors for [`Setting::resync_threshold`].
 pub const RESYNC_THRESHOLD: &str = "resync_threshold";
 
 /// How many counters ahead two consecutive codes are searched for, to resynchronise (RFC 4226 7.4).
@@ -21,7 +21,7 @@ pub const RESYNC_WINDOW: u64 = 100;
 
 /// How many counters back a code is reported as replayed instead of wrong: the maximum look-ahead plus the accepted
 /// code. If two counters in one window share a code, this prevents the second from being accepted after the first.
-const SPENT_WINDOW: u64 = 11;
+const REPLAY_WINDOW: u64 = 11;
 
 /// The largest initial counter: apps store it in a signed 64-bit number.
 const MAX_INITIAL_COUNTER: u64 = i64::MAX as u64;
@@ -58,23 +58,23 @@ impl Setting {
         resync_threshold: Option<u64>,
     ) -> Result<Self, Refusal> {
         let default = Self::default();
-        let chosen = Self {
+        let setting = Self {
             algorithm: Algorithm::chosen(algorithm)?,
             digits: checked_digits(digits)?,
             initial_count: initial_count.unwrap_or(default.initial_count),
             resync_threshold: resync_threshold.unwrap_or(default.resync_threshold),
         };
-        if chosen.initial_count > MAX_INITIAL_COUNTER {
+        if setting.initial_count > MAX_INITIAL_COUNTER {
             return Err(Refusal::BadSetting(INITIAL_COUNT.to_owned()));
         }
-        if !(5..=10).contains(&chosen.resync_threshold) {
+        if !(5..=10).contains(&setting.resync_threshold) {
             return Err(Refusal::BadSetting(RESYNC_THRESHOLD.to_owned()));
         }
-        Ok(chosen)
+        Ok(setting)
     }
 }
 
-/// What is stored for a HOTP factor.
+/// The stored state of a HOTP factor.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct State {
     /// The secret and the parameters of its codes.
@@ -142,27 +142,27 @@ impl State {
         self.key.matching(counters, first).filter(is_followed)
     }
 
-    fn spent(&self) -> impl Iterator<Item = u64> + use<> {
-        self.counter.saturating_sub(SPENT_WINDOW)..self.counter
+    fn used_counters(&self) -> impl Iterator<Item = u64> + use<> {
+        self.counter.saturating_sub(REPLAY_WINDOW)..self.counter
     }
 
-    /// Verifies a single code. Spent codes are checked first, so that a code that was just accepted is refused even if an
-    /// upcoming counter has the same digits.
+    /// Verifies a single code. Spent codes are checked first, so that a code that was just accepted is refused even if
+    /// an upcoming counter has the same digits.
     fn verify_code(self, digits: &str) -> Verdict {
-        if self.key.matching(self.spent(), digits).next().is_some() {
+        if self.key.matching(self.used_counters(), digits).next().is_some() {
             return Verdict::Replayed { fresh_at: None };
         }
-        let found = self.find(digits, 0, self.threshold);
-        found.map_or(Verdict::Wrong, |counter| Verdict::Right { state: self.after(counter).write() })
+        let matched = self.find(digits, 0, self.threshold);
+        matched.map_or(Verdict::Wrong, |counter| Verdict::Right { state: self.after(counter).write() })
     }
 
     fn verify_pair(self, first: &str, second: &str) -> Verdict {
-        if self.pairs(self.spent(), first, second).any(|counter| counter + 1 < self.counter) {
+        if self.pairs(self.used_counters(), first, second).any(|counter| counter + 1 < self.counter) {
             return Verdict::Replayed { fresh_at: None };
         }
         let end = self.counter.saturating_add(RESYNC_WINDOW - 1).min(u64::MAX - 1);
-        let found = self.pairs(self.counter..end, first, second).next();
-        found.map_or(Verdict::Wrong, |counter| Verdict::Right { state: self.after(counter + 1).write() })
+        let matched = self.pairs(self.counter..end, first, second).next();
+        matched.map_or(Verdict::Wrong, |counter| Verdict::Right { state: self.after(counter + 1).write() })
     }
 }
 
@@ -191,8 +191,8 @@ impl Factor for Hotp {
         })
     }
 
-    /// Consumes as many codes as the owner may have used without the portal noticing. If more were used since the backup,
-    /// the others could be accepted once more.
+    /// Consumes as many codes as the owner may have used without the portal noticing. If more were used since the
+    /// backup, the others could be accepted once more.
     fn after_restore(&self, state: &FactorState, _now: Timestamp) -> Result<FactorState, Unreadable> {
         let state = State::read(state)?;
         let last = state.counter.saturating_add(state.threshold);
@@ -201,29 +201,29 @@ impl Factor for Hotp {
 
     fn diagnose(&self, state: &FactorState, submission: &Submission<'_>, _now: Timestamp) -> Option<Hint> {
         let state = State::read(state).ok()?;
-        let Submission::Code(answer) = submission else { return None };
-        counter_hint(&state, answer).or_else(|| setting_hint(&state, answer))
+        let Submission::Code(code) = submission else { return None };
+        counter_hint(&state, code).or_else(|| setting_hint(&state, code))
     }
 }
 
-/// Finds out whether the app's counter is far ahead, or started at 0 despite another setting, as it does in several
+/// Detects whether the app's counter is far ahead, or started at 0 despite another setting, as it does in several
 /// apps.
-fn counter_hint(state: &State, answer: &Code) -> Option<Hint> {
-    let ahead = || state.find(answer.digits(), state.threshold + 1, RESYNC_WINDOW - 1);
-    let from_zero = || state.key.matching(0..=state.threshold.min(state.counter), answer.digits()).next();
+fn counter_hint(state: &State, code: &Code) -> Option<Hint> {
+    let ahead = || state.find(code.digits(), state.threshold + 1, RESYNC_WINDOW - 1);
+    let from_zero = || state.key.matching(0..=state.threshold.min(state.counter), code.digits()).next();
     let app_at = ahead().or_else(from_zero)?;
     Some(Hint::Counter { app_at, expected: state.counter })
 }
 
-/// Finds out whether the app ignored the chosen parameters, as several apps do.
-fn setting_hint(state: &State, answer: &Code) -> Option<Hint> {
-    let digits = u8::try_from(answer.digits().len()).ok()?;
-    let other = |algorithm| State { key: OathKey { algorithm, digits, ..state.key.clone() }, ..state.clone() };
-    let fits = |algorithm: &Algorithm| {
+/// Detects whether the app ignored the chosen parameters, as several apps do.
+fn setting_hint(state: &State, code: &Code) -> Option<Hint> {
+    let digits = u8::try_from(code.digits().len()).ok()?;
+    let with_algorithm = |algorithm| State { key: OathKey { algorithm, digits, ..state.key.clone() }, ..state.clone() };
+    let is_match = |algorithm: &Algorithm| {
         (*algorithm, digits) != (state.key.algorithm, state.key.digits)
-            && other(*algorithm).find(answer.digits(), 0, state.threshold).is_some()
+            && with_algorithm(*algorithm).find(code.digits(), 0, state.threshold).is_some()
     };
-    let algorithm = Algorithm::ALL.into_iter().find(fits)?;
+    let algorithm = Algorithm::ALL.into_iter().find(is_match)?;
     Some(Hint::Setting { algorithm: algorithm.name().to_owned(), digits, period: None })
 }
 

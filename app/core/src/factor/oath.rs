@@ -60,7 +60,7 @@ impl Algorithm {
         name.map_or(Ok(Self::default()), |name| Self::named(name).ok_or_else(unknown))
     }
 
-    const fn of_library(self) -> totp_rs::Algorithm {
+    const fn to_totp_rs(self) -> totp_rs::Algorithm {
         match self {
             Self::SHA1 => totp_rs::Algorithm::SHA1,
             Self::SHA256 => totp_rs::Algorithm::SHA256,
@@ -73,8 +73,8 @@ impl Algorithm {
 ///
 /// # Errors
 /// [`Refusal::BadSetting`] for other numbers.
-pub fn checked_digits(chosen: Option<u8>) -> Result<u8, Refusal> {
-    let digits = chosen.unwrap_or(6);
+pub fn checked_digits(requested: Option<u8>) -> Result<u8, Refusal> {
+    let digits = requested.unwrap_or(6);
     if matches!(digits, 6 | 8) { Ok(digits) } else { Err(Refusal::BadSetting("digits".to_owned())) }
 }
 
@@ -105,7 +105,7 @@ impl OathKey {
     fn generator(&self) -> totp_rs::Totp {
         // With steps of one second, T of RFC 6238 equals the time, so the counter is passed as the time.
         totp_rs::Builder::new()
-            .with_algorithm(self.algorithm.of_library())
+            .with_algorithm(self.algorithm.to_totp_rs())
             .with_digits(self.digits)
             .with_step_duration(1)
             .with_secret(self.secret.expose().clone())
@@ -123,7 +123,7 @@ mod tests {
 
     /// RFC 4226 Appendix D.
     #[test]
-    fn published_codes_are_reproduced() {
+    fn codes_match_rfc_test_vectors() {
         let key =
             OathKey { secret: Secret::new(b"12345678901234567890".to_vec()), algorithm: Algorithm::SHA1, digits: 6 };
         let published =

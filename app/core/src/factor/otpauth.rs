@@ -27,12 +27,12 @@ const SCALE: usize = 6;
 impl Provisioning {
     /// Returns the provisioning of a TOTP factor. `issuer` is the name of the site as the app shows it.
     pub fn of_totp(state: &totp::State, issuer: &str) -> Self {
-        Self::of(&state.key, "totp", (issuer, &state.account), ("period", state.period))
+        Self::build(&state.key, "totp", (issuer, &state.account), ("period", state.period))
     }
 
     /// Returns the provisioning of a HOTP factor. The URI contains the next counter, which the format requires.
     pub fn of_hotp(state: &hotp::State, issuer: &str) -> Self {
-        Self::of(&state.key, "hotp", (issuer, &state.account), ("counter", state.counter))
+        Self::build(&state.key, "hotp", (issuer, &state.account), ("counter", state.counter))
     }
 
     /// Returns the URI as a QR code: an SVG element with its quiet zone. Each call draws it anew.
@@ -46,16 +46,16 @@ impl Provisioning {
         Secret::new(qr_png(self.uri.expose()).unwrap_or_default())
     }
 
-    /// `moving` is the name and the value of the parameter for the moving factor, `period` or `counter`.
-    fn of(shared: &OathKey, kind: &str, (issuer, account): (&str, &str), moving: (&str, u64)) -> Self {
-        let (parameter, value) = moving;
-        let key = Secret::new(BASE32_NOPAD.encode(shared.secret.expose()));
+    /// `moving_factor` is the name and the value of the parameter for the moving factor, `period` or `counter`.
+    fn build(oath_key: &OathKey, kind: &str, (issuer, account): (&str, &str), moving_factor: (&str, u64)) -> Self {
+        let (parameter, value) = moving_factor;
+        let key = Secret::new(BASE32_NOPAD.encode(oath_key.secret.expose()));
         let (issuer, account) = (label_part(issuer), label_part(account));
         let uri = Secret::new(format!(
             "otpauth://{kind}/{issuer}:{account}?secret={}&issuer={issuer}&algorithm={}&digits={}&{parameter}={value}",
             key.expose(),
-            shared.algorithm.name(),
-            shared.digits,
+            oath_key.algorithm.name(),
+            oath_key.digits,
         ));
         Self { uri, key }
     }
@@ -72,12 +72,12 @@ pub fn label_name(text: &str) -> Option<String> {
     display_name(text, MAX_NAME_CHARS).ok().filter(|name| !name.contains(':'))
 }
 
-/// Like [`label_name`], for a member of a request.
+/// Like [`label_name`], for a request field.
 ///
 /// # Errors
-/// [`Refusal::BadSetting`] for `member` if the text cannot be used.
-pub fn checked_label_name(member: &str, text: &str) -> Result<String, Refusal> {
-    label_name(text).ok_or_else(|| Refusal::BadSetting(member.to_owned()))
+/// [`Refusal::BadSetting`] for `field` if the text cannot be used.
+pub fn checked_label_name(field: &str, text: &str) -> Result<String, Refusal> {
+    label_name(text).ok_or_else(|| Refusal::BadSetting(field.to_owned()))
 }
 
 /// Percent-encodes everything except `@` and the unreserved characters of RFC 3986, so that a space becomes `%20`.
@@ -102,14 +102,14 @@ fn qr_svg(uri: &Secret<String>) -> Secret<String> {
 fn qr_png(text: &str) -> Option<Vec<u8>> {
     let code = QrCode::with_error_correction_level(text, EcLevel::M).ok()?;
     let (width, colors) = (code.width(), code.to_colors());
-    let side = (width + 2 * QUIET) * SCALE;
+    let side = (width + 2 * QUIET_ZONE) * SCALE;
     let row_bytes = side.div_ceil(8);
     let mut pixels = vec![0xff; row_bytes * side];
     let dark =
         (0..width).flat_map(|y| (0..width).map(move |x| (x, y))).filter(|(x, y)| colors[y * width + x] == Color::Dark);
     for (x, y) in dark {
-        for pixel_y in (y + QUIET) * SCALE..(y + QUIET + 1) * SCALE {
-            for pixel_x in (x + QUIET) * SCALE..(x + QUIET + 1) * SCALE {
+        for pixel_y in (y + QUIET_ZONE) * SCALE..(y + QUIET_ZONE + 1) * SCALE {
+            for pixel_x in (x + QUIET_ZONE) * SCALE..(x + QUIET_ZONE + 1) * SCALE {
                 pixels[pixel_y * row_bytes + pixel_x / 8] &= !(0x80 >> (pixel_x % 8));
             }
         }
@@ -126,7 +126,7 @@ fn qr_png(text: &str) -> Option<Vec<u8>> {
 }
 
 /// The width of the quiet zone in modules (ISO/IEC 18004, 9.1).
-const QUIET: usize = 4;
+const QUIET_ZONE: usize = 4;
 
 /// The dark modules of a QR code.
 pub struct Drawing {
@@ -150,12 +150,12 @@ pub fn draw(text: &str) -> Option<Drawing> {
         let mut x = 0;
         for run in row.chunk_by(|a, b| a == b) {
             if run[0] == Color::Dark {
-                write!(path, "M{} {}h{n}v1h-{n}z", x + QUIET, y + QUIET, n = run.len()).ok()?;
+                write!(path, "M{} {}h{n}v1h-{n}z", x + QUIET_ZONE, y + QUIET_ZONE, n = run.len()).ok()?;
             }
             x += run.len();
         }
     }
-    Some(Drawing { path, side: width + 2 * QUIET })
+    Some(Drawing { path, side: width + 2 * QUIET_ZONE })
 }
 
 #[cfg(test)]
@@ -171,11 +171,11 @@ mod tests {
 
     #[test]
     fn uri_has_label_issuer_key_and_every_setting() {
-        let made = provisioning("Postern", "ada@example.org");
+        let result = provisioning("Postern", "ada@example.org");
         let key = format!("{}Q", "7".repeat(51));
-        assert_eq!(made.key.expose(), &key);
+        assert_eq!(result.key.expose(), &key);
         assert_eq!(
-            made.uri.expose(),
+            result.uri.expose(),
             &format!(
                 "otpauth://totp/Postern:ada@example.org?secret={key}&issuer=Postern&algorithm=SHA256&digits=8&period=60"
             ),
@@ -187,24 +187,24 @@ mod tests {
         for (initial_count, tail) in [(0, "&digits=6&counter=0"), (1 << 53, "&digits=6&counter=9007199254740992")] {
             let setting = hotp::Setting { initial_count, ..hotp::Setting::default() };
             let state = hotp::State::new(setting, Secret::new(vec![0xff; 20]), "ada".to_owned());
-            let made = Provisioning::of_hotp(&state, "Postern");
-            let uri = made.uri.expose();
+            let result = Provisioning::of_hotp(&state, "Postern");
+            let uri = result.uri.expose();
             assert!(uri.starts_with("otpauth://hotp/Postern:ada?secret=") && uri.ends_with(tail), "{uri}");
         }
     }
 
     #[test]
     fn names_cannot_add_a_parameter_or_a_second_colon() {
-        let made = provisioning("Big: Wall & Co", "a b&secret=AAAA?#/+é");
-        let (label, query) = made.uri.expose().split_once('?').expect("a query");
+        let result = provisioning("Big: Wall & Co", "a b&secret=AAAA?#/+é");
+        let (label, query) = result.uri.expose().split_once('?').expect("a query");
         assert_eq!(label, "otpauth://totp/Big%20Wall%20%26%20Co:a%20b%26secret%3DAAAA%3F%23%2F%2B%C3%A9");
         assert_eq!(query.matches("secret=").count(), 1);
         assert!(query.contains("issuer=Big%20Wall%20%26%20Co&"), "{query}");
-        assert!(!made.uri.expose().contains('+'));
+        assert!(!result.uri.expose().contains('+'));
     }
 
     #[test]
-    fn label_with_a_colon_or_a_change_of_direction_is_refused() {
+    fn label_with_colon_or_bidi_override_is_rejected() {
         assert_eq!(label_name(" Shop\u{200b} & Co ").as_deref(), Some("Shop & Co"));
         for bad in ["", " ", "a:b", "a\nb", "a\u{202e}b", &"a".repeat(129)] {
             assert_eq!(label_name(bad), None, "{bad:?}");
@@ -213,8 +213,8 @@ mod tests {
 
     #[test]
     fn qr_code_is_one_svg_element_without_style_and_script() {
-        let made = provisioning("Postern", "ada@example.org");
-        let svg = made.qr_svg();
+        let result = provisioning("Postern", "ada@example.org");
+        let svg = result.qr_svg();
         let svg = svg.expose();
         assert!(svg.starts_with("<svg") && svg.trim_end().ends_with("</svg>"));
         assert!(!svg.contains("style=") && !svg.contains("<script"));
@@ -223,7 +223,7 @@ mod tests {
     #[test]
     fn drawing_includes_its_quiet_zone() {
         let Drawing { path, side } = draw("A").expect("a short text");
-        assert_eq!(side, 21 + 2 * QUIET);
+        assert_eq!(side, 21 + 2 * QUIET_ZONE);
         assert!(path.starts_with("M4 4h7v1h-7z"), "the first finder pattern begins inside the zone: {path}");
     }
 }

@@ -23,12 +23,12 @@ pub const SET: usize = 10;
 /// Crockford's base32 in lower case. It omits i, l, o and u, which are easily confused with other characters.
 const ALPHABET: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
-const LENGTH: usize = 20;
-const GROUP: usize = 4;
+const CODE_LEN: usize = 20;
+const GROUP_LEN: usize = 4;
 /// The maximum length of a text that is parsed, in characters.
 const MAX_INPUT_CHARS: usize = 128;
 
-/// A recovery code: 20 characters of five bits each. The first four, the lead, identify the code within its set; the
+/// A recovery code: 20 characters of five bits each. The first four, the prefix, identify the code within its set; the
 /// other 80 bits are secret.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecoveryCode(Secret<String>);
@@ -39,28 +39,28 @@ pub struct RecoveryCode(Secret<String>);
 pub struct RecoveryCodeError;
 
 impl RecoveryCode {
-    /// Draws a code. All codes are equally likely, because each character stands for eight of the 256 byte values.
+    /// Generates a code. All codes are equally likely, because each character stands for eight of the 256 byte values.
     fn draw(random: &mut impl FnMut(&mut [u8])) -> Self {
-        let mut bytes = Zeroizing::new([0; LENGTH]);
+        let mut bytes = Zeroizing::new([0; CODE_LEN]);
         random(&mut *bytes);
         Self(Secret::new(bytes.iter().map(|byte| char::from(ALPHABET[usize::from(byte & 31)])).collect()))
     }
 
     /// Returns the four characters that identify the code within its set. They are stored unencrypted in the record.
     pub fn lead(&self) -> &str {
-        &self.0.expose()[..GROUP]
+        &self.0.expose()[..GROUP_LEN]
     }
 
     /// Returns the 16 secret characters, of which only a hash is stored.
     pub fn secret(&self) -> &[u8] {
-        &self.0.expose().as_bytes()[GROUP..]
+        &self.0.expose().as_bytes()[GROUP_LEN..]
     }
 
     /// Returns the code in the form that is shown: five groups of four characters, separated by dashes.
     pub fn grouped(&self) -> Secret<String> {
-        let mut text = String::with_capacity(LENGTH + LENGTH / GROUP);
-        for (at, c) in self.0.expose().chars().enumerate() {
-            if at > 0 && at % GROUP == 0 {
+        let mut text = String::with_capacity(CODE_LEN + CODE_LEN / GROUP_LEN);
+        for (index, c) in self.0.expose().chars().enumerate() {
+            if index > 0 && index % GROUP_LEN == 0 {
                 text.push('-');
             }
             text.push(c);
@@ -74,23 +74,23 @@ impl FromStr for RecoveryCode {
 
     /// Parses a typed code. Ignores case, white space, dashes and invisible characters, and accepts decimal digits of
     /// every script. Reads o as 0, and i and l as 1.
-    fn from_str(typed: &str) -> Result<Self, RecoveryCodeError> {
+    fn from_str(input: &str) -> Result<Self, RecoveryCodeError> {
         // The buffer has its full size from the start, because a growing buffer would leave copies of the code in
         // memory.
-        let mut code = Zeroizing::new(String::with_capacity(LENGTH));
-        for c in code_chars(typed, MAX_INPUT_CHARS).ok_or(RecoveryCodeError)? {
-            if code.len() == LENGTH {
+        let mut code = Zeroizing::new(String::with_capacity(CODE_LEN));
+        for c in code_chars(input, MAX_INPUT_CHARS).ok_or(RecoveryCodeError)? {
+            if code.len() == CODE_LEN {
                 return Err(RecoveryCodeError);
             }
             code.push(canonical(c).ok_or(RecoveryCodeError)?);
         }
-        if code.len() == LENGTH { Ok(Self(Secret::new(std::mem::take(&mut code)))) } else { Err(RecoveryCodeError) }
+        if code.len() == CODE_LEN { Ok(Self(Secret::new(std::mem::take(&mut code)))) } else { Err(RecoveryCodeError) }
     }
 }
 
 /// Returns the character of the alphabet that a typed character stands for, if there is one.
-fn canonical(typed: char) -> Option<char> {
-    let c = match typed.to_ascii_lowercase() {
+fn canonical(input: char) -> Option<char> {
+    let c = match input.to_ascii_lowercase() {
         'o' => '0',
         'i' | 'l' => '1',
         other => other,
@@ -113,7 +113,7 @@ pub struct Entry {
     pub used_at: Option<Timestamp>,
 }
 
-/// What is stored for a set of codes.
+/// The stored state of a set of codes.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct State {
     /// The cost of all hashes of the set.
@@ -164,9 +164,9 @@ impl State {
         UnhashedCode { code: code.clone(), salt, cost: self.cost }
     }
 
-    fn judge(mut self, answer: &HashedCode, now: Timestamp) -> Verdict {
-        let right = |entry: &Entry| entry.hash.expose().as_slice().ct_eq(answer.hash.expose().as_slice()).into();
-        let found = self.entries.iter_mut().find(|entry| entry.lead == answer.lead).filter(|entry| right(entry));
+    fn judge(mut self, submitted: &HashedCode, now: Timestamp) -> Verdict {
+        let hash_matches = |entry: &Entry| entry.hash.expose().as_slice().ct_eq(submitted.hash.expose().as_slice()).into();
+        let found = self.entries.iter_mut().find(|entry| entry.lead == submitted.lead).filter(|entry| hash_matches(entry));
         let Some(entry) = found else { return Verdict::Wrong };
         if entry.used_at.is_some() {
             return Verdict::Replayed { fresh_at: None };
@@ -185,15 +185,15 @@ pub struct UnhashedCode {
 }
 
 impl UnhashedCode {
-    /// Hashes the code with `stretch`, which takes secret, salt and cost ([`crate::seal::stretch`]).
+    /// Hashes the code with `hasher`, which takes secret, salt and cost.
     ///
     /// # Errors
     /// Returns the error of the hash function.
     pub fn stretched<E>(
         &self,
-        stretch: impl Fn(&[u8], &[u8], StretchCost) -> Result<Secret<[u8; 32]>, E>,
+        hasher: impl Fn(&[u8], &[u8], StretchCost) -> Result<Secret<[u8; 32]>, E>,
     ) -> Result<HashedCode, E> {
-        let hash = stretch(self.code.secret(), &self.salt, self.cost)?;
+        let hash = hasher(self.code.secret(), &self.salt, self.cost)?;
         Ok(HashedCode { lead: self.code.lead().to_owned(), hash })
     }
 }
@@ -202,25 +202,25 @@ impl UnhashedCode {
 #[derive(Debug)]
 pub struct NewCodeSet(Vec<UnhashedCode>);
 
-/// Draws a set. All codes are equally likely, but no two of a set have the same lead. `random` fills a buffer with
-/// random bytes.
+/// Generates a set. All codes are equally likely, but no two of a set have the same prefix. `random` fills a buffer
+/// with random bytes.
 pub fn draw(mut random: impl FnMut(&mut [u8])) -> NewCodeSet {
-    let mut drawn: Vec<UnhashedCode> = Vec::with_capacity(SET);
-    while drawn.len() < SET {
+    let mut unhashed: Vec<UnhashedCode> = Vec::with_capacity(SET);
+    while unhashed.len() < SET {
         let code = RecoveryCode::draw(&mut random);
-        if drawn.iter().all(|earlier| earlier.code.lead() != code.lead()) {
+        if unhashed.iter().all(|earlier| earlier.code.lead() != code.lead()) {
             let mut salt = [0; 16];
             random(&mut salt);
-            drawn.push(UnhashedCode { code, salt, cost: StretchCost::PRESENT });
+            unhashed.push(UnhashedCode { code, salt, cost: StretchCost::PRESENT });
         }
     }
-    NewCodeSet(drawn)
+    NewCodeSet(unhashed)
 }
 
 impl NewCodeSet {
     /// Returns the codes, for display.
     pub fn codes(&self) -> impl Iterator<Item = &RecoveryCode> {
-        self.0.iter().map(|drawn| &drawn.code)
+        self.0.iter().map(|unhashed| &unhashed.code)
     }
 
     /// Hashes all codes and returns the state to store. Takes ten times as long as hashing one code.
@@ -229,15 +229,15 @@ impl NewCodeSet {
     /// Returns the first error of the hash function.
     pub fn state<E>(
         &self,
-        stretch: impl Fn(&[u8], &[u8], StretchCost) -> Result<Secret<[u8; 32]>, E>,
-        made_at: Timestamp,
+        hasher: impl Fn(&[u8], &[u8], StretchCost) -> Result<Secret<[u8; 32]>, E>,
+        now: Timestamp,
     ) -> Result<State, E> {
-        let entry = |drawn: &UnhashedCode| {
-            let HashedCode { lead, hash } = drawn.stretched(&stretch)?;
-            Ok(Entry { lead, salt: drawn.salt, hash: Secret::new(hash.expose().to_vec()), used_at: None })
+        let entry = |unhashed: &UnhashedCode| {
+            let HashedCode { lead, hash } = unhashed.stretched(&hasher)?;
+            Ok(Entry { lead, salt: unhashed.salt, hash: Secret::new(hash.expose().to_vec()), used_at: None })
         };
         let entries = self.0.iter().map(entry).collect::<Result<_, E>>()?;
-        Ok(State { cost: StretchCost::PRESENT, entries, made_at, next: None })
+        Ok(State { cost: StretchCost::PRESENT, entries, made_at: now, next: None })
     }
 }
 
@@ -271,8 +271,8 @@ impl Factor for RecoveryCodes {
     }
 
     fn judge(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Result<Verdict, Unreadable> {
-        let Submission::Recovery(answer) = submission else { return Ok(Verdict::Wrong) };
-        Ok(State::read(state)?.judge(answer, now))
+        let Submission::Recovery(submitted) = submission else { return Ok(Verdict::Wrong) };
+        Ok(State::read(state)?.judge(submitted, now))
     }
 }
 

@@ -25,10 +25,10 @@ const MAX_COUNTER: u64 = (1 << 53) - 1;
 
 /// Base32 that ignores the bits after the last whole byte, because some issuers do not clear them.
 static BASE32: LazyLock<Encoding> = LazyLock::new(|| {
-    let mut form = Specification::new();
-    form.symbols.push_str("ABCDEFGHIJKLMNOPQRSTUVWXYZ234567");
-    form.check_trailing_bits = false;
-    form.encoding().expect("the alphabet of RFC 4648, 6")
+    let mut spec = Specification::new();
+    spec.symbols.push_str("ABCDEFGHIJKLMNOPQRSTUVWXYZ234567");
+    spec.check_trailing_bits = false;
+    spec.encoding().expect("the alphabet of RFC 4648, 6")
 });
 
 /// A shared secret with its parameters and names.
@@ -106,13 +106,13 @@ impl SetupKey {
         // Mail programs wrap long lines. A valid URI has no line breaks, tabs or invisible characters, so they can be
         // removed.
         let is_ignored = |c: char| c.is_control() || is_invisible(c);
-        let plain = Zeroizing::new(text.chars().filter(|c| !is_ignored(*c)).collect::<String>());
-        let plain = trim_invisible(&plain);
-        if starts_with(plain, "otpauth-migration:") {
+        let cleaned = Zeroizing::new(text.chars().filter(|c| !is_ignored(*c)).collect::<String>());
+        let cleaned = trim_invisible(&cleaned);
+        if starts_with(cleaned, "otpauth-migration:") {
             return Err(SetupError::Migration);
         }
-        if starts_with(plain, "otpauth:") {
-            return Self::from_uri(plain);
+        if starts_with(cleaned, "otpauth:") {
+            return Self::from_uri(cleaned);
         }
         let key = OathKey { secret: read_key(text)?, algorithm: Algorithm::default(), digits: 6 };
         Ok(Self {
@@ -163,13 +163,13 @@ impl SetupKey {
 ///
 /// # Errors
 /// [`SetupError::Secret`] if the key is empty, too long or not base32.
-pub fn read_key(typed: &str) -> Result<Secret<Vec<u8>>, SetupError> {
-    if typed.len() > MAX_INPUT_BYTES {
+pub fn read_key(input: &str) -> Result<Secret<Vec<u8>>, SetupError> {
+    if input.len() > MAX_INPUT_BYTES {
         return Err(SetupError::Secret);
     }
-    let plain: String = typed.chars().filter(|c| !is_filler(*c)).map(|c| c.to_ascii_uppercase()).collect();
-    let plain = Zeroizing::new(plain);
-    let text = plain.trim_end_matches('=');
+    let cleaned: String = input.chars().filter(|c| !is_filler(*c)).map(|c| c.to_ascii_uppercase()).collect();
+    let cleaned = Zeroizing::new(cleaned);
+    let text = cleaned.trim_end_matches('=');
     if text.is_empty() || text.len() > MAX_KEY_CHARS {
         return Err(SetupError::Secret);
     }
@@ -192,13 +192,13 @@ fn parse_number(text: &str, default: u64, (min, max): (u64, u64)) -> Option<u64>
     if text.is_empty() {
         return Some(default);
     }
-    let is_plain = text.len() <= 16 && text.bytes().all(|byte| byte.is_ascii_digit());
-    text.parse().ok().filter(|number| is_plain && (min..=max).contains(number))
+    let is_decimal = text.len() <= 16 && text.bytes().all(|byte| byte.is_ascii_digit());
+    text.parse().ok().filter(|number| is_decimal && (min..=max).contains(number))
 }
 
 /// Splits a label into issuer and account at the first colon. If there is none, splits at the first encoded colon.
 fn split_label(label: &str) -> (String, String) {
-    let encoded = || label.to_ascii_lowercase().find("%3a").map(|at| (&label[..at], &label[at + 3..]));
+    let encoded = || label.to_ascii_lowercase().find("%3a").map(|index| (&label[..index], &label[index + 3..]));
     match label.split_once(':').or_else(encoded) {
         Some((issuer, account)) => (percent_decoded(issuer), percent_decoded(account)),
         None => (String::new(), percent_decoded(label)),
@@ -220,16 +220,16 @@ struct Parameters(Vec<(String, Zeroizing<String>)>);
 
 impl Parameters {
     fn read(query: &str) -> Self {
-        let mut plain = Zeroizing::new(String::with_capacity(query.len()));
+        let mut cleaned = Zeroizing::new(String::with_capacity(query.len()));
         let mut rest = query;
-        while let Some(at) = rest.find('&') {
-            let (before, entity) = rest.split_at(at);
-            plain.push_str(before);
-            plain.push('&');
+        while let Some(index) = rest.find('&') {
+            let (before, entity) = rest.split_at(index);
+            cleaned.push_str(before);
+            cleaned.push('&');
             rest = if starts_with(entity, "&amp;") { &entity[5..] } else { &entity[1..] };
         }
-        plain.push_str(rest);
-        let pairs = form_urlencoded::parse(plain.as_bytes());
+        cleaned.push_str(rest);
+        let pairs = form_urlencoded::parse(cleaned.as_bytes());
         let pair = |(name, value): (Cow<'_, str>, Cow<'_, str>)| {
             let value = Zeroizing::new(value.into_owned());
             (trim_invisible(&name).to_ascii_lowercase(), Zeroizing::new(trim_invisible(&value).to_owned()))

@@ -43,25 +43,25 @@ impl Setting {
         Self::choose_with(algorithm, digits, ("interval", interval))
     }
 
-    /// Like [`choose`](Self::choose), with the name of the member that holds the period, which the refusal quotes.
+    /// Like [`choose`](Self::choose), with the name of the field that holds the period, which the refusal quotes.
     ///
     /// # Errors
     /// [`Refusal::BadSetting`] if a value is out of range.
     pub fn choose_with(
         algorithm: Option<&str>,
         digits: Option<u8>,
-        (member, period): (&str, Option<u64>),
+        (field, period): (&str, Option<u64>),
     ) -> Result<Self, Refusal> {
         let (algorithm, digits) = (Algorithm::chosen(algorithm)?, checked_digits(digits)?);
         let period = period.unwrap_or(Self::default().period);
         if !(30..=60).contains(&period) {
-            return Err(Refusal::BadSetting(member.to_owned()));
+            return Err(Refusal::BadSetting(field.to_owned()));
         }
         Ok(Self { algorithm, digits, period })
     }
 }
 
-/// What is stored for a TOTP factor.
+/// The stored state of a TOTP factor.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct State {
     /// The secret and the parameters of its codes.
@@ -119,11 +119,11 @@ impl State {
         Timestamp::from_secs(i64::try_from(step.saturating_mul(self.period)).unwrap_or(i64::MAX))
     }
 
-    /// Returns the latest step within `around` steps of `at` that has this code. If two steps share a code, accepting
+    /// Returns the latest step within `window` steps of `at` that has this code. If two steps share a code, accepting
     /// the later one consumes both.
-    fn find(&self, digits: &str, at: Timestamp, around: u64) -> Option<u64> {
-        let present = self.step(at);
-        let steps = present.saturating_sub(around)..=present.saturating_add(around);
+    fn find(&self, digits: &str, at: Timestamp, window: u64) -> Option<u64> {
+        let current_step = self.step(at);
+        let steps = current_step.saturating_sub(window)..=current_step.saturating_add(window);
         self.key.matching(steps.rev(), digits).next()
     }
 }
@@ -170,21 +170,21 @@ impl Factor for Totp {
     fn diagnose(&self, state: &FactorState, submission: &Submission<'_>, now: Timestamp) -> Option<Hint> {
         let state = State::read(state).ok()?;
         let Submission::Code(answer) = submission else { return None };
-        let search = CLOCK_SEARCH.as_secs() / state.period;
-        clock_hint(&state, answer, now, search).or_else(|| setting_hint(&state, answer, now, self.skew))
+        let max_steps = CLOCK_SEARCH.as_secs() / state.period;
+        clock_hint(&state, answer, now, max_steps).or_else(|| setting_hint(&state, answer, now, self.skew))
     }
 }
 
-fn clock_hint(state: &State, answer: &Code, now: Timestamp, search: u64) -> Option<Hint> {
-    let present = state.step(now);
+fn clock_hint(state: &State, answer: &Code, now: Timestamp, max_steps: u64) -> Option<Hint> {
+    let current_step = state.step(now);
     let nearest_first =
-        (1..=search).flat_map(|distance| [present.checked_add(distance), present.checked_sub(distance)]).flatten();
-    let near = state.key.matching(nearest_first, answer.digits()).next()?;
-    let ahead_steps = i64::try_from(near).ok()? - i64::try_from(present).ok()?;
+        (1..=max_steps).flat_map(|distance| [current_step.checked_add(distance), current_step.checked_sub(distance)]).flatten();
+    let matched_step = state.key.matching(nearest_first, answer.digits()).next()?;
+    let ahead_steps = i64::try_from(matched_step).ok()? - i64::try_from(current_step).ok()?;
     Some(Hint::Clock { ahead_secs: ahead_steps * i64::try_from(state.period).ok()? })
 }
 
-/// Finds out whether the app ignored the chosen parameters, as several apps do.
+/// Detects whether the app ignored the chosen parameters, as several apps do.
 fn setting_hint(state: &State, answer: &Code, now: Timestamp, skew: u64) -> Option<Hint> {
     let digits = u8::try_from(answer.digits().len()).ok()?;
     for algorithm in Algorithm::ALL {
@@ -203,7 +203,7 @@ fn setting_hint(state: &State, answer: &Code, now: Timestamp, skew: u64) -> Opti
 mod tests {
     use super::*;
 
-    const KIND_OF_TOTP: Totp = Totp { skew: 1 };
+    const VERIFIER: Totp = Totp { skew: 1 };
 
     fn state(algorithm: Algorithm, digits: u8, period: u64) -> State {
         let seed: Vec<u8> = b"1234567890".iter().copied().cycle().take(algorithm.secret_len()).collect();
@@ -218,10 +218,10 @@ mod tests {
     fn code_from_before_a_restore_is_not_accepted_after_it() {
         let now = at(1_000_000);
         let state = state(Algorithm::SHA1, 6, 30);
-        let restored = KIND_OF_TOTP.after_restore(&state.write(), now).expect("a state");
+        let restored = VERIFIER.after_restore(&state.write(), now).expect("a state");
         let judge = |at: Timestamp, code: Timestamp| {
             let code = state.code_at(code).expose().parse().expect("a code");
-            KIND_OF_TOTP.judge(&restored, &Submission::Code(&code), at).expect("a verdict")
+            VERIFIER.judge(&restored, &Submission::Code(&code), at).expect("a verdict")
         };
         for secs in [-30, 0, 30] {
             assert!(matches!(judge(now, at(1_000_000 + secs)), Verdict::Replayed { .. }), "{secs}");
@@ -235,7 +235,7 @@ mod tests {
     }
 
     fn judge(state: &State, answer: &str, now: i64) -> Verdict {
-        KIND_OF_TOTP.judge(&state.write(), &Submission::Code(&code(answer)), at(now)).expect("a readable state")
+        VERIFIER.judge(&state.write(), &Submission::Code(&code(answer)), at(now)).expect("a readable state")
     }
 
     fn accepted(verdict: Verdict) -> State {
@@ -247,7 +247,7 @@ mod tests {
 
     /// RFC 6238 Appendix B: seeds of 20, 32 and 64 bytes, times beyond 2^31 and 2^32.
     #[test]
-    fn published_codes_are_reproduced() {
+    fn codes_match_rfc_test_vectors() {
         let published = [
             (59, ["94287082", "46119246", "90693936"]),
             (1_111_111_109, ["07081804", "68084774", "25091201"]),
@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn leading_zeros_count() {
+    fn leading_zeros_are_significant() {
         let state = state(Algorithm::SHA1, 8, 30);
         assert!(matches!(judge(&state, "07081804", 1_111_111_109), Verdict::Right { .. }));
         let six = State { key: OathKey { digits: 6, ..state.key.clone() }, ..state };
@@ -279,10 +279,10 @@ mod tests {
     fn only_codes_within_the_skew_are_accepted() {
         let state = state(Algorithm::SHA1, 6, 30);
         let now = 1_234_567_890;
-        for (steps, passes) in [(-2, false), (-1, true), (0, true), (1, true), (2, false)] {
+        for (steps, is_accepted) in [(-2, false), (-1, true), (0, true), (1, true), (2, false)] {
             let answer = state.code_at(at(now + steps * 30));
             let verdict = judge(&state, answer.expose(), now);
-            assert_eq!(matches!(verdict, Verdict::Right { .. }), passes, "{steps}");
+            assert_eq!(matches!(verdict, Verdict::Right { .. }), is_accepted, "{steps}");
         }
         let strict = Totp { skew: 0 }.judge(
             &state.write(),
@@ -293,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn accepted_code_burns_itself_and_all_earlier_ones() {
+    fn accepted_code_invalidates_itself_and_all_earlier_ones() {
         let now = 1_234_567_890;
         let fresh = state(Algorithm::SHA1, 6, 30);
         let used = accepted(judge(&fresh, fresh.code_at(at(now)).expose(), now));
@@ -305,7 +305,7 @@ mod tests {
     }
 
     #[test]
-    fn code_shared_by_two_steps_burns_both() {
+    fn code_shared_by_two_steps_consumes_both() {
         // The first two adjacent steps for which this seed gives the same 6-digit code.
         let state = state(Algorithm::SHA1, 6, 30);
         let step = 910_737;
@@ -318,26 +318,26 @@ mod tests {
     #[test]
     fn hint_names_a_wrong_clock_or_an_ignored_setting() {
         let now = at(1_234_567_890);
-        let chosen = state(Algorithm::SHA256, 8, 60);
-        let hint = |answer: &str| KIND_OF_TOTP.diagnose(&chosen.write(), &Submission::Code(&code(answer)), now);
+        let configured = state(Algorithm::SHA256, 8, 60);
+        let hint = |answer: &str| VERIFIER.diagnose(&configured.write(), &Submission::Code(&code(answer)), now);
 
-        let ahead = chosen.code_at(now + Duration::from_mins(2));
+        let ahead = configured.code_at(now + Duration::from_mins(2));
         assert_eq!(hint(ahead.expose()), Some(Hint::Clock { ahead_secs: 120 }));
-        let behind = chosen.code_at(now - Duration::from_mins(5));
+        let behind = configured.code_at(now - Duration::from_mins(5));
         assert_eq!(hint(behind.expose()), Some(Hint::Clock { ahead_secs: -300 }));
 
-        let ignorant = State {
-            key: OathKey { algorithm: Algorithm::SHA1, digits: 6, ..chosen.key.clone() },
+        let default_app = State {
+            key: OathKey { algorithm: Algorithm::SHA1, digits: 6, ..configured.key.clone() },
             period: 30,
-            ..chosen.clone()
+            ..configured.clone()
         };
         let expected = Hint::Setting { algorithm: "SHA1".to_owned(), digits: 6, period: Some(30) };
-        assert_eq!(hint(ignorant.code_at(now).expose()), Some(expected));
+        assert_eq!(hint(default_app.code_at(now).expose()), Some(expected));
         assert_eq!(hint("00000000"), None);
     }
 
     #[test]
-    fn setting_out_of_range_is_refused_by_name() {
+    fn out_of_range_setting_is_rejected_with_its_field_name() {
         assert_eq!(Setting::choose(None, None, None), Ok(Setting::default()));
         assert_eq!(Setting::choose(Some("SHA512"), Some(8), Some(60)).map(|s| s.period), Ok(60));
         for (algorithm, digits, period, field) in [

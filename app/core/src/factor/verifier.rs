@@ -10,7 +10,7 @@ pub trait Factor: Send + Sync + 'static {
     /// Returns the name of the kind.
     fn kind(&self) -> FactorKind;
 
-    /// Returns what passing a factor of this kind proves.
+    /// Returns the assurance grade of this kind.
     fn grade(&self) -> Grade;
 
     /// Returns whether the kind replaces lost factors. Such kinds are offered last.
@@ -76,7 +76,7 @@ pub enum Submission<'a> {
     Code(&'a Code),
     /// Two consecutive codes, to resynchronise a counter.
     Pair(&'a Code, &'a Code),
-    /// The verified answer of a security key.
+    /// The verified response of a security key.
     Assertion(&'a Assertion),
     /// A recovery code, already hashed.
     Recovery(&'a HashedCode),
@@ -123,7 +123,7 @@ pub enum Verdict {
     Cloned,
 }
 
-/// A remark about a correct answer, which is accepted nevertheless.
+/// An anomaly that is reported to the owner but does not fail the verification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Notice {
     /// A security key that was bound to its device may be synced to other devices from now on (WebAuthn Level 3,

@@ -9,7 +9,7 @@ use super::{
     TrustedBrowsers,
 };
 
-/// The maximum number of browsers that an account remembers. Beyond it, a new one replaces the one unseen for longest.
+/// The maximum number of browsers that an account remembers. Beyond it, a new one replaces the least recently seen.
 const MAX_DEVICES: usize = 20;
 
 /// The maximum number of replaced addresses that an account remembers. Further ones are not remembered, so that an
@@ -19,7 +19,7 @@ const MAX_FORMER_ADDRESSES: usize = 8;
 /// How long a replaced address can be restored by the link in the email that was sent to it.
 pub const ADDRESS_RESTORE_PERIOD: Duration = Duration::from_hours(7 * 24);
 
-/// What makes a [`Holder`](super::Holder) an account. The account's address is its email factor.
+/// The account-specific data of a [`Holder`](super::Holder). The account's address is its email factor.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Account {
     /// When the account was created.
@@ -28,7 +28,7 @@ pub struct Account {
     pub last_sign_in: Timestamp,
     /// The language of the account's pages and emails.
     pub language: Language,
-    /// The highest grade of factor that the account has had, unless its owner gave it up.
+    /// The highest grade of factor that the account has had, unless its owner lowered it.
     pub(crate) required_grade: Grade,
     /// Whether the account has ever had a second factor.
     pub has_had_second_factor: bool,
@@ -40,15 +40,15 @@ pub struct Account {
     pub sign_in_epoch: u64,
     /// Orders changes and reports.
     pub changes: ChangeHistory,
-    /// The groups that an operator put the account in, sorted. The gate tells them to applications.
+    /// The groups that an operator put the account in, sorted. The gate forwards them to applications.
     pub groups: Vec<GroupName>,
     /// Replaced addresses, oldest first.
     former_addresses: Vec<FormerAddress>,
-    /// Browsers that signed in before, the one unseen for longest first.
+    /// Browsers that signed in before, the least recently seen first.
     devices: Vec<DeviceId>,
     /// Browsers in which an email code is enough to sign in.
     pub trusted_browsers: TrustedBrowsers,
-    /// With these, programs open applications behind the gate; oldest first.
+    /// Credentials of non-browser clients for applications behind the gate, oldest first.
     pub app_passwords: Vec<AppPassword>,
 }
 
@@ -107,25 +107,25 @@ impl Account {
         self.devices.contains(&device)
     }
 
-    /// Remembers a browser under the new id `fresh`, which replaces the ids in the browser's cookies (`brought`).
+    /// Remembers a browser under the new id `new_id`, which replaces the ids in the browser's cookies (`cookie_ids`).
     /// Returns whether the browser was unknown.
-    pub fn renew_device(&mut self, brought: &[DeviceId], fresh: DeviceId) -> bool {
-        let known = brought.iter().any(|device| self.knows(*device));
-        self.devices.retain(|device| !brought.contains(device) && *device != fresh);
-        self.devices.push(fresh);
+    pub fn renew_device(&mut self, cookie_ids: &[DeviceId], new_id: DeviceId) -> bool {
+        let known = cookie_ids.iter().any(|device| self.knows(*device));
+        self.devices.retain(|device| !cookie_ids.contains(device) && *device != new_id);
+        self.devices.push(new_id);
         let surplus = self.devices.len().saturating_sub(MAX_DEVICES);
         self.devices.drain(..surplus);
         !known
     }
 
-    /// Forgets all browsers except the one whose cookies hold the ids `brought`, and trusts none any more.
-    pub fn forget_devices_except(&mut self, brought: &[DeviceId]) {
+    /// Forgets all browsers except the one whose cookies hold the ids `cookie_ids`, and revokes all browser trust.
+    pub fn forget_devices_except(&mut self, cookie_ids: &[DeviceId]) {
         self.trusted_browsers.clear();
-        self.devices.retain(|device| brought.contains(device));
+        self.devices.retain(|device| cookie_ids.contains(device));
     }
 
-    /// Forgets all browsers, so that the next sign-in from each is reported as one from a new browser, and trusts none any
-    /// more.
+    /// Forgets all browsers, so that the next sign-in from each is reported as one from a new browser, and revokes all
+    /// browser trust.
     pub fn forget_devices(&mut self) {
         self.forget_devices_except(&[]);
     }
@@ -143,9 +143,9 @@ impl Account {
         authorized_by: Grade,
         now: Timestamp,
     ) -> Vec<FactorRecord> {
-        let lapsed = |former: &mut FormerAddress| now >= former.restorable_until();
+        let is_expired = |former: &mut FormerAddress| now >= former.restorable_until();
         let mut dropped: Vec<FactorRecord> =
-            self.former_addresses.extract_if(.., lapsed).map(|former| former.record).collect();
+            self.former_addresses.extract_if(.., is_expired).map(|former| former.record).collect();
         if self.former_addresses.len() < MAX_FORMER_ADDRESSES {
             self.former_addresses.push(FormerAddress {
                 record,
@@ -172,9 +172,9 @@ impl Account {
     /// Removes and returns an address that is to be restored, and forgets those that replaced it. Returns `None` if the
     /// account has no such address or if it expired.
     pub fn take_former_address(&mut self, id: FactorId, now: Timestamp) -> Option<FormerAddress> {
-        let is_meant = |former: &FormerAddress| former.record.id == id && now < former.restorable_until();
-        let at = self.former_addresses.iter().position(is_meant)?;
-        self.former_addresses.drain(at..).next()
+        let is_match = |former: &FormerAddress| former.record.id == id && now < former.restorable_until();
+        let index = self.former_addresses.iter().position(is_match)?;
+        self.former_addresses.drain(index..).next()
     }
 }
 
@@ -233,10 +233,10 @@ mod tests {
         let mut account = Account::new(Language::English, Timestamp::from_secs(0));
         let now = Timestamp::from_secs(1_000);
         account.remember_address(address(1), Grade::Mail, now);
-        let over = now + ADDRESS_RESTORE_PERIOD;
-        assert_eq!(account.former_addresses(over - Duration::from_millis(1)).count(), 1);
-        assert_eq!(account.former_addresses(over).count(), 0);
-        assert!(account.take_former_address(address(1).id, over).is_none());
-        assert_eq!(account.remember_address(address(2), Grade::Mail, over).len(), 1, "the first one has lapsed");
+        let expires_at = now + ADDRESS_RESTORE_PERIOD;
+        assert_eq!(account.former_addresses(expires_at - Duration::from_millis(1)).count(), 1);
+        assert_eq!(account.former_addresses(expires_at).count(), 0);
+        assert!(account.take_former_address(address(1).id, expires_at).is_none());
+        assert_eq!(account.remember_address(address(2), Grade::Mail, expires_at).len(), 1, "the first one has expired");
     }
 }

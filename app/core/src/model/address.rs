@@ -13,7 +13,7 @@ use super::typed_text::{is_invisible, trim_invisible};
 #[serde(into = "String", try_from = "String")]
 pub struct MailAddress {
     typed: String,
-    at: usize,
+    at_index: usize,
     domain: String,
 }
 
@@ -34,7 +34,7 @@ pub enum AddressError {
 impl MailAddress {
     /// Returns the part before the `@`, as typed.
     pub fn local(&self) -> &str {
-        &self.typed[..self.at]
+        &self.typed[..self.at_index]
     }
 
     /// Returns the domain as lower-case A-labels, the form used in DNS and SMTP (RFC 5890 2.3.2.1).
@@ -65,7 +65,7 @@ impl MailAddress {
     /// to use.
     pub fn masked(&self) -> String {
         let first = self.local().chars().next().unwrap_or('…');
-        format!("{first}…@{}", &self.typed[self.at + 1..])
+        format!("{first}…@{}", &self.typed[self.at_index + 1..])
     }
 }
 
@@ -74,8 +74,8 @@ impl FromStr for MailAddress {
 
     fn from_str(text: &str) -> Result<Self, AddressError> {
         // UTS 46 (section 4) ignores invisible characters in domains, except the joiners that some words need.
-        let is_shown = |c: &char| !is_invisible(*c) || matches!(c, '\u{200c}' | '\u{200d}');
-        let typed: String = trim_invisible(text).chars().filter(is_shown).collect();
+        let is_visible = |c: &char| !is_invisible(*c) || matches!(c, '\u{200c}' | '\u{200d}');
+        let typed: String = trim_invisible(text).chars().filter(is_visible).collect();
         let (local, domain) = typed.rsplit_once('@').ok_or(AddressError::Malformed)?;
         if typed.len() > 254 || local.len() > 64 {
             return Err(AddressError::TooLong);
@@ -83,19 +83,19 @@ impl FromStr for MailAddress {
         if !local.is_ascii() {
             return Err(AddressError::NonAsciiLocalPart);
         }
-        let dot_atom = local.split('.').all(|atom| !atom.is_empty() && atom.bytes().all(is_atext));
+        let is_dot_atom = local.split('.').all(|atom| !atom.is_empty() && atom.bytes().all(is_atext));
         let a_labels = idna::domain_to_ascii_strict(domain).map_err(|_| AddressError::Malformed)?;
         let labels = a_labels.split('.').collect::<Vec<_>>();
-        let host = labels.len() >= 2 && labels.iter().all(|label| !label.is_empty()) && a_labels.len() <= 253;
-        let numeric = labels.last().is_some_and(|label| label.bytes().all(|b| b.is_ascii_digit()));
-        if !dot_atom || !host || numeric {
+        let is_host_name = labels.len() >= 2 && labels.iter().all(|label| !label.is_empty()) && a_labels.len() <= 253;
+        let has_numeric_tld = labels.last().is_some_and(|label| label.bytes().all(|b| b.is_ascii_digit()));
+        if !is_dot_atom || !is_host_name || has_numeric_tld {
             return Err(AddressError::Malformed);
         }
         if local.len() + 1 + a_labels.len() > 254 {
             return Err(AddressError::TooLong);
         }
-        let at = local.len();
-        Ok(Self { typed, at, domain: a_labels })
+        let at_index = local.len();
+        Ok(Self { typed, at_index, domain: a_labels })
     }
 }
 

@@ -1,5 +1,4 @@
-//! App passwords: with one, a program that cannot sign in opens applications behind the gate for the owner of an
-//! account.
+//! App passwords: credentials with which non-browser clients access applications behind the gate.
 
 use std::collections::BTreeMap;
 use std::str::FromStr;
@@ -16,12 +15,13 @@ use super::{AppPasswordId, HolderId, IdError, Secret, Session, Timestamp, secret
 pub struct AppPassword {
     /// Identifies it within its account.
     pub id: AppPasswordId,
-    /// The SHA-256 of the secret. It is not stretched, because nobody can guess 128 random bits.
+    /// The SHA-256 of the secret. A slow hash is unnecessary, because nobody can guess 128 random bits.
     #[serde(with = "secret::bytes")]
     digest: Secret<Vec<u8>>,
     /// The name that its owner chose.
     pub name: String,
-    /// The level, 1 to 3, for each host that it opens: `wiki.example.org`, or `*.example.org` for all below a domain.
+    /// The level, 1 to 3, for each host that it grants access to: `wiki.example.org`, or `*.example.org` for all
+    /// subdomains.
     pub levels: BTreeMap<String, u8>,
     /// When it was created.
     pub created_at: Timestamp,
@@ -48,13 +48,13 @@ impl AppPassword {
         Self { id: value.id, digest, name, levels, created_at: now, expires_at, last_use }
     }
 
-    /// Returns whether a program sent this app password.
+    /// Returns whether `value` is this app password. Compares the secret in constant time.
     pub fn is(&self, value: &AppPasswordValue) -> bool {
         self.id == value.id && self.digest.expose().as_slice().ct_eq(&value.digest()).into()
     }
 
-    /// Returns whether it can be used at `now`. One that begins in the future was written by a clock that was ahead,
-    /// and would last too long.
+    /// Returns whether it can be used at `now`. A future start time indicates clock skew and is rejected, as it would
+    /// extend the lifetime.
     pub fn is_live(&self, now: Timestamp) -> bool {
         self.created_at <= now + Session::SKEW && self.expires_at.is_none_or(|expires_at| now < expires_at)
     }
@@ -112,11 +112,11 @@ mod tests {
     }
 
     #[test]
-    fn value_is_read_only_in_the_form_it_is_written_in() {
+    fn value_parses_only_in_canonical_form() {
         let text = value(3).to_text().expose().clone();
         assert_eq!(text.len(), 72);
-        let read: AppPasswordValue = text.parse().expect("a value");
-        assert_eq!((read.holder, read.id, read.secret), (value(3).holder, value(3).id, value(3).secret));
+        let decoded: AppPasswordValue = text.parse().expect("a value");
+        assert_eq!((decoded.holder, decoded.id, decoded.secret), (value(3).holder, value(3).id, value(3).secret));
         for bad in ["", "postern_", &text[8..], &text[..71], &format!("{text}AAAA"), &text.to_uppercase()] {
             assert!(bad.parse::<AppPasswordValue>().is_err(), "{bad}");
         }
@@ -131,18 +131,18 @@ mod tests {
         assert!(!password.is(&other));
         let stored = rmp_serde::to_vec_named(&password).expect("a record");
         assert!(!stored.windows(16).any(|bytes| bytes == [3; 16]));
-        let read: AppPassword = rmp_serde::from_slice(&stored).expect("a record");
-        assert!(read.is(&value(3)));
+        let decoded: AppPassword = rmp_serde::from_slice(&stored).expect("a record");
+        assert!(decoded.is(&value(3)));
     }
 
     #[test]
-    fn password_ends_with_its_time_and_one_from_the_future_has_not_begun() {
+    fn expired_or_future_dated_password_is_invalid() {
         let now = Timestamp::from_secs(1_000);
         let forever = AppPassword::new(&value(3), "Calendar".to_owned(), now);
         assert!(
             forever.is_live(now + Duration::from_hours(24 * 3_650)) && !forever.is_live(now - Duration::from_mins(2))
         );
-        let hour = AppPassword { expires_at: Some(now + Duration::from_hours(1)), ..forever };
-        assert!(hour.is_live(now) && !hour.is_live(now + Duration::from_hours(1)));
+        let expiring = AppPassword { expires_at: Some(now + Duration::from_hours(1)), ..forever };
+        assert!(expiring.is_live(now) && !expiring.is_live(now + Duration::from_hours(1)));
     }
 }

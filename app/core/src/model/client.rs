@@ -37,9 +37,9 @@ impl From<[u8; 20]> for ApiKey {
 impl FromStr for ApiKey {
     type Err = IdError;
     fn from_str(text: &str) -> Result<Self, IdError> {
-        let text = pasted(text)?.expose().to_ascii_lowercase();
-        let is_random = HEXLOWER.decode(text.as_bytes()).is_ok_and(|bytes| bytes.len() == 20);
-        if is_random || hyphenated_uuid(&text).is_ok() { Ok(Self(text)) } else { Err(IdError) }
+        let text = normalize_pasted(text)?.expose().to_ascii_lowercase();
+        let is_hex = HEXLOWER.decode(text.as_bytes()).is_ok_and(|bytes| bytes.len() == 20);
+        if is_hex || hyphenated_uuid(&text).is_ok() { Ok(Self(text)) } else { Err(IdError) }
     }
 }
 
@@ -69,7 +69,7 @@ impl fmt::Debug for ApiKey {
 }
 
 /// Returns a pasted key or secret without white space and invisible characters.
-fn pasted(text: &str) -> Result<Secret<String>, IdError> {
+fn normalize_pasted(text: &str) -> Result<Secret<String>, IdError> {
     if text.len() > MAX_PASTED_BYTES { Err(IdError) } else { Ok(Secret::new(token_chars(text).collect())) }
 }
 
@@ -105,7 +105,7 @@ impl ApiSecret {
 impl FromStr for ApiSecret {
     type Err = IdError;
     fn from_str(text: &str) -> Result<Self, IdError> {
-        let text = pasted(text)?;
+        let text = normalize_pasted(text)?;
         let text = text.expose().as_bytes();
         let decoded = Secret::new(BASE64.decode(text).unwrap_or_default());
         // 32 characters of base64 are 24 bytes, so a text is never both.
@@ -168,7 +168,7 @@ impl fmt::Debug for SubjectId {
 /// The record of a client. It contains nothing about the client's users.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct Client {
-    /// Names the client's records in the store.
+    /// Identifies the client's records in the store.
     pub id: ClientId,
     /// The key that the client sends with each call.
     pub key: ApiKey,
@@ -188,7 +188,7 @@ pub struct Client {
     /// Set while another client's records move to this one. Valid only if that client's own record names this client as
     /// the target of an unfinished rotation.
     pub incoming: Option<IncomingRotation>,
-    /// What the client has chosen.
+    /// Per-client settings.
     pub options: ClientOptions,
 }
 
@@ -222,12 +222,12 @@ impl ClientState {
 
 impl Client {
     /// Returns a client that is not activated.
-    pub fn new(id: ClientId, key: ApiKey, address: MailAddress, asked_at: Timestamp) -> Self {
+    pub fn new(id: ClientId, key: ApiKey, address: MailAddress, requested_at: Timestamp) -> Self {
         Self {
             id,
             key,
             address,
-            asked_at,
+            asked_at: requested_at,
             activated: None,
             last_used_at: None,
             disabled_at: None,
@@ -264,11 +264,11 @@ impl Client {
         self.rotated.as_ref().is_some_and(|rotated| rotated.to == target && rotated.done_at.is_none())
     }
 
-    /// Returns whether an unfinished rotation leads to `target` in this direction. `back` is `true` for records that
-    /// return from the target because it was disabled.
-    pub fn rotates(&self, target: ClientId, back: bool) -> bool {
-        let given_up = |rotated: &OutgoingRotation| rotated.target.as_ref().is_some_and(|target| target.given_up);
-        self.is_rotating_to(target) && self.rotated.as_ref().is_some_and(|rotated| given_up(rotated) == back)
+    /// Returns whether an unfinished rotation leads to `target` in this direction. `is_rollback` is `true` for records
+    /// that return from the target because it was disabled.
+    pub fn rotates(&self, target: ClientId, is_rollback: bool) -> bool {
+        let is_aborted = |rotated: &OutgoingRotation| rotated.target.as_ref().is_some_and(|target| target.given_up);
+        self.is_rotating_to(target) && self.rotated.as_ref().is_some_and(|rotated| is_aborted(rotated) == is_rollback)
     }
 }
 
@@ -287,8 +287,8 @@ pub struct Activation {
 impl Activation {
     /// Returns whether a secret with this verifier is valid. Compares in constant time.
     pub fn accepts(&self, verifier: &[u8; 32]) -> bool {
-        let is_shown = self.unsaved.iter().fold(Choice::from(0), |found, shown| found | shown.ct_eq(verifier));
-        (is_shown | self.verifier.ct_eq(verifier)).into()
+        let matches_unsaved = self.unsaved.iter().fold(Choice::from(0), |found, shown| found | shown.ct_eq(verifier));
+        (matches_unsaved | self.verifier.ct_eq(verifier)).into()
     }
 
     /// Makes this secret the only valid one. Returns `false` if it is not valid.
@@ -348,7 +348,7 @@ pub struct Usage {
     pub totp: u64,
     /// Users with a security key.
     pub keys: u64,
-    /// Answers that were refused.
+    /// Failed verifications.
     pub failures: u64,
 }
 

@@ -1,4 +1,4 @@
-//! What a client has chosen for itself.
+//! Per-client settings.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 pub struct ClientOptions {
     /// Whether refused codes are answered with status 401 in all cases, for clients that know no other status.
     pub refuses_with_401: bool,
-    /// The hours for which an enrolment is kept that is not confirmed: 24 to 168.
+    /// Lifetime of an unconfirmed enrolment in hours: 24 to 168.
     pub enrolment_hours: u16,
 }
 
@@ -21,7 +21,7 @@ impl Default for ClientOptions {
 }
 
 impl ClientOptions {
-    /// Returns how long an enrolment is kept that is not confirmed.
+    /// Returns the lifetime of an unconfirmed enrolment.
     pub const fn enrolment_lifetime(self) -> Duration {
         Duration::from_hours(self.enrolment_hours as u64)
     }

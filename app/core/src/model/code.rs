@@ -11,7 +11,7 @@ use super::typed_text::code_chars;
 pub struct Code(Secret<String>);
 
 /// The maximum length of a text that is parsed, in characters.
-const LONGEST: usize = 64;
+const MAX_INPUT_CHARS: usize = 64;
 
 /// Error returned when a text is not a one-time code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
@@ -28,10 +28,10 @@ impl Code {
 impl FromStr for Code {
     type Err = CodeError;
 
-    fn from_str(typed: &str) -> Result<Self, CodeError> {
-        let digits = Secret::new(code_chars(typed, LONGEST).ok_or(CodeError)?.collect::<String>());
-        let right = matches!(digits.expose().len(), 6 | 8) && digits.expose().bytes().all(|b| b.is_ascii_digit());
-        if right { Ok(Self(digits)) } else { Err(CodeError) }
+    fn from_str(input: &str) -> Result<Self, CodeError> {
+        let digits = Secret::new(code_chars(input, MAX_INPUT_CHARS).ok_or(CodeError)?.collect::<String>());
+        let is_valid = matches!(digits.expose().len(), 6 | 8) && digits.expose().bytes().all(|b| b.is_ascii_digit());
+        if is_valid { Ok(Self(digits)) } else { Err(CodeError) }
     }
 }
 
@@ -40,7 +40,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fillers_are_ignored_and_any_other_character_is_refused() {
+    fn separators_are_ignored_and_other_non_digits_are_rejected() {
         for good in [
             "482913",
             " 482 913 ",

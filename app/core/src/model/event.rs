@@ -77,9 +77,9 @@ pub enum EventKind {
     AddressReplaced,
     /// The link "this was not me" in an email to a replaced address was used and restored that address.
     AddressRestored,
-    /// There were so many wrong answers to a factor that each further attempt is followed by a wait.
+    /// A factor was rate limited after repeated failures.
     WrongAnswers,
-    /// There were so many wrong answers to a factor that it is locked.
+    /// A factor was locked after repeated failures.
     FactorLocked,
     /// Other sessions were ended.
     SessionsEnded,
@@ -107,7 +107,7 @@ pub enum EventKind {
     AppPasswordRemoved,
 }
 
-/// A part of the activity log with a capacity of its own, so that events which can be repeated at will do not push out
+/// A category of the activity log with its own capacity, so that events which can be repeated at will do not push out
 /// others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ActivityPart {
@@ -122,13 +122,13 @@ pub enum ActivityPart {
 }
 
 impl ActivityPart {
-    /// All parts.
+    /// All categories.
     pub const ALL: [Self; 4] = [Self::Routine, Self::SignIns, Self::Factors, Self::Account];
 
     /// The greatest [capacity](Self::capacity).
     pub const MOST: usize = Self::Account.capacity();
 
-    /// Returns the name of the part's log in the store.
+    /// Returns the name of the category's log in the store.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Account => "activity",
@@ -138,7 +138,7 @@ impl ActivityPart {
         }
     }
 
-    /// Returns how many events the part keeps.
+    /// Returns how many events the category keeps.
     pub const fn capacity(self) -> usize {
         match self {
             Self::Account => 200,
@@ -161,7 +161,7 @@ impl EventKind {
         matches!(self, Self::AccountMade | Self::Enrolled | Self::CodesRenewed | Self::KeyApproved)
     }
 
-    /// Returns the part of the log that holds such events.
+    /// Returns the log category of the event.
     pub const fn part(self) -> ActivityPart {
         match self {
             Self::AccountMade
@@ -191,19 +191,19 @@ impl EventKind {
     }
 }
 
-/// Selects events for a short list: at most `most`, and at most `alike` of each kind, so that a repeated action does
-/// not hide others. `events` are sorted newest first.
-pub fn summarize(events: &[Event], most: usize, alike: usize) -> Vec<&Event> {
-    let mut chosen: Vec<&Event> = Vec::new();
+/// Selects events for a short list: at most `limit`, and at most `limit_per_kind` of each kind, so that a repeated
+/// action does not hide others. `events` are sorted newest first.
+pub fn summarize(events: &[Event], limit: usize, limit_per_kind: usize) -> Vec<&Event> {
+    let mut selected: Vec<&Event> = Vec::new();
     for event in events {
-        if chosen.len() == most {
+        if selected.len() == limit {
             break;
         }
-        if chosen.iter().filter(|earlier| earlier.what == event.what).count() < alike {
-            chosen.push(event);
+        if selected.iter().filter(|earlier| earlier.what == event.what).count() < limit_per_kind {
+            selected.push(event);
         }
     }
-    chosen
+    selected
 }
 
 #[cfg(test)]
@@ -212,15 +212,15 @@ mod tests {
 
     #[test]
     fn repeated_event_hides_no_other_in_the_summary() {
-        let event = |at, what| {
+        let event = |at, kind| {
             let (factor, source) = (FactorKind::new("email"), EventSource::Operator);
-            Event { at: Timestamp::from_secs(at), what, factor, source }
+            Event { at: Timestamp::from_secs(at), what: kind, factor, source }
         };
         let mut events: Vec<Event> = (0..50).rev().map(|at| event(100 + at, EventKind::Exported)).collect();
         events.push(event(1, EventKind::AddressChanged));
-        let shown = summarize(&events, 20, 5);
-        assert_eq!(shown.len(), 6);
-        assert_eq!(shown[5].what, EventKind::AddressChanged);
+        let summary = summarize(&events, 20, 5);
+        assert_eq!(summary.len(), 6);
+        assert_eq!(summary[5].what, EventKind::AddressChanged);
         assert_eq!(summarize(&events, 3, 5).len(), 3);
     }
 }

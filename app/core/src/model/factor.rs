@@ -31,7 +31,8 @@ impl fmt::Display for FactorKind {
     }
 }
 
-/// What passing a factor proves, from weak to strong. [`Level`](crate::rules::level::Level) is derived from it.
+/// The assurance that a verified factor gives, from weak to strong. [`Level`](crate::rules::level::Level) is derived
+/// from it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Grade {
     /// Access to a mailbox.
@@ -80,7 +81,7 @@ pub type FactorState = Secret<Vec<u8>>;
 /// One factor of a holder, enrolled or being enrolled.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct FactorRecord {
-    /// Names the factor within its holder.
+    /// Identifies the factor within its holder.
     pub id: FactorId,
     /// The kind of factor, which determines the format of `state`.
     pub kind: FactorKind,
@@ -88,9 +89,10 @@ pub struct FactorRecord {
     pub name: String,
     /// When the enrolment began.
     pub added_at: Timestamp,
-    /// When the first right answer confirmed the enrolment. `None` while the factor is unconfirmed and does not count.
+    /// When the first correct answer confirmed the enrolment. `None` while the factor is unconfirmed and does not
+    /// count.
     pub confirmed_at: Option<Timestamp>,
-    /// When the factor was last passed.
+    /// When the factor was last verified.
     pub last_used_at: Option<Timestamp>,
     /// The kind's own data, secrets included.
     #[serde(with = "secret::bytes")]

@@ -1,4 +1,4 @@
-//! Groups of accounts, by which the gate tells apart who may open an application.
+//! Groups of accounts, used in the gate's access rules.
 
 use std::fmt;
 use std::str::FromStr;
@@ -6,7 +6,7 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 
 /// The maximum length of a name, in characters.
-const LONGEST: usize = 32;
+const MAX_CHARS: usize = 32;
 
 /// The name of a group: 1 to 32 lower-case ASCII letters, digits, dots, dashes and underscores. Applications get the
 /// names of an account's groups in a header, separated by commas.
@@ -32,8 +32,8 @@ impl FromStr for GroupName {
     /// Parses a name in any case.
     fn from_str(text: &str) -> Result<Self, InvalidGroup> {
         let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b".-_".contains(&byte);
-        let fits = (1..=LONGEST).contains(&text.len()) && text.bytes().all(is_allowed);
-        if fits { Ok(Self(text.to_ascii_lowercase())) } else { Err(InvalidGroup) }
+        let is_valid = (1..=MAX_CHARS).contains(&text.len()) && text.bytes().all(is_allowed);
+        if is_valid { Ok(Self(text.to_ascii_lowercase())) } else { Err(InvalidGroup) }
     }
 }
 
@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn group_has_a_short_name_that_fits_into_a_list_in_a_header() {
+    fn group_name_must_be_short_and_header_safe() {
         assert_eq!("Staff-2".parse::<GroupName>().expect("a name").as_str(), "staff-2");
         for text in ["", "a b", "a,b", "a\r\nb", "\u{fc}", "group:staff", &"a".repeat(33)] {
             assert_eq!(text.parse::<GroupName>(), Err(InvalidGroup), "{text:?}");

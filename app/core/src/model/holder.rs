@@ -1,5 +1,5 @@
-//! A holder's factors and sessions: one record with one revision, so that accepting an answer, burning it and recording
-//! the proof are one conditional write.
+//! A holder's factors and sessions: one record with one revision, so that accepting an answer, consuming it and
+//! recording the proof are one conditional write.
 
 use serde::{Deserialize, Serialize};
 
@@ -8,14 +8,14 @@ use super::{
     Timestamp,
 };
 
-/// A factor that a session passed, and when. Levels and step-ups are derived from these.
+/// A factor that a session verified, and when. Levels and step-ups are derived from these.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proof {
     /// The factor, by its id.
     pub factor: FactorId,
-    /// What passing it proved.
+    /// The assurance grade of the factor.
     pub grade: Grade,
-    /// When it was passed.
+    /// When it was verified.
     pub at: Timestamp,
     /// Whether it was a passkey that opened the session alone: it also verified its user, by PIN or biometrics, which
     /// counts as a second factor.
@@ -23,7 +23,7 @@ pub struct Proof {
 }
 
 impl Proof {
-    /// Returns the proof of a factor that counts as one.
+    /// Returns a proof that is not a passkey sign-in.
     pub const fn new(factor: FactorId, grade: Grade, at: Timestamp) -> Self {
         Self { factor, grade, at, stands_alone: false }
     }
@@ -32,9 +32,9 @@ impl Proof {
 /// A session as its holder's record refers to it: by its handle, never by the id in the cookie.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct SessionEntry {
-    /// Names the session.
+    /// Identifies the session.
     pub handle: SessionHandle,
-    /// The factors that the session passed, each once.
+    /// The factors that the session verified, each once.
     pub proofs: Vec<Proof>,
     /// Set for sessions of an account.
     pub opened: Option<SessionOrigin>,
@@ -70,7 +70,7 @@ pub struct Holder {
     pub subject: Option<Subject>,
 }
 
-/// What makes a [`Holder`] a subject: a user of a client.
+/// The data of a [`Holder`] that is a subject: a user of a client.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Subject {
     /// The name by which the client refers to the user.
@@ -156,13 +156,13 @@ impl Holder {
         self.session(handle)?.opened.as_ref()
     }
 
-    /// Returns the factors that the session passed. Returns none if the session is not recorded.
+    /// Returns the factors that the session verified. Returns none if the session is not recorded.
     pub fn proofs(&self, handle: SessionHandle) -> &[Proof] {
         self.session(handle).map_or(&[], |session| &session.proofs)
     }
 
-    /// Records that a session passed a factor. A later proof of the same factor replaces the earlier one, but a passkey
-    /// that opened the session still stands alone.
+    /// Records that a session verified a factor. A later proof of the same factor replaces the earlier one, but keeps
+    /// its `stands_alone` flag.
     pub fn record_proof(&mut self, handle: SessionHandle, mut proof: Proof) {
         let session = match self.sessions.iter().position(|session| session.handle == handle) {
             Some(at) => &mut self.sessions[at],
@@ -174,12 +174,12 @@ impl Holder {
         session.proofs.push(proof);
     }
 
-    /// Removes a factor and all proofs made with it. Ends every session that passed the factor, except the session `by`
-    /// that removes it.
-    pub fn remove(&mut self, id: FactorId, by: Option<SessionHandle>) {
+    /// Removes a factor and all proofs made with it. Ends every session that passed the factor, except the session
+    /// `actor` that removes it.
+    pub fn remove(&mut self, id: FactorId, actor: Option<SessionHandle>) {
         self.factors.retain(|factor| factor.id != id);
-        let proved = |session: &SessionEntry| session.proofs.iter().any(|proof| proof.factor == id);
-        self.sessions.retain(|session| Some(session.handle) == by || !proved(session));
+        let used_factor = |session: &SessionEntry| session.proofs.iter().any(|proof| proof.factor == id);
+        self.sessions.retain(|session| Some(session.handle) == actor || !used_factor(session));
         for session in &mut self.sessions {
             session.proofs.retain(|proof| proof.factor != id);
         }
@@ -206,9 +206,9 @@ mod tests {
         record["field_of_a_newer_version"] = 1.into();
 
         let stored = rmp_serde::to_vec_named(&record).expect("MessagePack");
-        let read: Holder = rmp_serde::from_slice(&stored).expect("a readable record");
-        let account = read.account.expect("an account");
+        let decoded: Holder = rmp_serde::from_slice(&stored).expect("a readable record");
+        let account = decoded.account.expect("an account");
         assert_eq!((account.created_at, account.sign_in_epoch), (now, 0));
-        assert!(read.subject.is_none() && account.former_addresses(now).count() == 0);
+        assert!(decoded.subject.is_none() && account.former_addresses(now).count() == 0);
     }
 }

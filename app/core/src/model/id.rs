@@ -68,41 +68,41 @@ macro_rules! id {
 }
 
 id! {
-    /// Names a holder: a visitor, an account or a subject. The id does not reveal which, so that a new account can take
-    /// over a visitor's holder without copying it.
+    /// Identifies a holder: a visitor, an account or a subject. The id does not reveal which, so that a new account can
+    /// take over a visitor's holder without copying it.
     HolderId
 }
 id! {
-    /// Names a session for its whole life, while the id in its cookie rotates. Grants nothing.
+    /// Identifies a session for its whole life, while the id in its cookie rotates. Not a credential.
     SessionHandle
 }
 id! {
-    /// Names a factor within its holder.
+    /// Identifies a factor within its holder.
     FactorId
 }
 
 id! {
-    /// Names a client's records. A rotation to a new API key moves the records to another client with another id.
+    /// Identifies a client's records. A rotation to a new API key moves the records to another client with another id.
     ClientId
 }
 
 id! {
-    /// Names a quorum session. Everybody who knows it may contribute a share.
+    /// Identifies a quorum session. Everybody who knows it may contribute a share.
     QuorumId
 }
 
 id! {
-    /// Names the drills of a quorum's group. Everybody who knows it can see them, answer, and start one.
+    /// Identifies the drills of a quorum's group. Everybody who knows it can see them, answer, and start one.
     DrillId
 }
 
 id! {
-    /// Names an app password within its account. Grants nothing.
+    /// Names an app password within its account. Not a credential.
     AppPasswordId
 }
 
 id! {
-    /// Names a browser to one account, which recognises the browser at the next sign-in. Grants nothing.
+    /// Identifies a browser to one account, which recognises the browser at the next sign-in. Not a credential.
     DeviceId
 }
 
@@ -118,7 +118,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn id_is_parsed_only_in_the_form_it_is_written_in() {
+    fn id_parses_only_in_canonical_form() {
         let id = HolderId::from([7; 16]);
         assert_eq!(id.to_string().parse(), Ok(id));
         for bad in ["", "AA", "!!!!!!!!!!!!!!!!!!!!!!", "BwcHBwcHBwcHBwcHBwcHBw=="] {

@@ -81,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn highest_quality_value_decides_and_of_equal_ones_the_first() {
+    fn first_language_with_highest_quality_value_is_chosen() {
         for (header, language) in [
             ("de", Some(Language::German)),
             ("de-CH, en;q=0.9", Some(Language::German)),

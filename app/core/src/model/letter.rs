@@ -17,7 +17,7 @@ pub struct Letter {
     pub html: Secret<String>,
     /// When the email was rendered.
     pub written_at: Timestamp,
-    /// When the email becomes worthless. If it is still in the queue at that time, it is dropped.
+    /// When the email expires. If it is still in the queue at that time, it is dropped.
     pub ends: Timestamp,
     /// The session that caused the email, if one did.
     pub asked_by: Option<SessionHandle>,

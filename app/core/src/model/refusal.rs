@@ -61,9 +61,9 @@ pub enum Refusal {
         /// The limit that was reached.
         limit: SendLimit,
     },
-    /// The answer of a security key was refused at registration.
+    /// The response of a security key was refused at registration.
     BadRegistration(KeyFlaw),
-    /// The answer of a security key was refused at authentication.
+    /// The response of a security key was refused at authentication.
     BadAssertion(KeyFlaw),
     /// The signature counter of a security key did not increase, so the key may have been copied.
     Cloned {
@@ -84,7 +84,7 @@ pub enum Refusal {
         /// When they can be renewed again.
         until: Timestamp,
     },
-    /// A factor must be passed again first.
+    /// A factor must be verified again first.
     StepUp {
         /// The kinds of factor that are accepted for it.
         with: Vec<FactorKind>,
@@ -120,13 +120,13 @@ pub enum Refusal {
         /// When the address becomes free.
         until: Timestamp,
     },
-    /// A factor that is to be kept in a new account was not passed recently.
+    /// A factor that is to be kept in a new account was not verified recently.
     NotPassedLately,
     /// The text is not a recovery code. It does not count as an attempt.
     NotARecoveryCode,
     /// The text typed as a confirmation is not the expected one.
     NotConfirmed,
-    /// The network has begun too many sessions.
+    /// The network has created too many sessions.
     TooManySessions {
         /// When it can begin another.
         until: Timestamp,
@@ -257,7 +257,7 @@ pub enum Hint {
 }
 
 impl From<AddressError> for Refusal {
-    fn from(why: AddressError) -> Self {
-        Self::NotAnAddress(why)
+    fn from(error: AddressError) -> Self {
+        Self::NotAnAddress(error)
     }
 }

@@ -51,16 +51,16 @@ pub mod bytes {
     ///
     /// # Errors
     /// Passes on errors of the serializer.
-    pub fn serialize<S: Serializer>(bytes: &Secret<Vec<u8>>, to: S) -> Result<S::Ok, S::Error> {
-        serde_bytes::serialize(bytes.expose(), to)
+    pub fn serialize<S: Serializer>(bytes: &Secret<Vec<u8>>, serializer: S) -> Result<S::Ok, S::Error> {
+        serde_bytes::serialize(bytes.expose(), serializer)
     }
 
     /// Reads a byte string.
     ///
     /// # Errors
     /// Fails if the value is not a byte string.
-    pub fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Secret<Vec<u8>>, D::Error> {
-        serde_bytes::deserialize(from).map(Secret::new)
+    pub fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Secret<Vec<u8>>, D::Error> {
+        serde_bytes::deserialize(deserializer).map(Secret::new)
     }
 }
 
@@ -69,7 +69,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn debug_output_does_not_show_the_inside() {
+    fn debug_output_is_redacted() {
         assert_eq!(format!("{:?}", Some(Secret::new("482913".to_owned()))), "Some([secret])");
     }
 }

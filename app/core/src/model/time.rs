@@ -49,37 +49,37 @@ impl Timestamp {
 
     /// Returns the time in the form `2027-01-15T08:00:00Z` (RFC 3339), in whole seconds.
     pub fn rfc3339(self) -> String {
-        self.calendar().format(&Rfc3339).unwrap_or_default()
+        self.to_datetime().format(&Rfc3339).unwrap_or_default()
     }
 
     /// Returns the time in the form `15 January 2027, 08:00 UTC`.
     pub fn human_readable(self) -> String {
-        let at = self.calendar();
+        let at = self.to_datetime();
         format!("{} {} {}, {} UTC", at.day(), at.month(), at.year(), self.time_of_day())
     }
 
     /// Returns the time of day in UTC, in the form `08:00`.
     pub fn time_of_day(self) -> String {
-        let at = self.calendar();
+        let at = self.to_datetime();
         format!("{:02}:{:02}", at.hour(), at.minute())
     }
 
-    fn calendar(self) -> OffsetDateTime {
+    fn to_datetime(self) -> OffsetDateTime {
         OffsetDateTime::from_unix_timestamp(self.0.div_euclid(1000)).unwrap_or(OffsetDateTime::UNIX_EPOCH)
     }
 }
 
 impl Add<Duration> for Timestamp {
     type Output = Self;
-    fn add(self, span: Duration) -> Self {
-        Self(self.0.saturating_add(millis(span)))
+    fn add(self, duration: Duration) -> Self {
+        Self(self.0.saturating_add(millis(duration)))
     }
 }
 
 impl Sub<Duration> for Timestamp {
     type Output = Self;
-    fn sub(self, span: Duration) -> Self {
-        Self(self.0.saturating_sub(millis(span)))
+    fn sub(self, duration: Duration) -> Self {
+        Self(self.0.saturating_sub(millis(duration)))
     }
 }
 
@@ -89,7 +89,7 @@ impl fmt::Display for Timestamp {
     }
 }
 
-/// Error returned when a text is no time.
+/// Error returned when a text is not an RFC 3339 timestamp.
 #[derive(Debug, thiserror::Error)]
 #[error("give a time like 2027-01-15T08:00:00Z (RFC 3339)")]
 pub struct InvalidTime;
@@ -102,8 +102,8 @@ impl FromStr for Timestamp {
     }
 }
 
-fn millis(span: Duration) -> i64 {
-    i64::try_from(span.as_millis()).unwrap_or(i64::MAX)
+fn millis(duration: Duration) -> i64 {
+    i64::try_from(duration.as_millis()).unwrap_or(i64::MAX)
 }
 
 #[cfg(test)]

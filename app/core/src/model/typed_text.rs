@@ -50,13 +50,13 @@ pub fn ascii_digit(c: char) -> char {
 
 /// Returns the meaningful characters of a typed code: without fillers, and with digits in ASCII. Returns `None` if the
 /// text has more than `max_chars` characters.
-pub fn code_chars(typed: &str, max_chars: usize) -> Option<impl Iterator<Item = char>> {
-    fits(typed, max_chars).then(|| typed.chars().filter(|c| !is_filler(*c)).map(ascii_digit))
+pub fn code_chars(input: &str, max_chars: usize) -> Option<impl Iterator<Item = char>> {
+    is_within_length(input, max_chars).then(|| input.chars().filter(|c| !is_filler(*c)).map(ascii_digit))
 }
 
 /// Returns the meaningful characters of a pasted token: without white space and invisible characters. Dashes are kept.
-pub fn token_chars(pasted: &str) -> impl Iterator<Item = char> {
-    pasted.chars().filter(|c| !c.is_whitespace() && !is_invisible(*c))
+pub fn token_chars(input: &str) -> impl Iterator<Item = char> {
+    input.chars().filter(|c| !c.is_whitespace() && !is_invisible(*c))
 }
 
 /// Removes white space and invisible characters at both ends.
@@ -82,7 +82,7 @@ pub enum NameError {
 /// invisible characters, so that two names that look the same are the same.
 ///
 /// # Errors
-/// Refuses control characters, line breaks and changes of direction, because they could rearrange the text around the
+/// Refuses control characters, line breaks and bidi overrides, because they could rearrange the text around the
 /// name. Also refuses a name that is empty or has more than `max_chars` characters.
 pub fn display_name(text: &str, max_chars: usize) -> Result<String, NameError> {
     if text.chars().any(overrides_direction) {
@@ -100,7 +100,7 @@ pub fn display_name(text: &str, max_chars: usize) -> Result<String, NameError> {
     if name.is_empty() {
         return Err(NameError::Empty);
     }
-    if fits(&name, max_chars) { Ok(name) } else { Err(NameError::TooLong) }
+    if is_within_length(&name, max_chars) { Ok(name) } else { Err(NameError::TooLong) }
 }
 
 /// Normalises a name that another program wrote, when refusing it would mean refusing the key that it belongs to.
@@ -109,10 +109,10 @@ pub fn display_name(text: &str, max_chars: usize) -> Result<String, NameError> {
 pub fn foreign_name(text: &str, max_chars: usize) -> Option<String> {
     let visible = text.chars().map(|c| if c.is_control() { ' ' } else { c }).filter(|c| !is_invisible(*c));
     let name = visible.collect::<String>().split_whitespace().collect::<Vec<_>>().join(" ");
-    fits(&name, max_chars).then_some(name)
+    is_within_length(&name, max_chars).then_some(name)
 }
 
-fn fits(text: &str, max_chars: usize) -> bool {
+fn is_within_length(text: &str, max_chars: usize) -> bool {
     text.chars().count() <= max_chars
 }
 
@@ -169,7 +169,7 @@ mod tests {
     fn name_is_normalised_or_refused_with_the_reason() {
         assert_eq!(display_name(" Ada\u{200b}\u{ad}\u{200f} Byron\u{feff} ", 40).as_deref(), Ok("Ada Byron"));
         assert_eq!(display_name("Zoë 🔑 名前", 40).as_deref(), Ok("Zoë 🔑 名前"));
-        for (bad, why) in [
+        for (bad, error) in [
             ("", NameError::Empty),
             (" \u{200b}\u{2060} ", NameError::Empty),
             ("a\nb", NameError::Control),
@@ -179,7 +179,7 @@ mod tests {
             ("a\u{2066}b\u{2069}", NameError::Control),
             ("abcdef", NameError::TooLong),
         ] {
-            assert_eq!(display_name(bad, 5), Err(why), "{bad:?}");
+            assert_eq!(display_name(bad, 5), Err(error), "{bad:?}");
         }
         assert_eq!(display_name("a\u{200b}b\u{200b}c\u{200b}d\u{200b}e", 5).as_deref(), Ok("abcde"));
     }

@@ -1,4 +1,4 @@
-//! Who sends a request, and from where.
+//! The session, browser and network of a request.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -14,7 +14,7 @@ use super::{DeviceId, FactorId, HolderId, Language, MailAddress, Refusal, Sessio
 /// A browser's session. It is stored sealed, under a hash of the id in the cookie. The id itself is not part of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Session {
-    /// Names the session for its whole life, while the id in the cookie changes.
+    /// Identifies the session for its whole life, while the id in the cookie changes.
     pub handle: SessionHandle,
     /// The visitor or the account.
     pub holder: HolderId,
@@ -66,8 +66,8 @@ impl Session {
     /// Fails with [`Refusal::NoSession`] if the session has ended, or if it begins in the future: then it was written
     /// by a clock that was ahead, and would last too long.
     pub fn check_live(&self, now: Timestamp) -> Result<(), Refusal> {
-        let has_begun = self.begun_at <= now + Self::SKEW;
-        if has_begun && now < self.ends_at { Ok(()) } else { Err(Refusal::NoSession) }
+        let has_started = self.begun_at <= now + Self::SKEW;
+        if has_started && now < self.ends_at { Ok(()) } else { Err(Refusal::NoSession) }
     }
 }
 
@@ -76,9 +76,9 @@ impl Session {
 pub struct Visit {
     /// The session.
     pub session: Session,
-    /// The network of the client, by which limits count.
+    /// The network of the client, used as the rate limit key.
     pub network: Network,
-    /// What the request says about the browser.
+    /// Browser details from the request headers.
     pub browser: Browser,
     /// Whether the session has gained privileges during this request.
     pub elevation: Elevation,
@@ -143,7 +143,7 @@ impl fmt::Display for BrowserName {
     }
 }
 
-/// An IPv4 address or an IPv6 /64: the usual size of one household or one machine. Limits count by it.
+/// An IPv4 address or an IPv6 /64: the usual size of one household or one machine. Used as the rate limit key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Network(IpAddr);
 
@@ -161,7 +161,7 @@ impl From<IpAddr> for Network {
 
 impl Network {
     /// Returns the IPv6 /48 that contains the network, which is the usual size of one organisation or one rented range
-    /// (RFC 6177). Returns `None` for IPv4. A /48 contains 65,536 networks, so limits count by it as well.
+    /// (RFC 6177). Returns `None` for IPv4. A /48 contains 65,536 networks, so it is rate limited as well.
     pub fn site(&self) -> Option<String> {
         let IpAddr::V6(v6) = self.0 else { return None };
         let [a, b, c, ..] = v6.segments();

@@ -66,7 +66,7 @@ forwarded! {
     full_until(key: &Key, window: &Window, now: Timestamp) -> Option<Timestamp>;
     append(entry: LogEntry, now: Timestamp) -> ();
     replace_entries(log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> bool;
-    recent_each(logs: &[Key], most: usize, now: Timestamp) -> Vec<Vec<Vec<u8>>>;
+    recent_each(logs: &[Key], limit: usize, now: Timestamp) -> Vec<Vec<Vec<u8>>>;
     enqueue(job: NewJob, now: Timestamp) -> ();
     lease(lane: Lane, until: Timestamp, now: Timestamp) -> Option<LeasedJob>;
     finish(job: JobId) -> ();

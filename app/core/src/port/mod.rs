@@ -43,7 +43,10 @@ impl dyn Entropy {
 pub trait Mailer: Send + Sync + 'static {
     /// Delivers an email. `id` is the same at every attempt for one email, so that the recipient's mail program can
     /// recognise a duplicate.
-    async fn deliver(&self, letter: &Letter, id: &str) -> Result<(), DeliveryError>;
+    ///
+    /// # Errors
+    /// Fails if the mail server is unreachable or does not accept the email.
+    async fn deliver(&self, email: &Letter, id: &str) -> Result<(), DeliveryError>;
 }
 
 /// Error returned when an email was not delivered.

@@ -76,8 +76,8 @@ pub enum Expect {
 }
 
 impl Expect {
-    /// Returns whether the condition holds. `current` is the revision of the live record, if there is one. All stores use
-    /// this function.
+    /// Returns whether the condition holds. `current` is the revision of the live record, if there is one. All stores
+    /// use this function.
     pub fn is_met_by(self, current: Option<Revision>) -> bool {
         match self {
             Self::Absent => current.is_none(),
@@ -106,8 +106,8 @@ pub struct Write {
 
 impl Write {
     /// Returns a write without side effects.
-    pub fn new(key: Key, expect: Expect, value: Vec<u8>, ends: Option<Timestamp>) -> Self {
-        Self { key, expect, value, ends, effects: SideEffects::default(), revision: None }
+    pub fn new(key: Key, expect: Expect, value: Vec<u8>, expires_at: Option<Timestamp>) -> Self {
+        Self { key, expect, value, ends: expires_at, effects: SideEffects::default(), revision: None }
     }
 
     /// Adds side effects.
@@ -267,7 +267,7 @@ pub struct NewJob {
     pub ends: Timestamp,
 }
 
-/// Names a job to [`Store::finish`] and [`Store::postpone`].
+/// Identifies a job to [`Store::finish`] and [`Store::postpone`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct JobId {
     /// The lane that holds the job.
@@ -279,7 +279,7 @@ pub struct JobId {
 /// A job that only this caller may work on until the lease expires.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LeasedJob {
-    /// Names the job.
+    /// Identifies the job.
     pub id: JobId,
     /// The job's data, as it was queued.
     pub value: Vec<u8>,
@@ -292,9 +292,9 @@ pub struct LeasedJob {
 /// Values that expire within this time are not part of a backup: sessions, codes, ceremonies, quorums.
 const MIN_BACKUP_TTL: Duration = Duration::from_hours(24);
 
-/// Returns whether a backup contains a value that expires then.
-pub fn is_lasting(ends: Option<Timestamp>, now: Timestamp) -> bool {
-    ends.is_none_or(|ends| ends > now + MIN_BACKUP_TTL)
+/// Returns whether a value with this expiry is included in backups.
+pub fn is_lasting(expires_at: Option<Timestamp>, now: Timestamp) -> bool {
+    expires_at.is_none_or(|expires_at| expires_at > now + MIN_BACKUP_TTL)
 }
 
 /// What a scan returns.
@@ -319,7 +319,7 @@ impl StoredValue {
     /// Returns whether a backup contains the value.
     pub fn is_lasting(&self, now: Timestamp) -> bool {
         match &self.content {
-            Content::Record(_, ends) | Content::Log(_, ends) => is_lasting(*ends, now),
+            Content::Record(_, expires_at) | Content::Log(_, expires_at) => is_lasting(*expires_at, now),
             Content::Attempts(_, expires_at) => is_lasting(Some(*expires_at), now),
             Content::Sum(_) => true,
         }
@@ -358,10 +358,13 @@ mod byte_strings {
 #[async_trait]
 pub trait Scan: Send {
     /// Returns the next values, possibly none, or `None` at the end.
+    ///
+    /// # Errors
+    /// Fails if the store is unavailable.
     async fn next(&mut self) -> Result<Option<Vec<StoredValue>>>;
 
-    /// Returns the number of the last lasting change that the scan contains, if it shows the store as it was at one
-    /// moment. `None`: the values were read at different times.
+    /// Returns the number of the last change to long-lived data that the scan contains, if it shows the store as it was
+    /// at one moment. `None`: the values were read at different times.
     fn position(&self) -> Option<u64> {
         None
     }
@@ -409,7 +412,7 @@ pub trait Store: Send + Sync + 'static {
         now: Timestamp,
     ) -> Result<(Attempt, Option<LoadedRecord>)>;
 
-    /// Takes back an attempt that was allowed as number `attempt` and never verified, by [`ThrottleState::without`].
+    /// Refunds an attempt that was allowed as number `attempt` and never verified, by [`ThrottleState::without`].
     async fn take_back(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()>;
 
     /// Returns the state of a count without counting, or [`ThrottleState::NONE`] if there is no count.
@@ -435,13 +438,13 @@ pub trait Store: Send + Sync + 'static {
     /// change, if the log does not consist of `before` any more.
     async fn replace_entries(&self, log: &Key, before: &[Vec<u8>], after: &[Vec<u8>]) -> Result<bool>;
 
-    /// Returns the newest entries of a log, newest first, at most `most`.
-    async fn recent(&self, log: &Key, most: usize, now: Timestamp) -> Result<Vec<Vec<u8>>> {
-        Ok(self.recent_each(std::slice::from_ref(log), most, now).await?.pop().unwrap_or_default())
+    /// Returns the newest entries of a log, newest first, at most `limit`.
+    async fn recent(&self, log: &Key, limit: usize, now: Timestamp) -> Result<Vec<Vec<u8>>> {
+        Ok(self.recent_each(std::slice::from_ref(log), limit, now).await?.pop().unwrap_or_default())
     }
 
-    /// Returns the newest entries of each log, newest first, at most `most` of each. The logs are in one slot.
-    async fn recent_each(&self, logs: &[Key], most: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>>;
+    /// Returns the newest entries of each log, newest first, at most `limit` of each. The logs are in one slot.
+    async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>>;
 
     /// Adds a job to its lane.
     async fn enqueue(&self, job: NewJob, now: Timestamp) -> Result<()>;

@@ -12,7 +12,7 @@ use crate::model::Network;
 pub enum WorkPriority {
     /// A person waits to be verified: by a recovery code or an operator's password.
     Verification,
-    /// Something is created that can wait: recovery codes, shares, the codes of a quorum.
+    /// Less urgent generation of recovery codes, shares, the codes of a quorum.
     Creation,
 }
 
@@ -40,7 +40,7 @@ impl WorkOrder {
     }
 }
 
-/// Error returned when expensive work was not done.
+/// Error returned when the blocking pool rejects or cancels a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum WorkError {
     /// The caller's network, account or quorum session has used up its share of the queue.
@@ -59,7 +59,7 @@ impl WorkError {
     pub const RETRY_AFTER: u64 = 5;
 }
 
-/// A piece of expensive work. It stores its result itself; `answer` on a pool or a slot returns the result.
+/// A piece of expensive work. It stores its result itself; `execute` on a pool or a slot returns the result.
 pub type Work = Box<dyn FnOnce() + Send>;
 
 /// Runs expensive work.

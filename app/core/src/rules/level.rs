@@ -1,4 +1,4 @@
-//! Authentication levels, derived from the factors that a session passed.
+//! Authentication levels, derived from the factors that a session verified.
 
 use serde::{Deserialize, Serialize};
 
@@ -23,9 +23,9 @@ impl Level {
     }
 
     /// Returns the level of an account's session: 1 for email alone, if the account has no second factor; 2 for email
-    /// and a code, or for email in a trusted browser (`is_remembered`); 3 for email and a security key, or for a passkey
-    /// alone. An unapproved key counts as a code.
-    /// While the second factor is outstanding, the level is 0 and grants nothing.
+    /// and a code, or for email in a trusted browser (`is_remembered`); 3 for email and a security key, or for a
+    /// passkey alone. An unapproved key counts as a code. While the second factor is outstanding, the level is 0 and
+    /// grants nothing.
     pub fn of_account(proofs: &[Proof], has_second_factor: bool, is_remembered: bool) -> Self {
         match Self::of_visitor(proofs) {
             _ if proofs.iter().any(|proof| proof.stands_alone) => {
@@ -77,8 +77,8 @@ mod tests {
     #[test]
     fn email_alone_gives_an_account_level_1_only_without_second_factor() {
         let proof = |grade| Proof::new(FactorId::from([1; 16]), grade, Timestamp::from_secs(0));
-        let level = |grades: &[Grade], more| {
-            Level::of_account(&grades.iter().map(|grade| proof(*grade)).collect::<Vec<_>>(), more, false).number()
+        let level = |grades: &[Grade], has_second_factor| {
+            Level::of_account(&grades.iter().map(|grade| proof(*grade)).collect::<Vec<_>>(), has_second_factor, false).number()
         };
         assert_eq!(level(&[Grade::Mail], false), 1);
         assert_eq!(level(&[Grade::Mail], true), 0);
@@ -87,8 +87,8 @@ mod tests {
         let passkey = Proof { stands_alone: true, ..proof(Grade::Key) };
         assert_eq!(Level::of_account(std::slice::from_ref(&passkey), true, false).number(), 3);
         assert_eq!(Level::of_visitor(&[passkey]).number(), 0);
-        let remembered = |grades: &[Grade], more| {
-            Level::of_account(&grades.iter().map(|grade| proof(*grade)).collect::<Vec<_>>(), more, true).number()
+        let remembered = |grades: &[Grade], has_second_factor| {
+            Level::of_account(&grades.iter().map(|grade| proof(*grade)).collect::<Vec<_>>(), has_second_factor, true).number()
         };
         assert_eq!(
             [remembered(&[Grade::Mail], true), remembered(&[Grade::Mail], false), remembered(&[], true)],

@@ -25,10 +25,10 @@ pub const CLOCK_SKEW: Duration = Session::SKEW;
 /// Lifetime of a pending sign-in: the time to pass the second factor.
 pub const PENDING_SIGN_IN_LIFETIME: Duration = Duration::from_mins(10);
 
-/// Maximum number of sessions of an account. Beyond it, a new session ends the one unused for longest.
+/// Maximum number of sessions of an account. Beyond it, a new session ends the least recently used.
 pub const MAX_SESSIONS: usize = 50;
 
-/// How long a notification is worth sending.
+/// How long an unsent notification stays queued.
 pub const NOTIFICATION_LIFETIME: Duration = Duration::from_hours(3 * 24);
 
 /// Lifetime of a "This wasn't me" link, which can also restore a replaced address.
@@ -61,7 +61,7 @@ pub const EMAIL_CODE_LIFETIME: Duration = Duration::from_mins(5);
 /// Lifetime of a WebAuthn or U2F challenge.
 pub const CEREMONY_LIFETIME: Duration = Duration::from_mins(5);
 
-/// Maximum number of authenticator apps of an account. Each more makes a guess as much more likely to be right.
+/// Maximum number of authenticator apps of an account. The chance of guessing a code grows with each.
 pub const MAX_APPS: usize = 5;
 
 /// Maximum number of app passwords of an account.
@@ -84,7 +84,7 @@ pub const fn max_keys(is_signed_in: bool) -> usize {
 pub const FAILURES_FOR_LONG_CODES: u32 = 10;
 
 /// For a factor of a visitor or an account: 5 attempts, then waits from 30 seconds, doubling up to 15 minutes. Locked
-/// after 50 failures, which are forgotten after 30 days.
+/// after 50 failures, which expire after 30 days.
 pub const FACTOR: Policy = Policy {
     free_attempts: 5,
     first_wait: Duration::from_secs(30),

@@ -16,24 +16,24 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("note", 20 * KIB, "a flash message: the refusal and 16 fields of 254 characters"),
     ("mail-code", 2 * KIB, "an address and a keyed hash"),
     ("submission", KIB, "whether a form was submitted"),
-    ("outcome", 520 * KIB, "what a submitted form was answered, up to 512 KiB, sealed once more"),
+    ("outcome", 520 * KIB, "the response to a submitted form, up to 512 KiB, sealed once more"),
     ("submitter", KIB, "the handle of the session that had a session id"),
     ("registration", 4 * KIB, "a ceremony: a challenge, a relying party, a name"),
     ("authentication", 48 * KIB, "a ceremony: a challenge, a relying party, two entries of 1 KiB for each of 20 keys"),
     ("u2f-registration", 4 * KIB, "a ceremony: a challenge, an app id"),
     ("u2f-authentication", 4 * KIB, "a ceremony: a challenge, an app id, a key handle"),
     ("phone", 16 * KIB, "the demo's authenticator app: an entry for each enrolment"),
-    ("outbox", 32 * KIB, "one letter of the demo; a log keeps 20"),
-    ("letter", 32 * KIB, "one letter in the queue, text and HTML"),
-    ("digest", 64 * KIB, "notifications that are sent as one letter, and the job that sends it"),
-    ("this-was-not-me", KIB, "the contents of a link in a letter"),
+    ("outbox", 32 * KIB, "one email of the demo; a log keeps 20"),
+    ("letter", 32 * KIB, "one email in the queue, text and HTML"),
+    ("digest", 64 * KIB, "notifications that are sent as one email, and the job that sends it"),
+    ("this-was-not-me", KIB, "the contents of a link in an email"),
     ("recovery-link", KIB, "the contents of a recovery link"),
     ("gate-pass", KIB, "the contents of the cookie by which the gate recognises a session"),
-    ("gate-return", 2 * KIB, "where a browser goes back to, sealed into an address"),
-    ("gate-code", 4 * KIB, "a cookie and an address, for a browser that comes to another domain with a code"),
+    ("gate-return", 2 * KIB, "the return URL, sealed into a URL"),
+    ("gate-code", 4 * KIB, "a cookie and a URL for the cross-domain code exchange"),
     ("account-of-address", KIB, "the account that has an address"),
     ("account-of-credential", KIB, "the account that has a security key"),
-    ("invitation", KIB, "until when an address is invited"),
+    ("invitation", KIB, "the expiry of an invitation"),
     ("client", 4 * KIB, "a client: its key, an address, a verifier, the keys of two others in its rotations"),
     ("clients", 16 * KIB, "the API keys of an address, 50 at most"),
     ("waits", KIB, "where a subject's wrong codes are counted; a log keeps 100"),
@@ -41,16 +41,16 @@ pub const SIZES: &[(&str, usize, &str)] = &[
     ("totp", 4 * KIB, "a subject of a client: one secret, a label"),
     ("keys", 128 * KIB, "a subject of a client: 20 keys of 3 KiB"),
     ("credential", KIB, "the subject that has a security key"),
-    ("quorum", 4096 * KIB, "255 shares that joined and as many that wait, of 4 KiB each"),
+    ("quorum", 4096 * KIB, "255 accepted and 255 pending shares, of 4 KiB each"),
     ("quorum-retired", KIB, "the session that replaced the shares of a group"),
     ("quorum-drill", 128 * KIB, "255 custodians, each with a name of 60 characters and a public key"),
     ("certificate", 64 * KIB, "an ordered certificate with its chain and key"),
     ("certificate-authority", 8 * KIB, "the portal's account at the authority that issues its certificate"),
-    ("certificate-order", KIB, "that an instance orders a certificate"),
-    ("certificate-challenge", KIB, "what the authority must find at an address"),
+    ("certificate-order", KIB, "the lock on ordering a certificate"),
+    ("certificate-challenge", KIB, "the response to an ACME challenge"),
     ("log-filter", 2 * KIB, "a log filter of up to 1,000 bytes"),
-    ("counted-at", KIB, "when the weight of all vaults was counted"),
-    ("unused-began", KIB, "since when unused vaults end"),
+    ("counted-at", KIB, "when the total size of all vaults was counted"),
+    ("unused-began", KIB, "when expiry of unused vaults was enabled"),
     ("vault", 128 * KIB, "64 KiB of entries, or one page of them"),
 ];
 
@@ -67,9 +67,9 @@ mod tests {
 
     #[test]
     fn every_kind_of_record_is_listed_once() {
-        for (at, (name, size, why)) in SIZES.iter().enumerate() {
-            assert!(*size > 0 && !why.is_empty());
-            assert!(SIZES[..at].iter().all(|(other, ..)| other != name), "{name}");
+        for (index, (name, size, description)) in SIZES.iter().enumerate() {
+            assert!(*size > 0 && !description.is_empty());
+            assert!(SIZES[..index].iter().all(|(other, ..)| other != name), "{name}");
         }
         assert_eq!(max_bytes("note/totp"), Some(20 * KIB));
         assert_eq!(max_bytes("unheard-of"), None);

@@ -38,8 +38,8 @@ impl AllowListEntry {
         if domain.contains('@') {
             return Ok(Self::Address(text.parse::<MailAddress>()?.lookup_form()));
         }
-        let anybody: MailAddress = format!("anybody@{domain}").parse()?;
-        Ok(Self::Domain(domain_of(&anybody.lookup_form()).to_owned()))
+        let placeholder: MailAddress = format!("anybody@{domain}").parse()?;
+        Ok(Self::Domain(domain_of(&placeholder.lookup_form()).to_owned()))
     }
 
     /// Returns whether the entry covers an address, given in its lookup form.
@@ -86,8 +86,8 @@ mod tests {
         let allows = |address: &str| sign_up.allows(&address.parse().expect(address));
         assert!(allows("ada@example.org") && allows("bob@xn--bcher-kva.example") && allows("eve@EXAMPLE.NET"));
         assert!(!allows("bob@example.org") && !allows("eve@sub.example.net") && !allows("eve@notexample.net"));
-        let may_move = |address: &str| sign_up.allows_change_to(&address.parse().expect(address));
-        assert!(may_move("bob@b\u{fc}cher.example") && !may_move("bob@example.org"));
+        let allows_change = |address: &str| sign_up.allows_change_to(&address.parse().expect(address));
+        assert!(allows_change("bob@b\u{fc}cher.example") && !allows_change("bob@example.org"));
         assert!(AllowListEntry::read("").is_err() && AllowListEntry::read("a@b@c").is_err());
     }
 

@@ -1,15 +1,15 @@
-//! Step-up: when a factor must be passed again before an account can be changed.
+//! Step-up: when a factor must be verified again before an account can be changed.
 
 use std::time::Duration;
 
 use crate::model::{Grade, Proof, Timestamp};
 
-/// How long a passed factor counts as fresh.
+/// How long a verified factor counts as fresh.
 pub const FRESH: Duration = Duration::from_mins(10);
 
-/// Returns the highest grade among the proofs that are at most `span` old.
-pub fn grade_within(span: Duration, proofs: &[Proof], now: Timestamp) -> Option<Grade> {
-    proofs.iter().filter(|proof| now <= proof.at + span).map(|proof| proof.grade).max()
+/// Returns the highest grade among the proofs that are at most `max_age` old.
+pub fn grade_within(max_age: Duration, proofs: &[Proof], now: Timestamp) -> Option<Grade> {
+    proofs.iter().filter(|proof| now <= proof.at + max_age).map(|proof| proof.grade).max()
 }
 
 #[cfg(test)]

@@ -21,7 +21,7 @@ pub struct Policy {
     pub longest_escalated: Duration,
     /// The number of failures from which no attempt is allowed. `u32::MAX`: never.
     pub blocked_at: u32,
-    /// How long after the last failure the count is forgotten.
+    /// How long after the last failure the count expires.
     pub memory: Duration,
 }
 
@@ -30,35 +30,35 @@ impl Policy {
     /// up to `longest_wait`, then, from `escalates_at` on, doubling up to `longest_escalated`.
     pub fn wait_after(&self, failures: u32) -> Duration {
         if self.escalates_at < u32::MAX
-            && let Some(further) = failures.checked_sub(self.escalates_at)
+            && let Some(excess) = failures.checked_sub(self.escalates_at)
         {
-            return doubled(self.longest_wait, further.saturating_add(1), self.longest_escalated);
+            return backoff(self.longest_wait, excess.saturating_add(1), self.longest_escalated);
         }
         let doublings = failures.checked_sub(self.free_attempts);
-        doublings.map_or(Duration::ZERO, |doublings| doubled(self.first_wait, doublings, self.longest_wait))
+        doublings.map_or(Duration::ZERO, |doublings| backoff(self.first_wait, doublings, self.longest_wait))
     }
 
     /// Returns the number of failures from which the wait no longer grows.
     pub fn max_wait_reached_at(&self) -> u32 {
-        let (from, longest) = match self.escalates_at {
+        let (from, max_wait) = match self.escalates_at {
             u32::MAX => (self.free_attempts, self.longest_wait),
             escalates_at => (escalates_at.max(self.free_attempts), self.longest_escalated),
         };
-        // After 32 doublings `doubled` returns the longest wait.
+        // After 32 doublings `backoff` returns the longest wait.
         let last = from.saturating_add(32);
-        (from..last).find(|failures| self.wait_after(*failures) >= longest).unwrap_or(last)
+        (from..last).find(|failures| self.wait_after(*failures) >= max_wait).unwrap_or(last)
     }
 
     /// Shortens a wait that is longer than one that begins now, because it was written by a clock that was ahead.
     #[must_use]
-    pub fn bounded(&self, standing: ThrottleState, now: Timestamp) -> ThrottleState {
-        ThrottleState { not_before: standing.not_before.min(now + self.wait_after(standing.failures)), ..standing }
+    pub fn bounded(&self, state: ThrottleState, now: Timestamp) -> ThrottleState {
+        ThrottleState { not_before: state.not_before.min(now + self.wait_after(state.failures)), ..state }
     }
 
     /// Counts an attempt. All stores use this function.
     ///
-    /// An allowed attempt counts as a failure at once; a right answer resets the count afterwards. An attempt during a
-    /// wait or a lockout is refused and not counted. Returns the state to store, which can differ even if the attempt
+    /// An allowed attempt counts as a failure at once; a correct answer resets the count afterwards. An attempt during
+    /// a wait or a lockout is refused and not counted. Returns the state to store, which can differ even if the attempt
     /// was refused, because it is [`bounded`](Self::bounded).
     pub fn attempt(&self, before: ThrottleState, now: Timestamp) -> (ThrottleState, Attempt) {
         let before = self.bounded(before, now);
@@ -74,9 +74,9 @@ impl Policy {
     }
 }
 
-fn doubled(wait: Duration, doublings: u32, longest: Duration) -> Duration {
-    let times = 1_u32.checked_shl(doublings);
-    times.and_then(|times| wait.checked_mul(times)).map_or(longest, |wait| wait.min(longest))
+fn backoff(wait: Duration, doublings: u32, max_wait: Duration) -> Duration {
+    let multiplier = 1_u32.checked_shl(doublings);
+    multiplier.and_then(|multiplier| wait.checked_mul(multiplier)).map_or(max_wait, |wait| wait.min(max_wait))
 }
 
 /// The state of one count: the failures in a row, and when the next attempt is allowed.
@@ -92,7 +92,7 @@ impl ThrottleState {
     /// The state of a count that does not exist, was reset or has expired.
     pub const NONE: Self = Self { failures: 0, not_before: Timestamp::from_millis(0) };
 
-    /// Takes back attempt number `attempt`, which was counted and never judged. All stores use this function.
+    /// Refunds attempt number `attempt`, which was counted and never verified. All stores use this function.
     ///
     /// Also lifts the wait that this attempt began. Changes nothing if the count is lower, for instance because it was
     /// reset.
@@ -146,26 +146,26 @@ mod tests {
         assert_eq!(waits, [15, 15, 30, 60, 120, 240, 480, 960, 1_440, 1_440, 1_440]);
         assert_eq!((policy.max_wait_reached_at(), POLICY.max_wait_reached_at()), (56, 10));
         assert_eq!(policy.wait_after(u32::MAX), Duration::from_hours(24));
-        let standing = ThrottleState { failures: 5_000, not_before: Timestamp::from_secs(0) };
-        assert_eq!(policy.attempt(standing, Timestamp::from_secs(1)).1, Attempt::Go(5_001));
+        let state = ThrottleState { failures: 5_000, not_before: Timestamp::from_secs(0) };
+        assert_eq!(policy.attempt(state, Timestamp::from_secs(1)).1, Attempt::Go(5_001));
     }
 
     #[test]
-    fn wait_written_by_a_clock_that_was_ahead_is_shortened_to_its_own_length() {
+    fn future_dated_wait_is_clamped_to_the_policy() {
         let now = Timestamp::from_secs(1_000);
         let ahead = now + Duration::from_hours(24 * 365);
-        let left = ThrottleState { failures: 6, not_before: ahead + Duration::from_mins(1) };
-        let (kept, answer) = POLICY.attempt(left, now);
+        let skewed = ThrottleState { failures: 6, not_before: ahead + Duration::from_mins(1) };
+        let (stored, outcome) = POLICY.attempt(skewed, now);
         let until = now + Duration::from_mins(1);
-        assert_eq!((kept, answer), (ThrottleState { failures: 6, not_before: until }, Attempt::Wait(until)));
-        assert_eq!(POLICY.attempt(kept, until).1, Attempt::Go(7));
+        assert_eq!((stored, outcome), (ThrottleState { failures: 6, not_before: until }, Attempt::Wait(until)));
+        assert_eq!(POLICY.attempt(stored, until).1, Attempt::Go(7));
         // A clock that is slightly behind does not end a wait early.
-        let (kept, answer) = POLICY.attempt(kept, now - Duration::from_millis(50));
-        assert!(matches!(answer, Attempt::Wait(at) if at == until - Duration::from_millis(50)), "{answer:?} {kept:?}");
+        let (stored, outcome) = POLICY.attempt(stored, now - Duration::from_millis(50));
+        assert!(matches!(outcome, Attempt::Wait(at) if at == until - Duration::from_millis(50)), "{outcome:?} {stored:?}");
     }
 
     #[test]
-    fn taking_an_attempt_back_keeps_all_other_failures_and_their_wait() {
+    fn refund_keeps_other_failures_and_their_wait() {
         let wait = Timestamp::from_secs(60);
         let throttle_state = |failures| ThrottleState { failures, not_before: wait };
         assert_eq!(
@@ -180,15 +180,15 @@ mod tests {
     #[test]
     fn attempt_during_a_wait_is_not_counted_and_the_fiftieth_failure_blocks() {
         let mut now = Timestamp::from_secs(1_000);
-        let mut standing = ThrottleState::NONE;
+        let mut state = ThrottleState::NONE;
         for n in 1..=50 {
-            let (after, answer) = POLICY.attempt(standing, now);
-            assert_eq!(answer, Attempt::Go(n));
+            let (after, outcome) = POLICY.attempt(state, now);
+            assert_eq!(outcome, Attempt::Go(n));
             if (5..50).contains(&n) {
                 assert_eq!(POLICY.attempt(after, now), (after, Attempt::Wait(after.not_before)));
             }
-            (standing, now) = (after, after.not_before);
+            (state, now) = (after, after.not_before);
         }
-        assert_eq!(POLICY.attempt(standing, now), (standing, Attempt::Blocked));
+        assert_eq!(POLICY.attempt(state, now), (state, Attempt::Blocked));
     }
 }

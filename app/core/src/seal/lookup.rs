@@ -17,11 +17,11 @@ impl LookupKey {
 
     /// Returns the keyed hash of several parts for one purpose. Hashes for different purposes never collide, nor do
     /// hashes of the same bytes split into different parts.
-    pub fn hash(&self, use_: &str, parts: &[&[u8]]) -> [u8; 32] {
+    pub fn hash(&self, purpose: &str, parts: &[&[u8]]) -> [u8; 32] {
         let Ok(mut mac) = Hmac::<Sha256>::new_from_slice(self.0.expose()) else {
             unreachable!("HMAC takes keys of every length");
         };
-        for part in std::iter::once(&use_.as_bytes()).chain(parts) {
+        for part in std::iter::once(&purpose.as_bytes()).chain(parts) {
             mac.update(&(part.len() as u64).to_be_bytes());
             mac.update(part);
         }
@@ -29,8 +29,8 @@ impl LookupKey {
     }
 
     /// Returns the keyed hash of a text in unpadded base64url, for use in a store key.
-    pub fn name(&self, use_: &str, text: &str) -> String {
-        BASE64URL_NOPAD.encode(&self.hash(use_, &[text.as_bytes()]))
+    pub fn name(&self, purpose: &str, text: &str) -> String {
+        BASE64URL_NOPAD.encode(&self.hash(purpose, &[text.as_bytes()]))
     }
 }
 

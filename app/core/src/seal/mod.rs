@@ -9,7 +9,7 @@
 
 mod lookup;
 mod password;
-mod stretch;
+mod hashing;
 
 use chacha20poly1305::aead::{Aead, KeyInit, Payload};
 use chacha20poly1305::{XChaCha20Poly1305, XNonce};
@@ -23,12 +23,12 @@ use crate::port::{Entropy, Key};
 
 pub use lookup::LookupKey;
 pub use password::{HashingError, PasswordHash, PasswordHashError};
-pub use stretch::{StretchError, stretch};
+pub use hashing::{StretchError, stretch};
 
 const VERSION: u8 = 1;
-const KEY_ID: usize = 4;
-const NONCE: usize = 24;
-const HEADER: usize = 1 + KEY_ID + NONCE;
+const KEY_ID_LEN: usize = 4;
+const NONCE_LEN: usize = 24;
+const HEADER_LEN: usize = 1 + KEY_ID_LEN + NONCE_LEN;
 
 /// A master key: 32 random bytes that the operator keeps secret.
 pub type MasterBytes = Secret<[u8; 32]>;
@@ -39,7 +39,7 @@ pub enum UnsealError {
     /// It was sealed with a master key that this sealer does not have.
     #[error("it is sealed with an unknown master key")]
     UnknownKey,
-    /// It was changed, or was sealed for another place.
+    /// It was modified, or was sealed for another store key.
     #[error("it is damaged, or was sealed for another place")]
     Damaged,
 }
@@ -57,18 +57,18 @@ pub enum KeyAge {
 
 /// Seals records with the newest master key and opens those of every configured one.
 pub struct Sealer {
-    masters: Vec<Master>,
+    masters: Vec<MasterKey>,
 }
 
-struct Master {
-    id: [u8; KEY_ID],
+struct MasterKey {
+    id: [u8; KEY_ID_LEN],
     derive: Hkdf<Sha256>,
 }
 
-impl Master {
+impl MasterKey {
     fn new(bytes: &MasterBytes) -> Self {
         let derive = Hkdf::<Sha256>::new(Some(b"postern master v1"), bytes.expose());
-        let mut id = [0; KEY_ID];
+        let mut id = [0; KEY_ID_LEN];
         expand(&derive, &[b"key id"], &mut id);
         Self { id, derive }
     }
@@ -90,24 +90,24 @@ fn expand(derive: &Hkdf<Sha256>, info: &[&[u8]], out: &mut [u8]) {
 impl Sealer {
     /// Returns a sealer for these master keys, newest first, or `None` if there are none.
     pub fn new(masters: &[MasterBytes]) -> Option<Self> {
-        (!masters.is_empty()).then(|| Self { masters: masters.iter().map(Master::new).collect() })
+        (!masters.is_empty()).then(|| Self { masters: masters.iter().map(MasterKey::new).collect() })
     }
 
     /// Returns a sealer with a single key.
     pub fn with_key(key: &MasterBytes) -> Self {
-        Self { masters: vec![Master::new(key)] }
+        Self { masters: vec![MasterKey::new(key)] }
     }
 
-    /// Encrypts a record for its place in the store.
-    pub fn seal(&self, place: &Key, plain: &[u8], entropy: &dyn Entropy) -> Vec<u8> {
-        let mut nonce = [0; NONCE];
+    /// Encrypts a record and binds it to its store key.
+    pub fn seal(&self, record_key: &Key, plaintext: &[u8], entropy: &dyn Entropy) -> Vec<u8> {
+        let mut nonce = [0; NONCE_LEN];
         entropy.fill(&mut nonce);
         let master = &self.masters[0];
-        let payload = Payload { msg: plain, aad: &associated(place) };
-        let Ok(sealed) = master.cipher(place.slot()).encrypt(&XNonce::from(nonce), payload) else {
+        let payload = Payload { msg: plaintext, aad: &associated_data(record_key) };
+        let Ok(sealed) = master.cipher(record_key.slot()).encrypt(&XNonce::from(nonce), payload) else {
             unreachable!("XChaCha20-Poly1305 takes 256 GiB, and records are far smaller");
         };
-        let mut out = Vec::with_capacity(HEADER + sealed.len());
+        let mut out = Vec::with_capacity(HEADER_LEN + sealed.len());
         out.push(VERSION);
         out.extend_from_slice(&master.id);
         out.extend_from_slice(&nonce);
@@ -115,20 +115,20 @@ impl Sealer {
         out
     }
 
-    /// Decrypts a record that was read from this place.
+    /// Decrypts a record that was read from `record_key`.
     ///
     /// # Errors
-    /// Fails if the master key is unknown, or the record was modified or sealed for another place.
-    pub fn open(&self, place: &Key, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, UnsealError> {
-        let (header, body) = sealed.split_at_checked(HEADER).ok_or(UnsealError::Damaged)?;
+    /// Fails if the master key is unknown, or the record was modified or sealed for another store key.
+    pub fn open(&self, record_key: &Key, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, UnsealError> {
+        let (header, body) = sealed.split_at_checked(HEADER_LEN).ok_or(UnsealError::Damaged)?;
         if header[0] != VERSION {
             return Err(UnsealError::Damaged);
         }
-        let id = &header[1..=KEY_ID];
+        let id = &header[1..=KEY_ID_LEN];
         let master = self.masters.iter().find(|master| master.id == id).ok_or(UnsealError::UnknownKey)?;
-        let payload = Payload { msg: body, aad: &associated(place) };
-        let nonce = XNonce::try_from(&header[1 + KEY_ID..]).map_err(|_| UnsealError::Damaged)?;
-        master.cipher(place.slot()).decrypt(&nonce, payload).map(Zeroizing::new).map_err(|_| UnsealError::Damaged)
+        let payload = Payload { msg: body, aad: &associated_data(record_key) };
+        let nonce = XNonce::try_from(&header[1 + KEY_ID_LEN..]).map_err(|_| UnsealError::Damaged)?;
+        master.cipher(record_key.slot()).decrypt(&nonce, payload).map(Zeroizing::new).map_err(|_| UnsealError::Damaged)
     }
 
     /// Returns the ids of the master keys in hexadecimal digits, the newest first. An id reveals nothing about its key.
@@ -138,7 +138,7 @@ impl Sealer {
 
     /// Returns the number of the master key that a record is sealed with; the newest one has 0.
     pub fn position(&self, sealed: &[u8]) -> Option<usize> {
-        let id = sealed.get(1..=KEY_ID).unwrap_or_default();
+        let id = sealed.get(1..=KEY_ID_LEN).unwrap_or_default();
         self.masters.iter().position(|master| master.id == id)
     }
 
@@ -159,11 +159,11 @@ impl Sealer {
 
 /// Returns the associated data: the slot's length, the slot and the name. The length ensures that different keys never
 /// give the same bytes.
-fn associated(place: &Key) -> Vec<u8> {
-    let slot = place.slot().as_bytes();
+fn associated_data(record_key: &Key) -> Vec<u8> {
+    let slot = record_key.slot().as_bytes();
     let mut bytes = (slot.len() as u64).to_be_bytes().to_vec();
     bytes.extend_from_slice(slot);
-    bytes.extend_from_slice(place.name().as_bytes());
+    bytes.extend_from_slice(record_key.name().as_bytes());
     bytes
 }
 
@@ -171,9 +171,9 @@ fn associated(place: &Key) -> Vec<u8> {
 mod tests {
     use super::*;
 
-    struct Counting(std::sync::atomic::AtomicU8);
+    struct CountingEntropy(std::sync::atomic::AtomicU8);
 
-    impl Entropy for Counting {
+    impl Entropy for CountingEntropy {
         fn fill(&self, bytes: &mut [u8]) {
             bytes.fill(self.0.fetch_add(1, std::sync::atomic::Ordering::Relaxed));
         }
@@ -184,38 +184,38 @@ mod tests {
     }
 
     #[test]
-    fn record_opens_only_in_the_place_it_was_sealed_for() {
-        let entropy = Counting(0.into());
+    fn record_moved_to_another_store_key_fails_to_decrypt() {
+        let entropy = CountingEntropy(0.into());
         let sealer = sealer(&[1]);
-        let place = Key::new("ada", "holder");
-        let sealed = sealer.seal(&place, b"secret", &entropy);
-        assert_eq!(sealer.open(&place, &sealed).expect("open").as_slice(), b"secret");
-        for elsewhere in [Key::new("eve", "holder"), Key::new("ada", "flash"), Key::new("adah", "older")] {
-            assert_eq!(sealer.open(&elsewhere, &sealed).err(), Some(UnsealError::Damaged));
+        let record_key = Key::new("ada", "holder");
+        let sealed = sealer.seal(&record_key, b"secret", &entropy);
+        assert_eq!(sealer.open(&record_key, &sealed).expect("open").as_slice(), b"secret");
+        for other_key in [Key::new("eve", "holder"), Key::new("ada", "flash"), Key::new("adah", "older")] {
+            assert_eq!(sealer.open(&other_key, &sealed).err(), Some(UnsealError::Damaged));
         }
     }
 
     #[test]
     fn changed_or_truncated_record_does_not_open() {
         let sealer = sealer(&[1]);
-        let place = Key::new("ada", "holder");
-        let sealed = sealer.seal(&place, b"secret", &Counting(0.into()));
-        for at in 0..sealed.len() {
+        let record_key = Key::new("ada", "holder");
+        let sealed = sealer.seal(&record_key, b"secret", &CountingEntropy(0.into()));
+        for index in 0..sealed.len() {
             let mut changed = sealed.clone();
-            changed[at] ^= 1;
-            assert!(sealer.open(&place, &changed).is_err(), "byte {at}");
-            assert!(sealer.open(&place, &sealed[..at]).is_err(), "cut at {at}");
+            changed[index] ^= 1;
+            assert!(sealer.open(&record_key, &changed).is_err(), "byte {index}");
+            assert!(sealer.open(&record_key, &sealed[..index]).is_err(), "cut at {index}");
         }
     }
 
     #[test]
     fn newest_key_seals_and_older_keys_open() {
-        let place = Key::new("ada", "holder");
-        let old = sealer(&[1]).seal(&place, b"secret", &Counting(0.into()));
+        let record_key = Key::new("ada", "holder");
+        let old = sealer(&[1]).seal(&record_key, b"secret", &CountingEntropy(0.into()));
         let both = sealer(&[2, 1]);
-        assert_eq!(both.open(&place, &old).expect("open").as_slice(), b"secret");
-        assert!(!both.is_newest(&old) && both.is_newest(&both.seal(&place, b"x", &Counting(9.into()))));
-        assert_eq!(sealer(&[2]).open(&place, &old).err(), Some(UnsealError::UnknownKey));
+        assert_eq!(both.open(&record_key, &old).expect("open").as_slice(), b"secret");
+        assert!(!both.is_newest(&old) && both.is_newest(&both.seal(&record_key, b"x", &CountingEntropy(9.into()))));
+        assert_eq!(sealer(&[2]).open(&record_key, &old).err(), Some(UnsealError::UnknownKey));
         assert_eq!([both.age(&old), sealer(&[2]).age(&old)], [KeyAge::Older, KeyAge::Unknown]);
         assert_eq!(both.ids()[1..], sealer(&[1]).ids());
     }

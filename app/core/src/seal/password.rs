@@ -7,11 +7,11 @@ use argon2::{Algorithm, Argon2, Params, PasswordHasher as _, Version};
 use subtle::ConstantTimeEq as _;
 use zeroize::Zeroizing;
 
-use super::stretch::fill;
+use super::hashing::hash_into;
 use crate::model::StretchCost;
 
 /// The maximum memory of an accepted hash. Every attempt needs that much, so a higher cost could exhaust the machine.
-const MOST_MEMORY_KIB: u32 = 1024 * 1024;
+const MAX_MEMORY_KIB: u32 = 1024 * 1024;
 
 /// The hash of a password. `Debug` does not print it.
 #[derive(Clone)]
@@ -44,16 +44,16 @@ impl PasswordHash {
     pub fn parse(text: &str) -> Result<Self, PasswordHashError> {
         let error = |_| PasswordHashError::NotArgon2id;
         let hash = phc::PasswordHash::new(text).map_err(error)?;
-        let is_whole = hash.salt.is_some() && hash.hash.is_some() && hash.version == Some(Version::V0x13.into());
-        if hash.algorithm != Algorithm::Argon2id.ident() || !is_whole {
+        let is_complete = hash.salt.is_some() && hash.hash.is_some() && hash.version == Some(Version::V0x13.into());
+        if hash.algorithm != Algorithm::Argon2id.ident() || !is_complete {
             return Err(PasswordHashError::NotArgon2id);
         }
         let params = Params::try_from(&hash).map_err(|_| PasswordHashError::NotArgon2id)?;
-        let least = StretchCost::PRESENT;
-        if params.m_cost() < least.memory_kib || params.t_cost() < least.passes {
+        let min_cost = StretchCost::PRESENT;
+        if params.m_cost() < min_cost.memory_kib || params.t_cost() < min_cost.passes {
             return Err(PasswordHashError::Weak);
         }
-        if params.m_cost() > MOST_MEMORY_KIB {
+        if params.m_cost() > MAX_MEMORY_KIB {
             return Err(PasswordHashError::TooMuchMemory);
         }
         Ok(Self(hash))
@@ -65,8 +65,8 @@ impl PasswordHash {
         let (Some(salt), Some(expected), Ok(params)) = (&self.0.salt, &self.0.hash, Params::try_from(&self.0)) else {
             return false;
         };
-        let mut made = Zeroizing::new(vec![0; expected.len()]);
-        fill(None, params, password, salt, &mut made).is_ok() && made.as_slice().ct_eq(expected.as_ref()).into()
+        let mut computed = Zeroizing::new(vec![0; expected.len()]);
+        hash_into(None, params, password, salt, &mut computed).is_ok() && computed.as_slice().ct_eq(expected.as_ref()).into()
     }
 
     /// Hashes a password at the current cost and returns the PHC string.
@@ -93,14 +93,14 @@ mod tests {
     use super::*;
 
     /// The hash of "correct horse" with the salt "saltsaltsaltsalt", made by Python's argon2-cffi.
-    const FOREIGN: &str =
+    const PYTHON_HASH: &str =
         "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$AdweBLwcflnNX2HVW8i1Mtu7frrn4Ki7h/rYSGuU7Is";
 
     #[test]
     fn hash_matches_its_own_password_only() {
-        let made = PasswordHash::make(b"correct horse", [7; 16]).expect("a hash");
-        assert!(made.starts_with("$argon2id$v=19$m=19456,t=2,p=1$"), "{made}");
-        let hash = PasswordHash::parse(&made).expect("a hash");
+        let computed = PasswordHash::make(b"correct horse", [7; 16]).expect("a hash");
+        assert!(computed.starts_with("$argon2id$v=19$m=19456,t=2,p=1$"), "{computed}");
+        let hash = PasswordHash::parse(&computed).expect("a hash");
         assert!(hash.matches(b"correct horse"));
         assert!(!hash.matches(b"correct horse ") && !hash.matches(b""));
         assert_eq!(format!("{hash:?}"), "[secret]");
@@ -108,15 +108,15 @@ mod tests {
 
     #[test]
     fn hash_of_another_program_is_accepted() {
-        let hash = PasswordHash::parse(FOREIGN).expect("a hash");
+        let hash = PasswordHash::parse(PYTHON_HASH).expect("a hash");
         assert!(hash.matches(b"correct horse") && !hash.matches(b"battery staple"));
     }
 
     #[test]
-    fn other_algorithms_and_costs_out_of_range_are_refused_by_name() {
+    fn wrong_algorithm_or_cost_is_rejected_with_the_reason() {
         use PasswordHashError::{NotArgon2id, TooMuchMemory, Weak};
         let rest = "c2FsdHNhbHRzYWx0c2FsdA$c2FsdHNhbHRzYWx0c2FsdHNhbHRzYWx0c2FsdHNhbHQ";
-        for (hash, why) in [
+        for (hash, expected) in [
             (format!("$argon2i$v=19$m=19456,t=2,p=1${rest}"), NotArgon2id),
             (format!("$argon2id$v=16$m=19456,t=2,p=1${rest}"), NotArgon2id),
             (format!("$argon2id$m=19456,t=2,p=1${rest}"), NotArgon2id),
@@ -127,7 +127,7 @@ mod tests {
             (format!("$argon2id$v=19$m=47104,t=1,p=1${rest}"), Weak),
             (format!("$argon2id$v=19$m=1048577,t=2,p=1${rest}"), TooMuchMemory),
         ] {
-            assert_eq!(PasswordHash::parse(&hash).expect_err(&hash), why, "{hash}");
+            assert_eq!(PasswordHash::parse(&hash).expect_err(&hash), expected, "{hash}");
         }
     }
 }

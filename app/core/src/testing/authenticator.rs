@@ -44,7 +44,7 @@ pub struct Authenticator {
     pub user_handle: Option<String>,
 }
 
-/// The answer to a registration, before it is signed.
+/// The response to a registration, before it is signed.
 pub struct RegistrationDraft {
     /// The client data.
     pub client: Value,
@@ -107,12 +107,12 @@ impl Authenticator {
 
     /// Answers the options of a registration. `change` alters the answer before it is signed.
     pub fn create(&mut self, options: &Value, origin: &str, change: impl FnOnce(&mut RegistrationDraft)) -> Value {
-        let asked = &options["publicKey"];
+        let request = &options["publicKey"];
         let id = BASE64URL_NOPAD.encode(&self.id);
-        self.user_handle = asked["user"]["id"].as_str().map(str::to_owned);
-        let mut made = RegistrationDraft {
-            client: client("webauthn.create", &asked["challenge"], origin),
-            rp_id: asked["rp"]["id"].as_str().expect("a relying party").to_owned(),
+        self.user_handle = request["user"]["id"].as_str().map(str::to_owned);
+        let mut draft = RegistrationDraft {
+            client: client("webauthn.create", &request["challenge"], origin),
+            rp_id: request["rp"]["id"].as_str().expect("a relying party").to_owned(),
             flags: self.flags() | ATTESTED,
             count: self.next_count(),
             id: self.id.clone(),
@@ -127,17 +127,17 @@ impl Authenticator {
                 "response": { "transports": self.transports },
             }),
         };
-        change(&mut made);
-        made.answer()
+        change(&mut draft);
+        draft.finish()
     }
 
     /// Answers the options of an authentication. `change` alters the answer before it is signed.
     pub fn get(&mut self, options: &Value, origin: &str, change: impl FnOnce(&mut AssertionDraft)) -> Value {
-        let asked = &options["publicKey"];
+        let request = &options["publicKey"];
         let id = BASE64URL_NOPAD.encode(&self.id);
-        let mut made = AssertionDraft {
-            client: client("webauthn.get", &asked["challenge"], origin),
-            rp_id: asked["rpId"].as_str().expect("a relying party").to_owned(),
+        let mut draft = AssertionDraft {
+            client: client("webauthn.get", &request["challenge"], origin),
+            rp_id: request["rpId"].as_str().expect("a relying party").to_owned(),
             flags: self.flags(),
             count: self.next_count(),
             behind: Vec::new(),
@@ -146,8 +146,8 @@ impl Authenticator {
                 "response": { "userHandle": self.user_handle },
             }),
         };
-        change(&mut made);
-        made.answer(&self.key())
+        change(&mut draft);
+        draft.finish(&self.key())
     }
 
     pub(super) fn key(&self) -> SigningKey {
@@ -181,8 +181,8 @@ impl RegistrationDraft {
         }
     }
 
-    fn answer(mut self) -> Value {
-        let mut data = head(&self.rp_id, self.flags, self.count);
+    fn finish(mut self) -> Value {
+        let mut data = header(&self.rp_id, self.flags, self.count);
         if self.flags & ATTESTED != 0 {
             data.extend([0; 16]);
             data.extend(u16::try_from(self.id.len()).expect("a length").to_be_bytes());
@@ -206,8 +206,8 @@ impl RegistrationDraft {
 }
 
 impl AssertionDraft {
-    fn answer(mut self, key: &SigningKey) -> Value {
-        let mut data = head(&self.rp_id, self.flags, self.count);
+    fn finish(mut self, key: &SigningKey) -> Value {
+        let mut data = header(&self.rp_id, self.flags, self.count);
         data.extend(&self.behind);
         let client = self.client.to_string();
         let signed = [data.as_slice(), &Sha256::digest(client.as_bytes())].concat();
@@ -223,7 +223,7 @@ fn client(kind: &str, challenge: &Value, origin: &str) -> Value {
     json!({ "type": kind, "challenge": challenge, "origin": origin, "crossOrigin": false })
 }
 
-fn head(rp_id: &str, flags: u8, count: u32) -> Vec<u8> {
+fn header(rp_id: &str, flags: u8, count: u32) -> Vec<u8> {
     [Sha256::digest(rp_id.as_bytes()).as_slice(), &[flags], &count.to_be_bytes()].concat()
 }
 

@@ -45,7 +45,7 @@ struct Rows {
 #[derive(Clone, Default)]
 struct Log {
     newest_first: VecDeque<Vec<u8>>,
-    ends: Option<Timestamp>,
+    expires_at: Option<Timestamp>,
 }
 
 #[derive(Clone)]
@@ -53,7 +53,7 @@ struct Job {
     value: Vec<u8>,
     due: Timestamp,
     lease: u32,
-    ends: Timestamp,
+    expires_at: Timestamp,
 }
 
 /// The contents of a store at one point in time.
@@ -67,8 +67,8 @@ impl MemoryStore {
     }
 
     /// Replaces the contents by an earlier snapshot.
-    pub fn restore_snapshot(&self, to: &Snapshot) {
-        *self.lock() = to.0.clone();
+    pub fn restore_snapshot(&self, snapshot: &Snapshot) {
+        *self.lock() = snapshot.0.clone();
     }
 
     /// While `down`, every call fails, as with an unreachable server. Any call of this method also ends
@@ -113,20 +113,20 @@ impl MemoryStore {
     /// sums.
     pub fn holds(&self, bytes: &[u8]) -> bool {
         let found = |text: &[u8]| !bytes.is_empty() && text.windows(bytes.len()).any(|window| window == bytes);
-        let named = |key: &Key| found(key.slot().as_bytes()) || found(key.name().as_bytes());
+        let key_contains = |key: &Key| found(key.slot().as_bytes()) || found(key.name().as_bytes());
         let rows = self.lock();
-        rows.records.iter().any(|(key, (stored, _))| named(key) || found(&stored.value))
-            || rows.logs.iter().any(|(key, log)| named(key) || log.newest_first.iter().any(|value| found(value)))
+        rows.records.iter().any(|(key, (stored, _))| key_contains(key) || found(&stored.value))
+            || rows.logs.iter().any(|(key, log)| key_contains(key) || log.newest_first.iter().any(|value| found(value)))
             || rows.jobs.values().any(|job| found(&job.value))
-            || rows.counts.keys().chain(rows.windows.keys()).any(named)
+            || rows.counts.keys().chain(rows.windows.keys()).any(key_contains)
     }
 
     /// Returns the keys of all values that have not expired, except jobs and sums.
     pub fn keys(&self, now: Timestamp) -> BTreeSet<Key> {
         let rows = self.lock();
-        let records = rows.records.iter().filter(|(_, (_, ends))| is_live(*ends, now)).map(|(key, _)| key);
+        let records = rows.records.iter().filter(|(_, (_, expires_at))| is_live(*expires_at, now)).map(|(key, _)| key);
         let counts = rows.counts.iter().filter(|(_, (_, expires_at))| *expires_at > now).map(|(key, _)| key);
-        let logs = rows.logs.iter().filter(|(_, log)| is_live(log.ends, now)).map(|(key, _)| key);
+        let logs = rows.logs.iter().filter(|(_, log)| is_live(log.expires_at, now)).map(|(key, _)| key);
         records.chain(counts).chain(logs).chain(rows.windows.keys()).cloned().collect()
     }
 
@@ -159,15 +159,15 @@ impl Scan for MemoryScan {
 impl Rows {
     fn live_values(&self, scope: &Scope, now: Timestamp) -> Vec<StoredValue> {
         let value = |(key, content): (&Key, Content)| StoredValue { key: key.clone(), content };
-        let records = self.records.iter().filter(|(_, (_, ends))| is_live(*ends, now));
-        let records = records.map(|(key, (record, ends))| (key, Content::Record(record.clone(), *ends)));
+        let records = self.records.iter().filter(|(_, (_, expires_at))| is_live(*expires_at, now));
+        let records = records.map(|(key, (record, expires_at))| (key, Content::Record(record.clone(), *expires_at)));
         if let Scope::Named(name) = scope {
             return records.filter(|(key, _)| key.name() == name).map(value).collect();
         }
         let counts = self.counts.iter().filter(|(_, (_, expires_at))| *expires_at > now);
         let counts = counts.map(|(key, (state, expires_at))| (key, Content::Attempts(*state, *expires_at)));
-        let logs = self.logs.iter().filter(|(_, log)| is_live(log.ends, now) && !log.newest_first.is_empty());
-        let logs = logs.map(|(key, log)| (key, Content::Log(log.newest_first.iter().cloned().collect(), log.ends)));
+        let logs = self.logs.iter().filter(|(_, log)| is_live(log.expires_at, now) && !log.newest_first.is_empty());
+        let logs = logs.map(|(key, log)| (key, Content::Log(log.newest_first.iter().cloned().collect(), log.expires_at)));
         let sums = self.tallies.iter().filter(|(_, sum)| **sum > 0).map(|(key, sum)| (key, Content::Sum(*sum)));
         records.chain(counts).chain(logs).chain(sums).map(value).collect()
     }
@@ -175,16 +175,16 @@ impl Rows {
     fn import(&mut self, values: Vec<StoredValue>, now: Timestamp) {
         for StoredValue { key, content } in values {
             match content {
-                Content::Record(record, ends) => {
+                Content::Record(record, expires_at) => {
                     let revision = Revision(self.next_number());
-                    self.records.insert(key, (LoadedRecord { revision, ..record }, ends));
+                    self.records.insert(key, (LoadedRecord { revision, ..record }, expires_at));
                 }
                 Content::Attempts(state, expires_at) => _ = self.counts.insert(key, (state, expires_at)),
                 Content::Log(entries, _) if entries.is_empty() => {}
-                Content::Log(mut entries, ends) => {
-                    let existing = self.logs.remove(&key).filter(|log| is_live(log.ends, now));
+                Content::Log(mut entries, expires_at) => {
+                    let existing = self.logs.remove(&key).filter(|log| is_live(log.expires_at, now));
                     entries.extend(existing.into_iter().flat_map(|log| log.newest_first));
-                    self.logs.insert(key, Log { newest_first: entries.into(), ends });
+                    self.logs.insert(key, Log { newest_first: entries.into(), expires_at });
                 }
                 Content::Sum(sum) => _ = self.tallies.insert(key, sum),
             }
@@ -197,7 +197,7 @@ impl Rows {
     }
 
     fn live(&self, key: &Key, now: Timestamp) -> Option<&LoadedRecord> {
-        self.records.get(key).filter(|(_, ends)| is_live(*ends, now)).map(|(stored, _)| stored)
+        self.records.get(key).filter(|(_, expires_at)| is_live(*expires_at, now)).map(|(stored, _)| stored)
     }
 
     fn throttle_state(&self, count: &Key, now: Timestamp) -> ThrottleState {
@@ -224,12 +224,12 @@ impl Rows {
 
     fn append(&mut self, entry: LogEntry, now: Timestamp) {
         let log = self.logs.entry(entry.log).or_default();
-        if !is_live(log.ends, now) {
+        if !is_live(log.expires_at, now) {
             log.newest_first.clear();
         }
         log.newest_first.push_front(entry.value);
         log.newest_first.truncate(entry.most);
-        log.ends = entry.ends;
+        log.expires_at = entry.ends;
     }
 
     fn remove_job(&mut self, id: JobId) {
@@ -248,16 +248,16 @@ impl Rows {
 
     /// Returns the job that has been due for longest in a lane, or one that is postponed beyond the maximum.
     fn next_due(&self, lane: Lane, now: Timestamp) -> Option<JobId> {
-        let of_lane = |at: i64| (lane, Timestamp::from_millis(at), 0);
-        let mut waiting = self.due.range(of_lane(i64::MIN)..of_lane(i64::MAX)).map(|(_, due, number)| (*due, *number));
+        let lane_bound = |at: i64| (lane, Timestamp::from_millis(at), 0);
+        let mut waiting = self.due.range(lane_bound(i64::MIN)..lane_bound(i64::MAX)).map(|(_, due, number)| (*due, *number));
         let first = waiting.clone().next().filter(|(due, _)| *due <= now);
         let (_, number) = first.or_else(|| waiting.next_back().filter(|(due, _)| *due > now + MAX_POSTPONEMENT))?;
         Some(JobId { lane, number })
     }
 }
 
-fn is_live(ends: Option<Timestamp>, now: Timestamp) -> bool {
-    ends.is_none_or(|ends| ends > now)
+fn is_live(expires_at: Option<Timestamp>, now: Timestamp) -> bool {
+    expires_at.is_none_or(|expires_at| expires_at > now)
 }
 
 #[async_trait]
@@ -296,7 +296,7 @@ impl Store for MemoryStore {
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
         let taken = self.rows()?.records.remove(key);
-        Ok(taken.filter(|(_, ends)| is_live(*ends, now)).map(|(stored, _)| stored.value))
+        Ok(taken.filter(|(_, expires_at)| is_live(*expires_at, now)).map(|(stored, _)| stored.value))
     }
 
     async fn attempt(
@@ -310,8 +310,8 @@ impl Store for MemoryStore {
         let (after, outcome) = policy.attempt(rows.throttle_state(count, now), now);
         let expires_at = now + policy.memory;
         if !matches!(outcome, Attempt::Go(_)) {
-            if let Some((state, ends)) = rows.counts.get_mut(count) {
-                (*state, *ends) = (after, (*ends).min(expires_at));
+            if let Some((state, expiry)) = rows.counts.get_mut(count) {
+                (*state, *expiry) = (after, (*expiry).min(expires_at));
             }
             return Ok((outcome, None));
         }
@@ -337,7 +337,7 @@ impl Store for MemoryStore {
 
     async fn tally(&self, tally: &Tally) -> Result<Option<u64>> {
         if self.tallies_down.load(Ordering::SeqCst) {
-            return Err(StoreFault("sums are away".to_owned()));
+            return Err(StoreFault("sums are unavailable".to_owned()));
         }
         let mut rows = self.rows()?;
         let sum = rows.tallies.entry(tally.key.clone()).or_default();
@@ -366,18 +366,18 @@ impl Store for MemoryStore {
         Ok(found.map(|log| log.newest_first = after.to_vec().into()).is_some())
     }
 
-    async fn recent_each(&self, logs: &[Key], most: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
+    async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
         let rows = self.rows()?;
-        let live = logs.iter().map(|log| rows.logs.get(log).filter(|log| is_live(log.ends, now)));
-        let newest = |log: &Log| log.newest_first.iter().take(most).cloned().collect();
+        let live = logs.iter().map(|log| rows.logs.get(log).filter(|log| is_live(log.expires_at, now)));
+        let newest = |log: &Log| log.newest_first.iter().take(limit).cloned().collect();
         Ok(live.map(|log| log.map_or_else(Vec::new, newest)).collect())
     }
 
     async fn enqueue(&self, job: NewJob, _now: Timestamp) -> Result<()> {
         let mut rows = self.rows()?;
-        let NewJob { lane, value, due, ends } = job;
+        let NewJob { lane, value, due, ends: expires_at } = job;
         let number = rows.next_number();
-        rows.jobs.insert(JobId { lane, number }, Job { value, due, lease: 0, ends });
+        rows.jobs.insert(JobId { lane, number }, Job { value, due, lease: 0, expires_at });
         rows.due.insert((lane, due, number));
         Ok(())
     }
@@ -386,9 +386,9 @@ impl Store for MemoryStore {
         let mut rows = self.rows()?;
         while let Some(id) = rows.next_due(lane, now) {
             match rows.jobs.get_mut(&id) {
-                Some(job) if job.ends > now => {
+                Some(job) if job.expires_at > now => {
                     job.lease += 1;
-                    let leased = LeasedJob { id, value: job.value.clone(), lease: job.lease, ends: job.ends };
+                    let leased = LeasedJob { id, value: job.value.clone(), lease: job.lease, ends: job.expires_at };
                     rows.move_job(id, until);
                     return Ok(Some(leased));
                 }

@@ -16,7 +16,7 @@ const CERTIFICATE: &str = "3082013c3081e4a003020102020a47901280001155957352300a0
     048d617e65c9508e64bcc5673ac82a6799da3c1446682c258c463fffdf58dfd2fa3e6c378b53d795c4a4dffb4199edd7862f23abaf0203b4b8911ba0\
     569994e101300a06082a8648ce3d0403020347003044022060cdb6061e9c22262d1aac1d96d8c70829b2366531dda268832cb836bcd30dfa0220631b\
     1459f09e6330055722c8d89b7f48883b9089b88d60d1d9795902b30410df";
-const ATTESTER: &str = "f3fccc0d00d8031954f90864d43c247f4bf5f0665c6b50cc17749a27d1cf7664";
+const ATTESTATION_KEY: &str = "f3fccc0d00d8031954f90864d43c247f4bf5f0665c6b50cc17749a27d1cf7664";
 
 /// A U2F key with one key pair.
 #[derive(Clone)]
@@ -25,7 +25,7 @@ pub struct U2fToken {
     pub key: Authenticator,
 }
 
-/// The answer to a registration, before it is signed.
+/// The response to a registration, before it is signed.
 pub struct U2fRegistrationDraft {
     /// The client data.
     pub client: Value,
@@ -48,7 +48,7 @@ pub struct U2fRegistrationDraft {
     pub outer: Value,
 }
 
-/// The answer to an authentication, before it is signed.
+/// The response to an authentication, before it is signed.
 pub struct U2fAuthenticationDraft {
     /// The client data.
     pub client: Value,
@@ -72,52 +72,52 @@ impl U2fToken {
     }
 
     /// Answers the registration request `{appId, challenge}`. `change` alters the answer before it is signed.
-    pub fn register(&self, asked: &Value, origin: &str, change: impl FnOnce(&mut U2fRegistrationDraft)) -> Value {
-        let mut made = U2fRegistrationDraft {
-            client: client("navigator.id.finishEnrollment", asked, origin),
-            app_id: asked["appId"].as_str().expect("an app id").to_owned(),
+    pub fn register(&self, request: &Value, origin: &str, change: impl FnOnce(&mut U2fRegistrationDraft)) -> Value {
+        let mut draft = U2fRegistrationDraft {
+            client: client("navigator.id.finishEnrollment", request, origin),
+            app_id: request["appId"].as_str().expect("an app id").to_owned(),
             reserved: 5,
             public_key: self.key.key().verifying_key().to_sec1_point(false).as_bytes().to_vec(),
             key_handle: self.key.id.clone(),
             certificate: bytes(CERTIFICATE),
-            attester: bytes(ATTESTER),
+            attester: bytes(ATTESTATION_KEY),
             behind: Vec::new(),
             outer: json!({ "version": "U2F_V2" }),
         };
-        change(&mut made);
-        made.answer()
+        change(&mut draft);
+        draft.finish()
     }
 
     /// Answers the sign request `{appId, challenge, keyHandle}`. `change` alters the answer before it is signed.
-    pub fn sign(&mut self, asked: &Value, origin: &str, change: impl FnOnce(&mut U2fAuthenticationDraft)) -> Value {
-        let mut made = U2fAuthenticationDraft {
-            client: client("navigator.id.getAssertion", asked, origin),
-            app_id: asked["appId"].as_str().expect("an app id").to_owned(),
+    pub fn sign(&mut self, request: &Value, origin: &str, change: impl FnOnce(&mut U2fAuthenticationDraft)) -> Value {
+        let mut draft = U2fAuthenticationDraft {
+            client: client("navigator.id.getAssertion", request, origin),
+            app_id: request["appId"].as_str().expect("an app id").to_owned(),
             presence: PRESENT,
             count: self.key.next_count(),
             behind: Vec::new(),
             outer: json!({ "keyHandle": BASE64URL_NOPAD.encode(&self.key.id) }),
         };
-        change(&mut made);
-        made.answer(&self.key.key())
+        change(&mut draft);
+        draft.finish(&self.key.key())
     }
 
     /// Answers the options of a WebAuthn authentication as a browser does with a U2F key: for the app id, if the
     /// options contain the `appid` extension.
     pub fn get(&mut self, options: &Value, origin: &str, change: impl FnOnce(&mut AssertionDraft)) -> Value {
         let app_id = options["publicKey"]["extensions"]["appid"].as_str().map(str::to_owned);
-        self.key.get(options, origin, |made| {
+        self.key.get(options, origin, |draft| {
             if let Some(app_id) = app_id {
-                made.rp_id = app_id;
-                made.outer["clientExtensionResults"]["appid"] = json!(true);
+                draft.rp_id = app_id;
+                draft.outer["clientExtensionResults"]["appid"] = json!(true);
             }
-            change(made);
+            change(draft);
         })
     }
 }
 
 impl U2fRegistrationDraft {
-    fn answer(mut self) -> Value {
+    fn finish(mut self) -> Value {
         let Self { app_id, reserved, public_key, key_handle, certificate, attester, behind, .. } = &self;
         let client = self.client.to_string();
         let (app, client_hash) = (hash(app_id), hash(&client));
@@ -133,7 +133,7 @@ impl U2fRegistrationDraft {
 }
 
 impl U2fAuthenticationDraft {
-    fn answer(mut self, key: &SigningKey) -> Value {
+    fn finish(mut self, key: &SigningKey) -> Value {
         let client = self.client.to_string();
         let head = [&[self.presence][..], &self.count.to_be_bytes()].concat();
         let signature: Signature = key.sign(&[hash(&self.app_id).as_slice(), &head, &hash(&client)].concat());
@@ -143,8 +143,8 @@ impl U2fAuthenticationDraft {
     }
 }
 
-fn client(typ: &str, asked: &Value, origin: &str) -> Value {
-    json!({ "typ": typ, "challenge": asked["challenge"], "origin": origin, "cid_pubkey": "unused" })
+fn client(typ: &str, request: &Value, origin: &str) -> Value {
+    json!({ "typ": typ, "challenge": request["challenge"], "origin": origin, "cid_pubkey": "unused" })
 }
 
 fn hash(text: &str) -> Vec<u8> {

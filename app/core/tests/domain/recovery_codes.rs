@@ -6,27 +6,27 @@ use proptest::prelude::*;
 use crate::spelling::spelled;
 
 /// Replaces 0 and 1 by letters that people confuse with them.
-fn mistaken(code: &str) -> String {
+fn with_lookalikes(code: &str) -> String {
     code.replace('0', "o").replacen('1', "l", 1).replace('1', "i")
 }
 
 proptest! {
     #[test]
-    fn code_is_the_same_in_every_spelling_and_another_one_is_not(
-        (code, typed) in "[0-9a-hjkmnp-tv-z]{20}".prop_flat_map(|code| (Just(code.clone()), spelled(mistaken(&code)))),
+    fn code_equality_ignores_formatting(
+        (code, input) in "[0-9a-hjkmnp-tv-z]{20}".prop_flat_map(|code| (Just(code.clone()), spelled(with_lookalikes(&code)))),
         other in "[0-9a-hjkmnp-tv-z]{20}",
     ) {
-        let written: RecoveryCode = code.parse().expect("a code");
-        prop_assert_eq!(typed.parse::<RecoveryCode>(), Ok(written.clone()));
-        prop_assert_eq!(written.grouped().expose().replace('-', ""), code.clone());
-        prop_assert_eq!(other.parse::<RecoveryCode>().expect("a code") == written, other == code);
+        let canonical: RecoveryCode = code.parse().expect("a code");
+        prop_assert_eq!(input.parse::<RecoveryCode>(), Ok(canonical.clone()));
+        prop_assert_eq!(canonical.grouped().expose().replace('-', ""), code.clone());
+        prop_assert_eq!(other.parse::<RecoveryCode>().expect("a code") == canonical, other == code);
     }
 
     #[test]
-    fn whatever_is_typed_is_refused_or_is_a_code_of_twenty_characters(
-        typed in prop_oneof!["\\PC*", "[0-9A-Za-z \\-\\p{Nd}\\p{Cf}]{18,24}"],
+    fn arbitrary_input_is_rejected_or_yields_20_characters(
+        input in prop_oneof!["\\PC*", "[0-9A-Za-z \\-\\p{Nd}\\p{Cf}]{18,24}"],
     ) {
-        if let Ok(code) = typed.parse::<RecoveryCode>() {
+        if let Ok(code) = input.parse::<RecoveryCode>() {
             prop_assert_eq!((code.lead().len(), code.secret().len()), (4, 16));
             prop_assert_eq!(code.grouped().expose().parse(), Ok(code));
         }

@@ -109,11 +109,11 @@ fn values(key: &SetupKey) -> (&str, &str, &[u8], &str, u8, MovingFactor) {
 }
 
 #[test]
-fn keys_are_read_in_every_spelling_and_what_is_no_base32_is_refused() {
+fn formatted_keys_parse_and_invalid_base32_is_rejected() {
     let table = table();
     for AcceptedKey { typed, secret } in table.accepted_keys {
-        let read = read_key(&typed).unwrap_or_else(|error| panic!("{typed:?}: {error}"));
-        assert_eq!(BASE32_NOPAD.encode(read.expose()), secret, "{typed:?}");
+        let parsed = read_key(&typed).unwrap_or_else(|error| panic!("{typed:?}: {error}"));
+        assert_eq!(BASE32_NOPAD.encode(parsed.expose()), secret, "{typed:?}");
     }
     for typed in table.refused_keys {
         assert_eq!(read_key(&typed), Err(SetupError::Secret), "{typed:?}");
@@ -121,11 +121,11 @@ fn keys_are_read_in_every_spelling_and_what_is_no_base32_is_refused() {
 }
 
 #[test]
-fn uris_are_read_with_every_value_or_refused_with_the_name_of_the_wrong_part() {
+fn valid_uris_parse_and_invalid_uris_name_the_bad_field() {
     let table = table();
     for example in table.accepted_uris {
-        let read = SetupKey::read(&example.uri).unwrap_or_else(|error| panic!("{}: {error}", example.uri));
-        assert_eq!(values(&read), values(&example.setup_key()), "{}", example.uri);
+        let parsed = SetupKey::read(&example.uri).unwrap_or_else(|error| panic!("{}: {error}", example.uri));
+        assert_eq!(values(&parsed), values(&example.setup_key()), "{}", example.uri);
     }
     for RefusedUri { uri, reason: expected } in table.refused_uris {
         assert_eq!(SetupKey::read(&uri).map(drop).map_err(reason), Err(expected.as_str()), "{uri}");
@@ -135,22 +135,22 @@ fn uris_are_read_with_every_value_or_refused_with_the_name_of_the_wrong_part() {
 #[test]
 fn uris_are_written_as_the_vault_writes_them() {
     for example in table().written_uris {
-        assert_eq!(*written(&example.setup_key()).uri.expose(), example.uri);
+        assert_eq!(*provisioning(&example.setup_key()).uri.expose(), example.uri);
     }
 }
 
 #[test]
-fn bare_key_stands_for_totp_and_a_text_that_is_too_long_is_not_read() {
-    let read = SetupKey::read("jbsw y3dp ehpk 3pxp").expect("a key");
-    assert_eq!(values(&read), values(&Example::default().setup_key()));
-    for no_key in ["", "https://example.org/"] {
-        assert_eq!(SetupKey::read(no_key).map(drop), Err(SetupError::Secret));
+fn bare_key_defaults_to_totp_and_oversized_input_is_rejected() {
+    let parsed = SetupKey::read("jbsw y3dp ehpk 3pxp").expect("a key");
+    assert_eq!(values(&parsed), values(&Example::default().setup_key()));
+    for invalid in ["", "https://example.org/"] {
+        assert_eq!(SetupKey::read(invalid).map(drop), Err(SetupError::Secret));
     }
     assert_eq!(SetupKey::read(&"a".repeat(9000)).map(drop), Err(SetupError::Scheme));
 }
 
-/// Returns what a page shows for this key.
-fn written(SetupKey { key, moving_factor, issuer, account }: &SetupKey) -> Provisioning {
+/// Returns the provisioning URI and key.
+fn provisioning(SetupKey { key, moving_factor, issuer, account }: &SetupKey) -> Provisioning {
     let (secret, account) = (key.secret.clone(), account.clone());
     match *moving_factor {
         MovingFactor::Time { period } => {
@@ -158,9 +158,9 @@ fn written(SetupKey { key, moving_factor, issuer, account }: &SetupKey) -> Provi
             Provisioning::of_totp(&totp::State::new(setting, secret, account), issuer)
         }
         MovingFactor::Count { counter } => {
-            let usual = hotp::Setting::default();
+            let defaults = hotp::Setting::default();
             let setting =
-                hotp::Setting { algorithm: key.algorithm, digits: key.digits, initial_count: counter, ..usual };
+                hotp::Setting { algorithm: key.algorithm, digits: key.digits, initial_count: counter, ..defaults };
             Provisioning::of_hotp(&hotp::State::new(setting, secret, account), issuer)
         }
     }
@@ -168,7 +168,7 @@ fn written(SetupKey { key, moving_factor, issuer, account }: &SetupKey) -> Provi
 
 /// Generates names that are valid for an issuer or an account.
 fn name() -> impl Strategy<Value = String> {
-    "[\\PC&&[^:]]{1,60}".prop_filter_map("no name of ours", |text| label_name(&text))
+    "[\\PC&&[^:]]{1,60}".prop_filter_map("invalid label", |text| label_name(&text))
 }
 
 fn any_setup_key() -> impl Strategy<Value = SetupKey> {
@@ -185,13 +185,13 @@ fn any_setup_key() -> impl Strategy<Value = SetupKey> {
 }
 
 /// Replaces each run of white space by one space, as parsing a URI does.
-fn one_spaced(name: &str) -> String {
+fn collapse_spaces(name: &str) -> String {
     name.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 proptest! {
     #[test]
-    fn key_is_the_same_in_every_spelling(
+    fn key_parsing_ignores_case_separators_and_padding(
         (key, typed) in proptest::collection::vec(any::<u8>(), 1..=256)
             .prop_flat_map(|key| (spelled(BASE32_NOPAD.encode(&key)), Just(key)).prop_map(|(typed, key)| (key, typed))),
         padding in "=*",
@@ -200,16 +200,16 @@ proptest! {
     }
 
     #[test]
-    fn uri_of_a_page_reads_back_with_every_value(given in any_setup_key()) {
-        let uri = written(&given).uri;
-        let read = SetupKey::read(uri.expose()).map_err(|error| TestCaseError::fail(format!("{error}: {}", uri.expose())))?;
+    fn provisioning_uri_round_trips(original in any_setup_key()) {
+        let uri = provisioning(&original).uri;
+        let parsed = SetupKey::read(uri.expose()).map_err(|error| TestCaseError::fail(format!("{error}: {}", uri.expose())))?;
         let expected =
-            SetupKey { issuer: one_spaced(&given.issuer), account: one_spaced(&given.account), ..given };
-        prop_assert_eq!(values(&read), values(&expected), "{}", uri.expose());
+            SetupKey { issuer: collapse_spaces(&original.issuer), account: collapse_spaces(&original.account), ..original };
+        prop_assert_eq!(values(&parsed), values(&expected), "{}", uri.expose());
     }
 
     #[test]
-    fn whatever_is_pasted_is_refused_or_makes_codes(
+    fn arbitrary_input_is_rejected_or_yields_a_usable_key(
         text in prop_oneof![
             "\\PC*",
             "otpauth://(totp|hotp)?/?[a%3:é]{0,9}\\?((secret|digits|period|counter|issuer)=[A-Z2-9%+&;amp=]{0,9}&?){0,5}",

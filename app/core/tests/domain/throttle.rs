@@ -37,15 +37,15 @@ fn policy() -> impl Strategy<Value = Policy> {
     });
     let counts = (0..6_u32, 1..20_u32, 1..20_u32, any::<[bool; 2]>());
     (waits, counts).prop_map(
-        |([first_wait, longest_wait, longest_escalated], (free, more, most, [escalates, blocks]))| {
+        |([first_wait, longest_wait, longest_escalated], (free, until_escalation, until_lockout, [escalates, blocks]))| {
             let never = u32::MAX;
             Policy {
                 free_attempts: free,
                 first_wait,
                 longest_wait,
-                escalates_at: if escalates { free + more } else { never },
+                escalates_at: if escalates { free + until_escalation } else { never },
                 longest_escalated,
-                blocked_at: if blocks { free + more + most } else { never },
+                blocked_at: if blocks { free + until_escalation + until_lockout } else { never },
                 memory: Duration::from_hours(720),
             }
         },
@@ -54,7 +54,7 @@ fn policy() -> impl Strategy<Value = Policy> {
 
 /// Returns the wait after this many failures in a row, calculated from the policy's fields with one doubling per
 /// failure.
-fn promised_wait(policy: &Policy, failures: u32) -> Duration {
+fn expected_wait(policy: &Policy, failures: u32) -> Duration {
     let doubled = |wait: Duration, times: u32, longest: Duration| {
         (0..times.min(64)).fold(wait, |wait, _| (wait * 2).min(longest)).min(longest)
     };
@@ -71,7 +71,7 @@ fn promised_wait(policy: &Policy, failures: u32) -> Duration {
 
 proptest! {
     #[test]
-    fn waits_are_as_long_as_the_policy_says_whatever_happened_before(
+    fn waits_match_the_policy_for_any_history(
         policy in policy(),
         events in proptest::collection::vec(event(), 1..80),
     ) {
@@ -87,26 +87,26 @@ proptest! {
                 }
                 Event::Attempt(later) => now = now + Duration::from_millis(later),
                 Event::AttemptAtEnd { early } => {
-                    let end = since + promised_wait(&policy, failures);
+                    let end = since + expected_wait(&policy, failures);
                     now = now.max(if early { end - Duration::from_millis(1) } else { end });
                 }
                 Event::AttemptAhead(secs) => clock = now + Duration::from_secs(secs.into()),
             }
             clock = clock.max(now);
-            let (after, answer) = policy.attempt(state, clock);
-            let ends = since + promised_wait(&policy, failures);
-            match answer {
+            let (after, outcome) = policy.attempt(state, clock);
+            let retry_at = since + expected_wait(&policy, failures);
+            match outcome {
                 Attempt::Go(number) => {
                     prop_assert!(failures < policy.blocked_at, "{:?} beyond the last attempt", event);
-                    prop_assert!(clock >= ends, "{:?} goes {:?} before its wait ends", event, clock.until(ends));
+                    prop_assert!(clock >= retry_at, "{:?} is allowed {:?} before its wait ends", event, clock.until(retry_at));
                     prop_assert_eq!((number, after.failures), (failures + 1, failures + 1));
                     // After an attempt by a clock that was ahead, the full wait counts from the correct time.
                     (failures, since) = (failures + 1, now);
                 }
                 Attempt::Wait(until) => {
                     prop_assert_eq!(after.failures, failures, "an attempt inside a wait is not counted");
-                    prop_assert!(clock < until && until <= clock + promised_wait(&policy, failures));
-                    prop_assert!(until >= ends, "the wait is told too short");
+                    prop_assert!(clock < until && until <= clock + expected_wait(&policy, failures));
+                    prop_assert!(until >= retry_at, "the reported wait is too short");
                     // An attempt at that time, by the same clock, is allowed.
                     prop_assert_eq!(policy.attempt(after, until).1, Attempt::Go(failures + 1));
                 }

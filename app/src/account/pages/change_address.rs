@@ -10,22 +10,22 @@ use crate::ui::prelude::*;
 use postern_core::factor::email_code::Purpose;
 use postern_core::model::Timestamp;
 
-const HERE: Page = Page::ChangeAddress;
+const PAGE: Page = Page::ChangeAddress;
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(HERE, load)
-        .form::<SendCode>(HERE, &[field!(SendCode.address)])
-        .form::<VerifyCode>(HERE, &[])
-        .form::<ResendCode>(HERE, &[])
-        .form::<CancelCode>(HERE, &[])
+        .page(PAGE, load)
+        .form::<SendCode>(PAGE, &[field!(SendCode.address)])
+        .form::<VerifyCode>(PAGE, &[])
+        .form::<ResendCode>(PAGE, &[])
+        .form::<CancelCode>(PAGE, &[])
 }
 
 async fn load() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let state = context.state().await?;
     let current = state.account_address()?.to_string();
-    let flash = context.message(HERE).await?.unwrap_or_default();
+    let flash = context.message(PAGE).await?.unwrap_or_default();
     let pending = accounts.email_codes.pending(&context.visit, Purpose::ChangeAddress).await?;
     let page = view! { <ChangeAddressPage current pending flash now=state.now /> };
     Ok(Reply::page(t!("change-address-title"), &["local-time.js", "countdown.js", "submit-code.js"], page))
@@ -35,7 +35,7 @@ async fn load() -> UiResult {
 async fn send_code(address: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let sent = accounts.begin_address_change(&context.visit, address.required()?).await;
-    sent.map(|_| Reply::redirect(HERE)).or_else(redirect_if_factor_missing)
+    sent.map(|_| Reply::redirect(PAGE)).or_else(redirect_if_factor_missing)
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/check")]
@@ -49,14 +49,14 @@ async fn verify_code(code: Input) -> UiResult {
 async fn resend_code() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     accounts.email_codes.resend(&context.visit, CodeForm::ChangeAddress).await?;
-    Ok(Reply::done(Outcome::CodeSentAnew, HERE))
+    Ok(Reply::done(Outcome::CodeSentAnew, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "account/address/another")]
 async fn cancel_code() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     accounts.email_codes.cancel(&context.visit, Purpose::ChangeAddress).await?;
-    Ok(Reply::redirect(HERE))
+    Ok(Reply::redirect(PAGE))
 }
 
 #[component]

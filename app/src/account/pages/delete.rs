@@ -7,17 +7,17 @@ use crate::i18n::Message;
 use crate::ui::prelude::*;
 use postern_core::model::Timestamp;
 
-const HERE: Page = Page::DeleteAccount;
+const PAGE: Page = Page::DeleteAccount;
 
 pub fn routes() -> Routes {
-    Routes::new().page(HERE, load).form::<Delete>(HERE, &[field!(Delete.address), field!(Delete.release)])
+    Routes::new().page(PAGE, load).form::<Delete>(PAGE, &[field!(Delete.address), field!(Delete.release)])
 }
 
 async fn load() -> UiResult {
     let context = request()?;
     let state = context.state().await?;
     let address = state.account_address()?.to_string();
-    let flash = context.message(HERE).await?.unwrap_or_default();
+    let flash = context.message(PAGE).await?.unwrap_or_default();
     let page = view! { <DeletePage address is_reserved=state.has_second_factor() flash now=state.now /> };
     Ok(Reply::page(t!("delete-account-title"), &[], page))
 }
@@ -36,8 +36,8 @@ async fn delete(address: Input, release: Input) -> UiResult {
 #[component]
 pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage, now: Timestamp) -> impl IntoView {
     let note = flash.refusal().map(|refusal| describe(refusal, now, &DeleteWording));
-    let typed = flash.typed(field!(Delete.address)).unwrap_or_default().to_owned();
-    let deleted = [
+    let entered_address = flash.typed(field!(Delete.address)).unwrap_or_default().to_owned();
+    let deleted_items = [
         t!("delete-account-deletes-factors"),
         t!("delete-account-deletes-sessions"),
         t!("delete-account-deletes-activity"),
@@ -63,14 +63,14 @@ pub(super) fn DeletePage(address: String, is_reserved: bool, flash: FlashMessage
             {note.map(|note| view! { <Note note /> })}
             <Card>
                 <h2>{t!("delete-account-deleted-data-title")}</h2>
-                <ul class="points">{deleted}</ul>
+                <ul class="points">{deleted_items}</ul>
                 <OneButton action=ExportData::PATH label=t!("delete-account-export-first") kind=Kind::Outlined />
                 <PostForm once=true action=Delete::PATH class="aside">
                     {release}
                     <TextField
                         label=t!("delete-account-type-address", address = &address)
                         name=field!(Delete.address)
-                        value=typed
+                        value=entered_address
                         autocomplete="off"
                         inputmode="email"
                         refused=refused

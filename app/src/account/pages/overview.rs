@@ -18,7 +18,7 @@ use postern_core::model::{
     TrustedBrowser, summarize,
 };
 
-const HERE: Page = Page::Account;
+const PAGE: Page = Page::Account;
 const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", PASSKEYS_SCRIPT];
 
 /// Limits of the activity list. The export contains all events.
@@ -36,15 +36,15 @@ pub struct HasApplications(pub Arc<dyn Fn() -> bool + Send + Sync>);
 
 pub fn routes() -> Routes {
     Routes::new()
-        .page(HERE, load)
-        .form::<Rename>(HERE, &[field!(Rename.factor), field!(Rename.name)])
-        .form::<KeepFactor>(HERE, &[field!(KeepFactor.factor)])
-        .form::<ApproveKey>(HERE, &[field!(ApproveKey.fingerprint)])
-        .form::<EndSession>(HERE, &[field!(EndSession.session)])
-        .form::<RevokeTrust>(HERE, &[])
-        .form::<RemoveAppPassword>(HERE, &[field!(RemoveAppPassword.app_password)])
-        .form::<ReleaseAddress>(HERE, &[field!(ReleaseAddress.address)])
-        .form::<ExportData>(HERE, &[])
+        .page(PAGE, load)
+        .form::<Rename>(PAGE, &[field!(Rename.factor), field!(Rename.name)])
+        .form::<KeepFactor>(PAGE, &[field!(KeepFactor.factor)])
+        .form::<ApproveKey>(PAGE, &[field!(ApproveKey.fingerprint)])
+        .form::<EndSession>(PAGE, &[field!(EndSession.session)])
+        .form::<RevokeTrust>(PAGE, &[])
+        .form::<RemoveAppPassword>(PAGE, &[field!(RemoveAppPassword.app_password)])
+        .form::<ReleaseAddress>(PAGE, &[field!(ReleaseAddress.address)])
+        .form::<ExportData>(PAGE, &[])
 }
 
 /// The view model of the page.
@@ -87,10 +87,10 @@ async fn load() -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let state = context.state().await?;
     let account = state.account().ok_or(Refusal::NoSession)?;
-    let flash = context.message(HERE).await?;
+    let flash = context.message(PAGE).await?;
     if state.must_enrol {
         // The first card is the email code, which has been verified.
-        let (cards, session) = (cards(&state, HERE, None).split_off(1), session_of(&state)?);
+        let (cards, session) = (cards(&state, PAGE, None).split_off(1), session_of(&state)?);
         let page = view! { <EnrolmentRequiredPage cards session is_recovery=state.has_second_factor() /> };
         return Ok(Reply::page(t!("account-title"), SCRIPTS, page));
     }
@@ -137,7 +137,7 @@ async fn keep_factor(factor: Input) -> UiResult {
     let (context, accounts) = context::<Accounts>()?;
     let id = factor.text().parse().map_err(|_| Refusal::NotEnrolled)?;
     let name = accounts.keep_factor(&context.visit, id).await?;
-    Ok(Reply::done(Outcome::FactorAdded, HERE).with("name", name))
+    Ok(Reply::done(Outcome::FactorAdded, PAGE).with("name", name))
 }
 
 #[server(prefix = "/forms", endpoint = "account/approve-key")]

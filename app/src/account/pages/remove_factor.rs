@@ -9,11 +9,11 @@ use postern_core::assurance;
 use postern_core::factor::is_second;
 use postern_core::model::{FactorId, FactorRecord, Grade, Refusal};
 
-const HERE: Page = Page::RemoveFactor;
+const PAGE: Page = Page::RemoveFactor;
 
 pub fn routes() -> Routes {
     // Refusals are shown on the account page, because the factor may no longer exist.
-    Routes::new().page(HERE, load).form::<RemoveFactor>(Page::Account, &[field!(RemoveFactor.factor)])
+    Routes::new().page(PAGE, load).form::<RemoveFactor>(Page::Account, &[field!(RemoveFactor.factor)])
 }
 
 async fn load() -> UiResult {
@@ -21,7 +21,7 @@ async fn load() -> UiResult {
     let state = context.state().await?;
     state.account().ok_or(Refusal::NoSession)?;
     // Links name the factor in the query; the forms of the factor pages pass it in a flash message.
-    let flash = context.message(HERE).await?.unwrap_or_default();
+    let flash = context.message(PAGE).await?.unwrap_or_default();
     let Some(id) = query("factor").as_deref().or(flash.typed("factor")).and_then(|id| id.parse().ok()) else {
         return Ok(Reply::redirect(Page::Account));
     };

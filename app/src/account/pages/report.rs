@@ -10,16 +10,16 @@ use postern_core::engine::UseCaseError;
 use postern_core::figures;
 use postern_core::model::Refusal;
 
-const HERE: Page = Page::NotMe;
+const PAGE: Page = Page::NotMe;
 
 /// The session note with the ticket and the effects of a report, so that the result page needs no ticket in its URL.
 const RESULT_NOTE: &str = "/not-me/report";
 
 pub fn routes(reports: Reports, notes: Notes) -> Routes {
     Routes::new()
-        .page(HERE, load)
-        .form::<Report>(HERE, &[])
-        .form::<RestoreAddress>(HERE, &[])
+        .page(PAGE, load)
+        .form::<Report>(PAGE, &[])
+        .form::<RestoreAddress>(PAGE, &[])
         .provide(reports)
         .provide(notes)
 }
@@ -40,7 +40,7 @@ async fn load() -> UiResult {
             Err(UseCaseError::Refused(refusal)) => (ticket, refused(&refusal)),
             details => (ticket, Stage::Confirm(details?)),
         }
-    } else if let Some(refusal) = context.message(HERE).await?.unwrap_or_default().refusal() {
+    } else if let Some(refusal) = context.message(PAGE).await?.unwrap_or_default().refusal() {
         (String::new(), refused(refusal))
     } else {
         let result = expect_context::<Notes>().get(&context.visit, RESULT_NOTE).await?;
@@ -67,7 +67,7 @@ async fn report(ticket: Input) -> UiResult {
         context = context.replace_with_visitor_session().await?;
     }
     figures::follow_up("report", expect_context::<Notes>().put(&context.visit, RESULT_NOTE, &result).await);
-    Ok(Reply::redirect(HERE))
+    Ok(Reply::redirect(PAGE))
 }
 
 /// Restores the address, or continues on the sign-in page, which asks for an older factor.
@@ -118,8 +118,8 @@ fn restore_card(requirement: RestoreRequirement, ticket: String) -> AnyView {
 }
 
 fn confirmation(details: TicketDetails, ticket: String, restore: Option<AnyView>) -> AnyView {
-    let TicketDetails { what, at, network, effects } = details;
-    let event = describe_event(what, &t!("report-unnamed-factor"));
+    let TicketDetails { what: kind, at, network, effects } = details;
+    let event = describe_event(kind, &t!("report-unnamed-factor"));
     let hidden = vec![(field!(Report.ticket), ticket)];
     let consequences = std::iter::once(t!("report-ends-sessions"))
         .chain((effects.app_passwords > 0).then(|| t!("report-removes-app-passwords")))
@@ -150,17 +150,17 @@ fn confirmation(details: TicketDetails, ticket: String, restore: Option<AnyView>
 }
 
 fn result(effects: &ReportEffects, restore: Option<AnyView>, support: Option<&str>) -> AnyView {
-    let done = effects.summary();
+    let summary = effects.summary();
     let steps = effects.next_steps(support);
     let can_sign_in = !effects.needs_recovery && restore.is_none();
-    let done = done.into_iter().map(|done| view! { <li>{done}</li> }).collect_view();
+    let summary = summary.into_iter().map(|line| view! { <li>{line}</li> }).collect_view();
     let steps = steps.into_iter().map(|step| view! { <li>{step}</li> }).collect_view();
     view! {
         <Heading title=t!("report-done-heading") lede=t!("report-done-intro") />
         {restore}
         <Card>
             <h2>{t!("report-done-title")}</h2>
-            <ul class="points">{done}</ul>
+            <ul class="points">{summary}</ul>
             <h2>{t!("report-next-title")}</h2>
             <ol class="steps">{steps}</ol>
             {can_sign_in.then(|| view! { <p><ButtonLink label=t!("report-sign-in") href=Page::SignIn.path() /></p> })}

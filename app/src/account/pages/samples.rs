@@ -63,7 +63,7 @@ fn events() -> Vec<Event> {
         .map(|kind| (kind, if kind == Cloned { security_key::KIND } else { totp::KIND }))
         .chain([SignedIn, AppPasswordCreated, AppPasswordRemoved, AccountMade].map(|kind| (kind, email_code::KIND)));
     let source = || EventSource::Network("192.0.2.7".to_owned());
-    let event = |((what, factor), n): (_, i64)| Event { what, factor, at: ago(400 + n * n * 4000), source: source() };
+    let event = |((kind, factor), n): (_, i64)| Event { what: kind, factor, at: ago(400 + n * n * 4000), source: source() };
     kinds.zip(0..).map(event).collect()
 }
 
@@ -129,27 +129,27 @@ fn new_account(flash: impl Into<FlashMessage>) -> Overview {
 }
 
 fn overview(samples: &mut Samples) {
-    let usual = || full_account(FlashMessage::default());
+    let default_account = || full_account(FlashMessage::default());
     let after = |outcome: AccountOutcome| full_account(FlashMessage::custom(&outcome));
     let with_codes =
-        |left, flash| Overview { codes: usual().codes.map(|all| CodesLeft { left, ..all }), flash, ..usual() };
+        |left, flash| Overview { codes: default_account().codes.map(|all| CodesLeft { left, ..all }), flash, ..default_account() };
     let application = Some("wiki.example.org".to_owned());
     let factors = vec![factor(2, totp::KIND, "Authenticator app", Some(20))];
     let added = FlashMessage::from(Outcome::FactorAdded).with("name", "Authenticator app");
     let bad_name = FlashMessage::from(Refusal::BadSetting("name".to_owned()))
         .with("factor", factors[0].record.id.to_string())
         .with("name", "x".repeat(50));
-    let sessions = usual().sessions[..1].to_vec();
+    let sessions = default_account().sessions[..1].to_vec();
     for (name, account) in [
         ("mail-only", new_account(FlashMessage::default())),
         ("made", new_account(Outcome::AccountMade)),
         ("made-for-application", Overview { application, ..new_account(Outcome::AccountMade) }),
         ("first-factor", Overview { level: 2, factors, ..new_account(added) }),
-        ("usual", usual()),
+        ("usual", default_account()),
         ("few-codes", with_codes(3, FlashMessage::default())),
         ("one-code", with_codes(1, Outcome::RecoveryUsed.into())),
         ("no-codes", with_codes(0, Outcome::RecoveryUsed.into())),
-        ("suspended", Overview { suspended: vec![factor(4, security_key::KIND, "Unknown key", None)], ..usual() }),
+        ("suspended", Overview { suspended: vec![factor(4, security_key::KIND, "Unknown key", None)], ..default_account() }),
         ("renamed", after(AccountOutcome::FactorRenamed)),
         ("bad-name", full_account(bad_name)),
         ("removed", after(AccountOutcome::FactorRemoved("The old phone".to_owned()))),
@@ -158,9 +158,9 @@ fn overview(samples: &mut Samples) {
         ("codes-renewed", full_account(Outcome::CodesRenewed)),
         ("too-many-renewals", full_account(Refusal::TooManyRenewals { until: ago(-1800) })),
         ("session-ended", after(AccountOutcome::SessionEnded)),
-        ("trust-ended", Overview { trusted: usual().trusted.split_off(1), ..after(AccountOutcome::TrustRevoked) }),
+        ("trust-ended", Overview { trusted: default_account().trusted.split_off(1), ..after(AccountOutcome::TrustRevoked) }),
         ("app-password-removed", after(AccountOutcome::AppPasswordRemoved)),
-        ("no-app-passwords", Overview { app_passwords: Some(Vec::new()), ..usual() }),
+        ("no-app-passwords", Overview { app_passwords: Some(Vec::new()), ..default_account() }),
         ("others-ended", Overview { sessions, ..after(AccountOutcome::OtherSessionsEnded) }),
         ("address-changed", after(AccountOutcome::AddressChanged("ada@example.net".to_owned()))),
     ] {
@@ -197,7 +197,7 @@ fn confirmations(samples: &mut Samples) {
 }
 
 fn change_address(samples: &mut Samples) {
-    let (to, next) = (ADDRESS.parse().expect("an address"), NextTry::Left(4));
+    let (to, next) = (ADDRESS.parse().expect("valid address"), NextTry::Left(4));
     let code = EmailCode { to, digits: 6, ends: ago(-272), resend_at: ago(-18), next };
     let too_many = Refusal::TooManySends { until: ago(-2400), limit: SendLimit::Network };
     for (name, flash) in [
@@ -253,7 +253,7 @@ fn report(samples: &mut Samples) {
     let effects =
         |needs_recovery| ReportEffects { sessions_ended: 3, suspended: suspended(), app_passwords: 1, needs_recovery };
     let details =
-        |what| TicketDetails { what, at: ago(90_000), network: "198.51.100.23".to_owned(), effects: effects(true) };
+        |kind| TicketDetails { what: kind, at: ago(90_000), network: "198.51.100.23".to_owned(), effects: effects(true) };
     for (name, stage, restore) in [
         ("ask", Stage::Confirm(details(EventKind::Removed)), None),
         ("ask-address", Stage::Confirm(details(EventKind::AddressChanged)), Some(RestoreRequirement::Operator)),

@@ -9,10 +9,10 @@ use crate::ui::refusals::sign_up_closed;
 use postern_core::factor::email_code;
 use postern_core::model::{FactorId, Refusal, Timestamp};
 
-const HERE: Page = Page::Keep;
+const PAGE: Page = Page::Keep;
 
 pub fn routes() -> Routes {
-    Routes::new().page(HERE, load).form::<CreateAccount>(HERE, &[])
+    Routes::new().page(PAGE, load).form::<CreateAccount>(PAGE, &[])
 }
 
 async fn load() -> UiResult {
@@ -21,7 +21,7 @@ async fn load() -> UiResult {
         return Ok(Reply::redirect(Page::Account));
     }
     let state = context.state().await?;
-    let flash = context.message(HERE).await?.unwrap_or_default();
+    let flash = context.message(PAGE).await?.unwrap_or_default();
     let (site, factors) = (&context.app, ClaimableFactor::list(&state));
     let (catalog, support) = (catalog(), site.support.clone());
     let page = view! { <SaveVisitPage factors flash catalog support back=site.walkthrough() now=state.now /> };

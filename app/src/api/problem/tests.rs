@@ -54,7 +54,7 @@ fn refusal_has_the_code_of_its_problem_type() {
 }
 
 #[test]
-fn locked_factor_is_403_with_what_unlocks_it_and_without_a_time() {
+fn locked_factor_returns_403_with_unlock_hint_and_no_retry_after() {
     let problem = Refusal::Blocked.to_problem();
     assert!(problem.retry_at.is_none());
     assert_eq!((problem.status, problem.retry_after), (StatusCode::FORBIDDEN, None));
@@ -66,6 +66,6 @@ fn locked_factor_is_403_with_what_unlocks_it_and_without_a_time() {
 }
 
 #[test]
-fn message_of_an_error_is_told_as_a_sentence() {
+fn error_message_is_formatted_as_sentence() {
     assert_eq!(Problem::about(kind::QUORUM_OVER, &"this session is over").detail, "This session is over.");
 }

@@ -1,5 +1,5 @@
-//! API keys: request, activation, rotation and options. Version 3 of serverless-mfa-api-go sends the key and secret of a
-//! client with each of these requests, and expects other members in the responses.
+//! API keys: request, activation, rotation and options. Version 3 of serverless-mfa-api-go sends the key and secret of
+//! a client with each of these requests, and expects other members in the responses.
 
 use axum::extract::FromRequestParts;
 use http::HeaderMap;
@@ -43,7 +43,7 @@ struct AskApiKey {
     email: String,
 }
 
-/// An API key for a client that is authenticated.
+/// A new API key for an authenticated client.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct MadeApiKey {
@@ -53,7 +53,7 @@ struct MadeApiKey {
     /// The new key. It has to be activated.
     #[schema(example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
     api_key_value: String,
-    /// When it was made.
+    /// Creation time.
     #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
     created_at: String,
 }
@@ -83,7 +83,7 @@ async fn request_key(
     caller: Option<Caller>,
     Json(AskApiKey { email }): Json<AskApiKey>,
 ) -> ApiResult<Response> {
-    // The client has proved this address already. A key for another one goes there by email.
+    // The client has already verified this address. Keys for other addresses are sent by email.
     if let Some(caller) = caller
         && email.parse().is_ok_and(|address| caller.client.is_owned_by(&address))
     {
@@ -120,7 +120,7 @@ struct Activated {
     /// Only for clients that send `x-mfa-apikey`.
     #[serde(flatten, skip_serializing_if = "Option::is_none")]
     #[schema(inline, required = false)]
-    about: Option<AboutApiKey>,
+    details: Option<AboutApiKey>,
 }
 
 /// The key that was activated, and when.
@@ -160,7 +160,7 @@ async fn activate(
     Json(ActivateApiKey { email, api_key }): Json<ActivateApiKey>,
 ) -> ApiResult<Json<Activated>> {
     let secret = clients.activate(network, &email, &api_key).await?;
-    let about = match caller {
+    let details = match caller {
         Some(_) => {
             // The secret is shown only once, so a store error must not withhold it.
             let client = clients.slot(&api_key).load().await.ok().flatten();
@@ -170,14 +170,15 @@ async fn activate(
         }
         None => None,
     };
-    Ok(Json(Activated { api_secret: secret.to_text().expose().clone(), about }))
+    Ok(Json(Activated { api_secret: secret.to_text().expose().clone(), details }))
 }
 
 /// Two activated API keys with their secrets.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct RotateApiKey {
-    /// The key whose records move. Clients that send the old pair as `x-mfa-apikey` and `x-mfa-apisecret` can leave it out.
+    /// The key whose records move. Clients that send the old pair as `x-mfa-apikey` and `x-mfa-apisecret` can leave it
+    /// out.
     #[schema(required = true, value_type = String, example = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b")]
     old_key_id: Option<String>,
     #[schema(required = true, value_type = String, example = "n4bQgYhMfWWaL+qgxVrQFaO/TxsrC4Is0V1sFbDwCgg=")]
@@ -205,7 +206,7 @@ struct Rotated {
     webauthn_incomplete: u64,
 }
 
-/// The same for clients whose old pair is in the headers.
+/// Rotation progress, for clients that send the old credentials in headers.
 #[derive(Serialize, ToSchema)]
 struct RotatedByKind {
     totp: Progress,
@@ -222,7 +223,7 @@ struct Progress {
     incomplete: u64,
 }
 
-/// The counts in the form that fits the request.
+/// Rotation progress. The format depends on where the old credentials were sent.
 #[derive(Serialize, ToSchema)]
 #[serde(untagged)]
 enum RotationCounts {
@@ -264,8 +265,8 @@ async fn rotate(
         Pair { key, secret: body.old_key_secret.as_deref().ok_or_else(|| missing("oldKeySecret"))? }
     };
     let new = Pair { key: &body.new_key_id, secret: &body.new_key_secret };
-    let rotated = clients.rotate(network, old, new).await?;
-    let Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete } = rotated;
+    let rotation = clients.rotate(network, old, new).await?;
+    let Rotation { totp_complete, totp_incomplete, keys_complete, keys_incomplete } = rotation;
     Ok(Json(if in_headers {
         RotationCounts::ByKind(RotatedByKind {
             totp: Progress { complete: totp_complete, incomplete: totp_incomplete },
@@ -281,26 +282,26 @@ async fn rotate(
     }))
 }
 
-/// Check whether the service is there
+/// Check whether the service is available
 #[utoipa::path(
     get,
     path = "/status",
     operation_id = "clientStatus",
     tag = tag::API_KEYS,
     security(()),
-    responses((status = NO_CONTENT, description = "It is."), ErrorResponses<MonitoringRoute>),
+    responses((status = NO_CONTENT, description = "The service is available."), ErrorResponses<MonitoringRoute>),
 )]
 async fn status() -> StatusCode {
     StatusCode::NO_CONTENT
 }
 
-/// What a client has chosen for itself.
+/// The options of a client.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 #[schema(as = ClientOptions)]
 struct Options {
-    /// The status with which a code is refused that is malformed or comes too early: 429 stands for the usual ones, 400 and
-    /// 429, and 401 for clients that know no other.
+    /// The HTTP status for malformed or rate-limited codes. 429 selects the defaults, 400 and 429; 401 is for clients
+    /// that handle no other status.
     #[schema(minimum = 401, maximum = 429, example = 429)]
     throttled_status: u16,
     /// The hours for which a user is kept without a confirmed factor.
@@ -315,19 +316,19 @@ impl From<ClientOptions> for Options {
     }
 }
 
-/// The options to change. Others stay.
+/// The options to change. Omitted options keep their values.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct ChangeOptions {
     #[serde(default, deserialize_with = "whole")]
-    #[schema(schema_with = status_of_refusals)]
+    #[schema(schema_with = throttled_status_schema)]
     throttled_status: Option<u16>,
     #[serde(default, deserialize_with = "whole")]
     #[schema(minimum = 24, maximum = 168, example = 72)]
     enrolment_hours: Option<u16>,
 }
 
-fn status_of_refusals() -> Object {
+fn throttled_status_schema() -> Object {
     ObjectBuilder::new()
         .schema_type(SchemaType::from_iter([Type::Integer, Type::Null]))
         .enum_values(Some([json!(401), json!(429), json!(null)]))
@@ -368,12 +369,12 @@ async fn change_options(
     caller: Caller,
     Json(ChangeOptions { throttled_status, enrolment_hours }): Json<ChangeOptions>,
 ) -> ApiResult<Json<Options>> {
-    let refused = |name: &str| Refusal::BadSetting(name.to_owned());
+    let invalid = |name: &str| Refusal::BadSetting(name.to_owned());
     if throttled_status.is_some_and(|status| !matches!(status, 401 | 429)) {
-        return Err(refused("throttledStatus").into());
+        return Err(invalid("throttledStatus").into());
     }
     if enrolment_hours.is_some_and(|hours| !(24..=168).contains(&hours)) {
-        return Err(refused("enrolmentHours").into());
+        return Err(invalid("enrolmentHours").into());
     }
     let change = |options: &mut ClientOptions| {
         options.refuses_with_401 = throttled_status.map_or(options.refuses_with_401, |status| status == 401);

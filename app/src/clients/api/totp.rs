@@ -19,14 +19,14 @@ pub fn routes() -> OpenApiRouter<Clients> {
 /// the defaults.
 #[derive(Deserialize, ToSchema)]
 struct BeginClientTotp {
-    /// The issuer: 1 to 128 characters, none of them a colon, a control character or a change of direction. The default
-    /// is the name of the portal.
+    /// The issuer: 1 to 128 characters, none of them a colon, a control character or a bidirectional override. The
+    /// default is the name of the portal.
     #[schema(
         pattern = r"^\s*[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^:\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,126}[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
         example = "Shop"
     )]
     issuer: Option<String>,
-    /// The account: 1 to 128 characters, none of them a colon, a control character or a change of direction. The
+    /// The account: 1 to 128 characters, none of them a colon, a control character or a bidirectional override. The
     /// default is `user`.
     #[schema(
         pattern = r"^\s*[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^:\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,126}[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
@@ -69,8 +69,8 @@ struct ClientTotp {
 
 /// Create a TOTP secret for a user
 ///
-/// Adds a user with a new secret. It has to be confirmed with a correct code within 24 hours. Show the secret to the user
-/// now: it can't be requested again.
+/// Adds a user with a new secret. It has to be confirmed with a correct code within 24 hours. Show the secret to the
+/// user now: it can't be requested again.
 #[utoipa::path(
     post,
     path = "/totp",
@@ -89,11 +89,11 @@ async fn begin(
 ) -> ApiResult<Json<ClientTotp>> {
     let setting = Setting::choose_with(algorithm.as_deref(), digits, ("period", period))?;
     let TotpEnrolment { id, provisioning } = caller.begin_totp(setting, issuer.as_deref(), label.as_deref()).await?;
-    let picture = BASE64.encode(provisioning.qr_png().expose());
+    let png = BASE64.encode(provisioning.qr_png().expose());
     Ok(Json(ClientTotp {
         uuid: id.to_string(),
         totp_key: provisioning.key.expose().clone(),
-        image_url: format!("data:image/png;base64,{picture}"),
+        image_url: format!("data:image/png;base64,{png}"),
         otp_auth_url: provisioning.uri.expose().clone(),
     }))
 }
@@ -102,8 +102,8 @@ async fn begin(
 #[derive(Deserialize, ToSchema)]
 #[schema(as = ClientCode)]
 struct Code {
-    /// 6 or 8 digits. White space, dashes and invisible characters (Unicode category Cf) are ignored, and decimal digits of
-    /// all scripts are accepted.
+    /// 6 or 8 digits. White space, dashes and invisible characters (Unicode category Cf) are ignored, and decimal
+    /// digits of all scripts are accepted.
     #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "482 913")]
     code: String,
 }
@@ -136,14 +136,14 @@ async fn validate(caller: Caller, Path(uuid): Path<String>, Json(body): Json<Cod
     Ok(Json(VALID))
 }
 
-/// Users who have to wait after many wrong codes.
+/// Users who are throttled after many wrong codes.
 #[derive(Serialize, ToSchema)]
 struct Waiting {
     #[schema(max_items = 100)]
     users: Vec<ClientWait>,
 }
 
-/// A user who has to wait.
+/// A throttled user.
 #[derive(Serialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct ClientWait {

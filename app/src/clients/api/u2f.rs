@@ -14,7 +14,7 @@ pub fn routes() -> OpenApiRouter<Clients> {
     OpenApiRouter::new().routes(routes!(begin)).routes(routes!(finish, remove)).routes(routes!(begin_auth, finish_auth))
 }
 
-/// The application of a new key.
+/// The U2F AppID of a new key.
 #[derive(Deserialize, ToSchema)]
 #[serde(rename_all = "camelCase")]
 struct BeginU2f {
@@ -203,7 +203,7 @@ async fn remove(caller: Caller, Path(uuid): Path<String>) -> ApiResult<StatusCod
 fn u2f_problem(error: UseCaseError) -> Problem {
     let UseCaseError::Refused(ClientRefusal::Shared(refusal)) = &error else { return error.into() };
     let kind = match refusal {
-        Refusal::BadRegistration(flaw) | Refusal::BadAssertion(flaw) if *flaw != KeyFlaw::Malformed => {
+        Refusal::BadRegistration(reason) | Refusal::BadAssertion(reason) if *reason != KeyFlaw::Malformed => {
             problem_kind::U2F_REFUSED
         }
         Refusal::Cloned { .. } => problem_kind::U2F_CLONED,
@@ -212,7 +212,7 @@ fn u2f_problem(error: UseCaseError) -> Problem {
     Problem::new(kind, error.to_problem().detail)
 }
 
-/// The answer of a registration.
+/// The browser's registration response.
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 #[expect(dead_code, reason = "schema only")]
@@ -233,7 +233,7 @@ struct RegisterResponse {
     client_data: String,
 }
 
-/// The answer of an authentication.
+/// The browser's authentication response.
 #[derive(ToSchema)]
 #[schema(rename_all = "camelCase")]
 #[expect(dead_code, reason = "schema only")]

@@ -20,7 +20,7 @@ use crate::factors::webauthn::schemas::{
 /// Maximum length of a header value, in characters.
 const MAX_HEADER_CHARS: usize = 255;
 
-const USER: &str = "x-mfa-UserUUID";
+const USER_HEADER: &str = "x-mfa-UserUUID";
 
 pub fn routes() -> OpenApiRouter<Clients> {
     OpenApiRouter::new()
@@ -39,9 +39,9 @@ struct WithUuid<O> {
 
 /// Begin the registration of a key
 ///
-/// Without `x-mfa-UserUUID`, or with one that nobody has, a user is added, who is removed after 24 hours without a key. Keys that the user has
-/// for this relying party are excluded. The challenge is valid once, for 5 minutes, and only with the same `x-mfa-RPID`
-/// and `x-mfa-RPOrigin`. A user has at most 20 keys.
+/// Without `x-mfa-UserUUID`, or with an unknown one, a user is added, who is removed after 24 hours without a key. Keys
+/// that the user has for this relying party are excluded. The challenge is valid once, for 5 minutes, and only with the
+/// same `x-mfa-RPID` and `x-mfa-RPOrigin`. A user has at most 20 keys.
 #[utoipa::path(
     post,
     path = "/webauthn/register",
@@ -55,7 +55,7 @@ struct WithUuid<O> {
     ),
 )]
 async fn begin_registration(caller: Caller, headers: HeaderMap) -> ApiResult<Json<impl Serialize>> {
-    let id = header(&headers, USER)?.map(|id| id.parse().map_err(|_| invalid(USER))).transpose()?;
+    let id = header(&headers, USER_HEADER)?.map(|id| id.parse().map_err(|_| invalid(USER_HEADER))).transpose()?;
     let (uuid, options) = caller.begin_registration(&ceremony_params(&headers)?, id).await?;
     Ok(Json(WithUuid { uuid, options }))
 }
@@ -87,9 +87,9 @@ struct ClientKey {
 async fn finish_registration(
     caller: Caller,
     Ceremony(params, id): Ceremony,
-    JsonOrText(answer): JsonOrText<RegistrationAnswer>,
+    JsonOrText(response): JsonOrText<RegistrationAnswer>,
 ) -> ApiResult<Json<ClientKey>> {
-    let key = caller.finish_registration(&params.rp, &id, &answer).await?;
+    let key = caller.finish_registration(&params.rp, &id, &response).await?;
     Ok(Json(ClientKey { key_handle_hash: key.hash() }))
 }
 
@@ -146,9 +146,9 @@ struct ClientKeyPassed {
 async fn finish_login(
     caller: Caller,
     Ceremony(params, id): Ceremony,
-    JsonOrText(answer): JsonOrText<AssertionAnswer>,
+    JsonOrText(response): JsonOrText<AssertionAnswer>,
 ) -> ApiResult<Json<ClientKeyPassed>> {
-    let key = caller.finish_login(&params.rp, &id, &answer).await?;
+    let key = caller.finish_login(&params.rp, &id, &response).await?;
     let (credential_id, key_handle_hash) = (BASE64URL_NOPAD.encode(&key.0), key.hash());
     Ok(Json(ClientKeyPassed { credential_id, key_handle_hash }))
 }
@@ -200,7 +200,7 @@ impl<S: Sync> FromRequestParts<S> for Ceremony {
     type Rejection = Problem;
 
     async fn from_request_parts(parts: &mut Parts, _: &S) -> ApiResult<Self> {
-        Ok(Self(ceremony_params(&parts.headers)?, user_id(&required(&parts.headers, USER)?)?))
+        Ok(Self(ceremony_params(&parts.headers)?, user_id(&required(&parts.headers, USER_HEADER)?)?))
     }
 }
 
@@ -226,8 +226,8 @@ fn ceremony_params(headers: &HeaderMap) -> Result<CeremonyParams, Refusal> {
 
 /// Returns the user header if it is printable ASCII as sent; [`header`] would also trim Unicode white space.
 fn user_header(headers: &HeaderMap) -> Result<String, Refusal> {
-    let raw = headers.get(USER).map(|value| value.as_bytes().trim_ascii()).unwrap_or_default();
-    if raw.iter().all(u8::is_ascii_graphic) { required(headers, USER) } else { Err(invalid(USER)) }
+    let raw = headers.get(USER_HEADER).map(|value| value.as_bytes().trim_ascii()).unwrap_or_default();
+    if raw.iter().all(u8::is_ascii_graphic) { required(headers, USER_HEADER) } else { Err(invalid(USER_HEADER)) }
 }
 
 fn required(headers: &HeaderMap, name: &str) -> Result<String, Refusal> {
@@ -259,7 +259,8 @@ fn invalid(name: impl Into<String>) -> Refusal {
 #[into_params(parameter_in = Header)]
 #[expect(dead_code, reason = "schema only")]
 struct CeremonyHeaders {
-    /// The name of the relying party: 1 to 255 characters, none of them a control character or a change of direction.
+    /// The name of the relying party: 1 to 255 characters, none of them a control character or a bidirectional
+    /// override.
     #[param(
         rename = "x-mfa-RPDisplayName",
         pattern = r"^[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?$",
@@ -282,14 +283,14 @@ struct CeremonyHeaders {
         example = "https://login.shop.example"
     )]
     rp_origin: String,
-    /// The user name: 1 to 255 characters, none of them a control character or a change of direction.
+    /// The user name: 1 to 255 characters, none of them a control character or a bidirectional override.
     #[param(
         rename = "x-mfa-Username",
         pattern = r"^[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?$",
         example = "ada@shop.example"
     )]
     username: String,
-    /// The display name of the user: 1 to 255 characters, none of them a control character or a change of direction.
+    /// The display name of the user: 1 to 255 characters, none of them a control character or a bidirectional override.
     #[param(
         rename = "x-mfa-UserDisplayName",
         pattern = r"^[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,253}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?$",
@@ -339,8 +340,8 @@ struct ResidentKeyHeader {
 #[into_params(parameter_in = Header)]
 #[expect(dead_code, reason = "schema only")]
 struct UserVerificationHeader {
-    /// Whether the key asks for its PIN or for biometrics: `userVerification` of WebAuthn Level 3, 5.8.6. The default is
-    /// `preferred`.
+    /// Whether the key asks for its PIN or for biometrics: `userVerification` of WebAuthn Level 3, 5.8.6. The default
+    /// is `preferred`.
     #[param(
         rename = "x-mfa-UserVerification",
         required = false,

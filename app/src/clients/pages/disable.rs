@@ -1,4 +1,5 @@
-//! Disables an API key: at `/clients/disable` for its owner, at `/clients/disable-by-secret` for anybody with its secret.
+//! Disables an API key: at `/clients/disable` for its owner, at `/clients/disable-by-secret` for anybody with its
+//! secret.
 
 use std::sync::Arc;
 
@@ -6,7 +7,7 @@ use postern_core::factor::email_code::Purpose;
 use postern_core::model::{Client, ClientId, Timestamp};
 
 use super::shared::{
-    Fields, KeyOutcome, SCRIPTS, abbreviate, owner_context, pair_fields, refusal_note, unless_refused,
+    Fields, KeyOutcome, SCRIPTS, abbreviate, owner_context, pair_fields, refusal_note, none_if_refused,
 };
 use crate::clients::error::{ClientRefusal, UseCaseError};
 use crate::clients::service::Clients;
@@ -17,19 +18,19 @@ use crate::i18n::SLOT;
 use crate::session::Notes;
 use crate::ui::prelude::*;
 
-const HERE: Page = Page::DisableClient;
+const PAGE: Page = Page::DisableClient;
 
-/// The note with the id of the client to disable, while the address is verified again.
-const SELECTED: &str = "/clients/disable/which";
+/// Session note that holds the id of the client to disable, while the address is verified again.
+const SELECTED_CLIENT: &str = "/clients/disable/which";
 
 /// The path of the email code forms below `/forms`.
 const SCOPE: &str = "clients/disable";
 
 pub fn routes() -> Routes {
-    code_forms(SCOPE, HERE, CodeForm::DisableApiKey)
-        .page(HERE, load)
-        .form::<Disable>(HERE, &[field!(Disable.client)])
-        .form::<SendCode>(HERE, &[field!(SendCode.client)])
+    code_forms(SCOPE, PAGE, CodeForm::DisableApiKey)
+        .page(PAGE, load)
+        .form::<Disable>(PAGE, &[field!(Disable.client)])
+        .form::<SendCode>(PAGE, &[field!(SendCode.client)])
         .page(Page::DisableBySecret, load_by_secret)
         .form::<DisableBySecret>(Page::DisableBySecret, &[field!(DisableBySecret.key)])
 }
@@ -48,15 +49,15 @@ fn notes(clients: &Clients) -> Notes {
 async fn load() -> UiResult {
     let ((context, clients), codes) = (context::<Clients>()?, expect_context::<EmailCodes>());
     let (visit, state) = (&context.visit, context.state().await?);
-    let flash = context.message(HERE).await?.unwrap_or_default();
-    let selected: Option<ClientId> = notes(&clients).get(visit, SELECTED).await?;
+    let flash = context.message(PAGE).await?.unwrap_or_default();
+    let selected: Option<ClientId> = notes(&clients).get(visit, SELECTED_CLIENT).await?;
     let id = query("client").or_else(|| flash.typed(field!(Disable.client)).map(str::to_owned));
     let id = id.or_else(|| selected.map(|id| id.to_string())).unwrap_or_default();
     let found = async {
         let owner = clients.owner(&state).await?;
         Ok((clients.find_owned(&owner, &id).await?, owner))
     };
-    let Some((client, owner)) = unless_refused(found.await)? else {
+    let Some((client, owner)) = none_if_refused(found.await)? else {
         let is_refusal = flash.refusal_as::<ClientRefusal>().is_some();
         return Ok(if is_refusal { Reply::flash(flash, Page::Clients) } else { Reply::redirect(Page::Clients) });
     };
@@ -79,7 +80,7 @@ async fn disable(client: Input) -> UiResult {
         Err(UseCaseError::Refused(ClientRefusal::NoApiKey)) => return Ok(KeyOutcome::NotFound.reply()),
         disabled => disabled?,
     }
-    notes(&clients).delete(&context.visit, SELECTED).await?;
+    notes(&clients).delete(&context.visit, SELECTED_CLIENT).await?;
     Ok(KeyOutcome::Disabled.reply())
 }
 
@@ -87,9 +88,9 @@ async fn disable(client: Input) -> UiResult {
 async fn send_code(client: Input) -> UiResult {
     let (context, clients, owner) = owner_context().await?;
     let id: ClientId = client.text().parse().map_err(|_| ClientRefusal::NoApiKey)?;
-    notes(&clients).put(&context.visit, SELECTED, &id).await?;
+    notes(&clients).put(&context.visit, SELECTED_CLIENT, &id).await?;
     expect_context::<EmailCodes>().send(&context.visit, CodeForm::DisableApiKey, &owner.to_string()).await?;
-    Ok(Reply::redirect(HERE))
+    Ok(Reply::redirect(PAGE))
 }
 
 #[component]

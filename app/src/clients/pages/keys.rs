@@ -5,7 +5,7 @@ use postern_core::model::{ClientState, MailAddress, Timestamp};
 
 use super::secret::Activate;
 use super::shared::{
-    Fields, KeyOutcome, SCRIPTS, abbreviate, has_invalid_fields, owner_context, refusal_note, unless_refused,
+    Fields, KeyOutcome, SCRIPTS, abbreviate, has_invalid_fields, owner_context, refusal_note, none_if_refused,
 };
 use crate::clients::service::{Clients, OwnedClient};
 use crate::email::CodeForm;
@@ -14,17 +14,17 @@ use crate::factors::email::{self, EmailCodes};
 use crate::i18n::{Message, SLOT};
 use crate::ui::prelude::*;
 
-const HERE: Page = Page::Clients;
+const PAGE: Page = Page::Clients;
 
 /// The path of the email code forms below `/forms`.
 const SCOPE: &str = "clients";
 
 pub fn routes() -> Routes {
-    email::forms(SCOPE, HERE, CodeForm::ApiKeys)
-        .page(HERE, load)
-        .form::<SignIn>(HERE, &[])
-        .form::<RequestKey>(HERE, &[])
-        .form::<SetStatus>(HERE, &[])
+    email::forms(SCOPE, PAGE, CodeForm::ApiKeys)
+        .page(PAGE, load)
+        .form::<SignIn>(PAGE, &[])
+        .form::<RequestKey>(PAGE, &[])
+        .form::<SetStatus>(PAGE, &[])
 }
 
 pub enum Stage {
@@ -49,8 +49,8 @@ async fn load() -> UiResult {
         // The account page explains that a second factor is required first.
         return Ok(Reply::redirect(Page::Account));
     }
-    let flash = context.message(HERE).await?.unwrap_or_default();
-    let owner = unless_refused(clients.owner(&state).await)?;
+    let flash = context.message(PAGE).await?.unwrap_or_default();
+    let owner = none_if_refused(clients.owner(&state).await)?;
     let (now, is_account) = (state.now, state.account().is_some());
     let changes_address = flash.typed("address").is_some() || flash.done() == Some(Outcome::AnotherAddress);
     let stage = if !is_account && changes_address {
@@ -71,7 +71,7 @@ async fn load() -> UiResult {
 
 #[server(prefix = "/forms", endpoint = "clients/sign-in")]
 async fn sign_in() -> UiResult {
-    request()?.session.set_return_page(HERE).await?;
+    request()?.session.set_return_page(PAGE).await?;
     Ok(Reply::redirect(Page::SignIn))
 }
 
@@ -89,7 +89,7 @@ async fn set_status(client: Input, status: Input) -> UiResult {
     let (_, clients, owner) = owner_context().await?;
     let client = clients.find_owned(&owner, client.text()).await?;
     clients.change_options(&client.key, |options| options.refuses_with_401 = status.text() == "401").await?;
-    Ok(Reply::redirect(HERE))
+    Ok(Reply::redirect(PAGE))
 }
 
 fn flash_note(flash: &FlashMessage, now: Timestamp) -> Option<NoteView> {
@@ -169,7 +169,7 @@ fn OtherAddress() -> impl IntoView {
 fn key_list(KeyList { keys, is_account, needs_gateway, .. }: KeyList, flash: &FlashMessage, now: Timestamp) -> AnyView {
     let (value, refused) =
         (flash.typed(field!(Activate.key)).unwrap_or_default().to_owned(), has_invalid_fields(flash));
-    // The most likely next step has the filled button; with keys in the list there is none.
+    // The most likely next step gets the primary button; with keys in the list there is none.
     let next_is_key = refused || flash.get() == Some(KeyOutcome::Sent);
     let filled_if = |is_next| if is_next { Kind::Filled } else { Kind::Outlined };
     let request = (!needs_gateway).then(|| {
@@ -228,13 +228,13 @@ fn KeyRow(owned: OwnedClient, now: Timestamp) -> impl IntoView {
         ClientState::Rotated => t!("clients-rotated"),
         ClientState::Disabled(_) => t!("clients-disabled"),
     };
-    let when = |text: String, at| embed(&text, view! { <When at now /> }).into_any();
-    let last_used = client.last_used_at.map(|at| when(t!("clients-last-used", time = SLOT), at));
+    let with_time = |text: String, at| embed(&text, view! { <When at now /> }).into_any();
+    let last_used = client.last_used_at.map(|at| with_time(t!("clients-last-used", time = SLOT), at));
     let history = view! {
-        {when(t!("clients-requested", time = SLOT), client.asked_at)}
-        {client.activated.map(|activated| (", ", when(t!("clients-activated", time = SLOT), activated.at)))}
+        {with_time(t!("clients-requested", time = SLOT), client.asked_at)}
+        {client.activated.map(|activated| (", ", with_time(t!("clients-activated", time = SLOT), activated.at)))}
         ", "{last_used.unwrap_or_else(|| t!("clients-not-used").into_any())}
-        {client.disabled_at.map(|at| (", ", when(t!("clients-disabled-at", time = SLOT), at)))}
+        {client.disabled_at.map(|at| (", ", with_time(t!("clients-disabled-at", time = SLOT), at)))}
     };
     let users = t!("clients-user-counts", apps = usage.totp, keys = usage.keys);
     let waiting = (waiting > 0).then(|| view! { <p class="small">{t!("clients-waiting", count = waiting)}</p> });

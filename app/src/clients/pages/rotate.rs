@@ -7,14 +7,14 @@ use crate::clients::rotation::Rotation;
 use crate::clients::service::{Clients, Pair};
 use crate::ui::prelude::*;
 
-const HERE: Page = Page::RotateClient;
+const PAGE: Page = Page::RotateClient;
 
 pub fn routes() -> Routes {
-    Routes::new().page(HERE, load).form::<Rotate>(HERE, &[field!(Rotate.old_key), field!(Rotate.new_key)])
+    Routes::new().page(PAGE, load).form::<Rotate>(PAGE, &[field!(Rotate.old_key), field!(Rotate.new_key)])
 }
 
 async fn load() -> UiResult {
-    let flash = request()?.message(HERE).await?.unwrap_or_default();
+    let flash = request()?.message(PAGE).await?.unwrap_or_default();
     Ok(Reply::page(t!("clients-rotate-title"), SCRIPTS, view! { <RotatePage flash now=site().now() /> }))
 }
 
@@ -65,7 +65,7 @@ pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
     } else {
         (t!("clients-partly-heading"), NoteView::wait(message!("clients-partly-note")), Kind::Quiet)
     };
-    let counts = |moved: u64, left: u64| [t!("clients-moved", count = moved), t!("clients-remaining", count = left)];
+    let counts = |moved: u64, remaining: u64| [t!("clients-moved", count = moved), t!("clients-remaining", count = remaining)];
     let apps = counts(rotation.totp_complete, rotation.totp_incomplete).join(", ");
     let keys = counts(rotation.keys_complete, rotation.keys_incomplete).join(", ");
     view! {
@@ -78,7 +78,7 @@ pub fn RotatedPage(rotation: Rotation) -> impl IntoView {
                     <Fact name=t!("clients-moved-keys")>{keys}</Fact>
                 </Facts>
                 <div class="actions">
-                    {(!is_done).then(|| view! { <ButtonLink label=t!("clients-rotate-again") href=HERE.path() /> })}
+                    {(!is_done).then(|| view! { <ButtonLink label=t!("clients-rotate-again") href=PAGE.path() /> })}
                     <ButtonLink label=t!("clients-to-keys") href=Page::Clients.path() kind />
                 </div>
             </Card>

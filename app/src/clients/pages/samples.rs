@@ -25,14 +25,14 @@ fn in_secs(secs: i64) -> Timestamp {
 }
 
 fn client(key: &str) -> Client {
-    let (key, address) = (key.parse().expect("a key"), ADA.parse().expect("an address"));
+    let (key, address) = (key.parse().expect("valid key"), ADA.parse().expect("valid address"));
     let activated = Some(Activation { at: in_secs(-8_999_000), verifier: [0; 32], unsaved: Vec::new() });
     Client { activated, ..Client::new([0; 16].into(), key, address, in_secs(-9_000_000)) }
 }
 
 /// Returns a key in each state.
 fn list() -> KeyList {
-    let other = |digit| client(&"c07d55e1b2a3948fd6e7081b9c2a3f4450617283".replace('c', digit));
+    let other_client = |digit| client(&"c07d55e1b2a3948fd6e7081b9c2a3f4450617283".replace('c', digit));
     let rotated = |done_at| Some(OutgoingRotation { to: [1; 16].into(), begun_at: at(), done_at, target: None });
     let unsaved = client(KEY).activated.map(|activation| Activation { unsaved: vec![[0; 32]], ..activation });
     let row = |client, used: Option<i64>, [totp, keys, failures]: [u64; 3], waiting| {
@@ -41,10 +41,10 @@ fn list() -> KeyList {
     };
     let keys = vec![
         row(client(KEY), Some(-70), [1_204, 87, 31], 2),
-        row(Client { activated: unsaved, ..other("2") }, None, [0; 3], 0),
-        row(Client { rotated: rotated(None), ..other("c") }, Some(-4_000), [1, 0, 1], 0),
-        row(Client { rotated: rotated(Some(at())), ..other("8") }, Some(-400_000), [0; 3], 0),
-        row(Client { disabled_at: Some(in_secs(-600)), ..other("5") }, None, [0; 3], 0),
+        row(Client { activated: unsaved, ..other_client("2") }, None, [0; 3], 0),
+        row(Client { rotated: rotated(None), ..other_client("c") }, Some(-4_000), [1, 0, 1], 0),
+        row(Client { rotated: rotated(Some(at())), ..other_client("8") }, Some(-400_000), [0; 3], 0),
+        row(Client { disabled_at: Some(in_secs(-600)), ..other_client("5") }, None, [0; 3], 0),
     ];
     KeyList { owner: client(KEY).address, keys, is_account: false, needs_gateway: false }
 }
@@ -55,25 +55,25 @@ fn sent(next: NextTry, refusal: Option<Refusal>) -> Sent {
 }
 
 pub fn samples(samples: &mut Samples) {
-    let (now, none, next) = (at(), FlashMessage::default, NextTry::Left(4));
+    let (now, no_flash, next) = (at(), FlashMessage::default, NextTry::Left(4));
     let (empty, full) = (|| Stage::Keys(KeyList { keys: Vec::new(), ..list() }), || Stage::Keys(list()));
-    let ask = |flash| Stage::EnterAddress(AddressForm::new(Some(&flash), now, &AddressWording));
+    let address_stage = |flash| Stage::EnterAddress(AddressForm::new(Some(&flash), now, &AddressWording));
     let bad_address = FlashMessage::from(Refusal::NotAnAddress(AddressError::Malformed)).with("address", "ada@");
     let echo =
         |refusal: ClientRefusal| FlashMessage::from(refusal).with("key", KEY).with("old_key", KEY).with("new_key", KEY);
     let too_many = || ClientRefusal::TooManyRefusals { until: in_secs(500) };
     for (name, flash, stage) in [
-        ("ask", none(), ask(none())),
-        ("ask-bad", none(), ask(bad_address)),
-        ("ask-disabled", FlashMessage::custom(&KeyOutcome::Disabled), ask(none())),
-        ("sent", none(), Stage::EnterCode(sent(next, None))),
-        ("sent-wrong", none(), Stage::EnterCode(sent(next, Some(Refusal::Wrong { next, hint: None })))),
-        ("has-account", none(), Stage::SignIn(client(KEY).address)),
+        ("ask", no_flash(), address_stage(no_flash())),
+        ("ask-bad", no_flash(), address_stage(bad_address)),
+        ("ask-disabled", FlashMessage::custom(&KeyOutcome::Disabled), address_stage(no_flash())),
+        ("sent", no_flash(), Stage::EnterCode(sent(next, None))),
+        ("sent-wrong", no_flash(), Stage::EnterCode(sent(next, Some(Refusal::Wrong { next, hint: None })))),
+        ("has-account", no_flash(), Stage::SignIn(client(KEY).address)),
         ("none", Outcome::AddressProved.into(), empty()),
         ("key-sent", FlashMessage::custom(&KeyOutcome::Sent).with("to", "a\u{2026}@example.org"), empty()),
-        ("some", none(), full()),
-        ("account", none(), Stage::Keys(KeyList { is_account: true, ..list() })),
-        ("by-gateway", none(), Stage::Keys(KeyList { needs_gateway: true, ..list() })),
+        ("some", no_flash(), full()),
+        ("account", no_flash(), Stage::Keys(KeyList { is_account: true, ..list() })),
+        ("by-gateway", no_flash(), Stage::Keys(KeyList { needs_gateway: true, ..list() })),
         ("too-soon", Refusal::SendTooSoon { until: in_secs(20) }.into(), full()),
         ("too-many", Refusal::TooManySends { until: in_secs(2_000), limit: SendLimit::Network }.into(), full()),
         ("no-key-typed", Refusal::Missing.into(), empty()),
@@ -98,7 +98,7 @@ pub fn samples(samples: &mut Samples) {
         samples.add(format!("clients-rotated-{name}"), Page::RotateClient, || view! { <RotatedPage rotation /> });
     }
     let common =
-        [("ask", none()), ("missing", echo(Refusal::Missing.into())), ("wrong", echo(ClientRefusal::NoClient))];
+        [("ask", no_flash()), ("missing", echo(Refusal::Missing.into())), ("wrong", echo(ClientRefusal::NoClient))];
     let conflicts =
         [("elsewhere", echo(ClientRefusal::RotatedElsewhere)), ("unfinished", echo(ClientRefusal::RotationUnfinished))];
     for (name, flash) in common.clone().into_iter().chain(conflicts) {
@@ -109,13 +109,13 @@ pub fn samples(samples: &mut Samples) {
         samples.add(format!("clients-by-secret-{name}"), Page::DisableBySecret, page);
     }
     for (name, flash, step) in [
-        ("confirm", none(), Step::Confirm),
+        ("confirm", no_flash(), Step::Confirm),
         ("confirmed", Outcome::SteppedUp.into(), Step::Confirm),
         ("suspended", Refusal::Suspended.into(), Step::Confirm),
-        ("prove", none(), Step::SendCode(ADA.to_owned())),
+        ("prove", no_flash(), Step::SendCode(ADA.to_owned())),
         ("prove-late", ClientRefusal::AddressNotProved.into(), Step::SendCode(ADA.to_owned())),
-        ("sent", none(), Step::EnterCode(sent(next, None))),
-        ("sent-void", none(), Step::EnterCode(sent(NextTry::Never, None))),
+        ("sent", no_flash(), Step::EnterCode(sent(next, None))),
+        ("sent-void", no_flash(), Step::EnterCode(sent(NextTry::Never, None))),
     ] {
         let page = || view! { <DisablePage client=client(KEY) step flash now /> };
         samples.add(format!("clients-disable-{name}"), Page::DisableClient, page);

@@ -85,7 +85,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn example_names_the_key_and_takes_the_secret_from_a_variable() {
+    fn example_contains_key_and_reads_secret_from_variable() {
         let example = example("https://door.example.org", "3f9a12c4");
         assert!(example.contains("x-mfa-apikey: 3f9a12c4") && example.contains("x-mfa-apisecret: $API_SECRET"));
         assert!(example.starts_with("curl https://door.example.org/api/v1/mfa/totp "), "{example}");

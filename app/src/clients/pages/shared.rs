@@ -10,7 +10,7 @@ use crate::ui::prelude::*;
 
 pub const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "submit-code.js"];
 
-/// What the list of keys reports after a form.
+/// Flash message for the API key list.
 #[derive(PartialEq, Eq, Serialize, Deserialize)]
 pub enum KeyOutcome {
     Sent,
@@ -32,7 +32,7 @@ pub async fn owner_context() -> UiResult<(RequestContext, Clients, MailAddress)>
     Ok((context, clients, owner))
 }
 
-pub fn unless_refused<T>(result: Answer<T>) -> Answer<Option<T>> {
+pub fn none_if_refused<T>(result: Answer<T>) -> Answer<Option<T>> {
     if let Err(UseCaseError::Refused(_)) = result { Ok(None) } else { result.map(Some) }
 }
 

@@ -36,8 +36,8 @@ struct OtpSent {
 
 /// Send a code by email
 ///
-/// The code has 6 digits and is valid for 5 minutes and 5 attempts. It replaces the previous code. The response does not
-/// depend on whether there is an account for the address.
+/// The code has 6 digits and is valid for 5 minutes and 5 attempts. It replaces the previous code. The response does
+/// not depend on whether there is an account for the address.
 #[utoipa::path(
     post,
     path = "/api/v1/otp",

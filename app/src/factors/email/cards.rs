@@ -1,4 +1,4 @@
-//! The email code on all pages that ask for one: first the address, then the code.
+//! Components for pages that verify an email code: first the address, then the code.
 
 use std::fmt::Display;
 
@@ -145,11 +145,11 @@ pub fn SentCard(
         return view! { <Card><p class="quiet">{countdown}</p>{buttons}</Card> }.into_any();
     }
     let tries_left = t!("email-code-attempts-left", count = sent.tries_left);
-    let tries = if sent.is_marked { view! { <strong>{tries_left}</strong> }.into_any() } else { tries_left.into_any() };
+    let attempts = if sent.is_marked { view! { <strong>{tries_left}</strong> }.into_any() } else { tries_left.into_any() };
     let hint = view! {
         {t!("email-code-spaces")}
         " "
-        {tries}
+        {attempts}
         " "
         <Countdown text=countdown!("email-code-expires") secs=sent.expires_in_secs />
     };

@@ -70,7 +70,7 @@ impl FactorModule for Email {
     }
 
     fn page(&self) -> Option<Page> {
-        Some(page::HERE)
+        Some(page::PAGE)
     }
 
     /// An account has exactly one address.

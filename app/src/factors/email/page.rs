@@ -9,23 +9,23 @@ use crate::ui::{beside, next_step};
 use postern_core::factor::email_code::{KIND, Purpose};
 use postern_core::model::{MailAddress, Refusal, Timestamp};
 
-pub(super) const HERE: Page = Page::EmailCode;
+pub(super) const PAGE: Page = Page::EmailCode;
 const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "submit-code.js"];
 const SCOPE: &str = "email-code";
 
 pub(super) fn routes() -> Routes {
-    forms(SCOPE, HERE, CodeForm::ConfirmAddress).page(HERE, load)
+    forms(SCOPE, PAGE, CodeForm::ConfirmAddress).page(PAGE, load)
 }
 
 async fn load() -> UiResult {
     let (context, codes) = context::<EmailCodes>()?;
-    let flash = context.message(HERE).await?.unwrap_or_default();
+    let flash = context.message(PAGE).await?.unwrap_or_default();
     let state = context.state().await?;
     let pending = codes.pending(&context.visit, Purpose::Prove).await?;
     let verified = state.address()?.zip(state.only(&KIND).and_then(|factor| factor.last_used_at));
-    let (next, done, now) = (next_step(&context, &state, HERE), flash.done(), state.now);
+    let (next, done, now) = (next_step(&context, &state, PAGE), flash.done(), state.now);
     let content = view! { <EmailCodePage pending verified flash next now /> };
-    Ok(Reply::page(t!("email-code-title"), SCRIPTS, beside(&state, HERE, done, content.into_any())?))
+    Ok(Reply::page(t!("email-code-title"), SCRIPTS, beside(&state, PAGE, done, content.into_any())?))
 }
 
 #[component]
@@ -102,7 +102,7 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
     use postern_core::model::{AddressError, NextTry, SendLimit};
 
     let after = |secs| at() + std::time::Duration::from_secs(secs);
-    let address = || "ada@example.org".parse::<MailAddress>().expect("an address");
+    let address = || "ada@example.org".parse::<MailAddress>().expect("valid address");
     let rate_limited = Refusal::TooManySends { until: after(2400), limit: SendLimit::Network };
     let attempts = NextTry::Left(4);
     for (name, attempts, flash) in [
@@ -121,9 +121,9 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
         let verified = name.starts_with("proved").then(|| (address(), at()));
         let mut cards = if verified.is_some() { walk(Passed(at()), Next, Closed) } else { walk(Next, Closed, Closed) };
         cards[0].just_passed = name == "proved";
-        let (next, session) = (next_of(&cards, HERE.path()), session(verified.is_some().into()));
-        samples.add(format!("email-code-{name}"), HERE, || {
-            view! { <Beside cards session here=HERE.path()><EmailCodePage pending verified flash next now=at() /></Beside> }
+        let (next, session) = (next_of(&cards, PAGE.path()), session(verified.is_some().into()));
+        samples.add(format!("email-code-{name}"), PAGE, || {
+            view! { <Beside cards session here=PAGE.path()><EmailCodePage pending verified flash next now=at() /></Beside> }
         });
     }
 }

@@ -138,28 +138,28 @@ impl EmailCodes {
         logged(visit, &KIND, AuthEvent::Verified, outcome)
     }
 
-    /// Counts the attempt, verifies the code and consumes it. Returns the address that the code was sent to. An attempt is
-    /// taken back if an internal error prevented verifying or consuming it.
+    /// Counts the attempt, verifies the code and consumes it. Returns the address that the code was sent to. An attempt
+    /// is refunded if an internal error prevented verifying or consuming it.
     pub(crate) async fn consume(&self, visit: &Visit, purpose: Purpose, code: &Code) -> Answer<MailAddress> {
         let (now, handle) = (self.backend.now(), visit.session.handle);
-        let (key, count) = (keys::email_code(handle, purpose), keys::email_code_attempts(handle, purpose));
-        let (attempt, stored) = self.backend.store.attempt(&count, &limits::EMAIL_CODE, &key, now).await?;
+        let (key, attempts_key) = (keys::email_code(handle, purpose), keys::email_code_attempts(handle, purpose));
+        let (attempt, stored) = self.backend.store.attempt(&attempts_key, &limits::EMAIL_CODE, &key, now).await?;
         let Attempt::Go(failures) = attempt else {
-            let void = self.backend.records.load::<PendingEmailCode>(&key, now).await?;
-            let (pending, _) = void.ok_or(Refusal::NoCodeAsked)?;
+            let exhausted = self.backend.records.load::<PendingEmailCode>(&key, now).await?;
+            let (pending, _) = exhausted.ok_or(Refusal::NoCodeAsked)?;
             return Err(Refusal::CodeVoid { resend_at: resend_at(&pending, now) }.into());
         };
         let stored = stored.ok_or(Refusal::NoCodeAsked)?;
         let verified = self.verify_counted(handle, purpose, code, (failures, stored), now).await;
-        engine::take_back_on_fault(&*self.backend.store, &count, failures, verified, now).await
+        engine::take_back_on_fault(&*self.backend.store, &attempts_key, failures, verified, now).await
     }
 
     /// Verifies a code, and consumes it if it is correct.
     ///
     /// Each guess is also counted for the address, before anything is compared. So at most
     /// [`limits::FAILURES_FOR_LONG_CODES`] guesses at short codes for one address are verified, however many such codes
-    /// were requested in advance. The code is deleted on condition that its record is the one that was verified, so that
-    /// only one of several concurrent requests with the right code succeeds.
+    /// were requested in advance. The code is deleted on condition that its record is the one that was verified, so
+    /// that only one of several concurrent requests with the right code succeeds.
     async fn verify_counted(
         &self,
         handle: SessionHandle,
@@ -189,8 +189,8 @@ impl EmailCodes {
             store.take_back(&guesses, guess, now).await?;
             return Err(Refusal::NoCodeAsked.into());
         }
-        // The code is consumed, so an error from here on must not refuse it. If the count cannot be reset, codes for the
-        // address become longer earlier than they should.
+        // The code is consumed, so an error from here on must not refuse it. If the count cannot be reset, codes for
+        // the address become longer earlier than they should.
         if let Err(error) = store.reset_attempts(&guesses).await {
             tracing::warn!(%error, "failed to reset the failure count of an email address");
         }
@@ -209,8 +209,8 @@ impl EmailCodes {
                 holder.record_proof(handle, Proof::new(factor, GRADE, tx.now));
                 let after = Privileges::of(holder, handle, tx.now);
                 let confirmed_now = factor == new_id;
-                let what = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
-                tx.log(visit, &KIND, what)?;
+                let event = if confirmed_now { EventKind::Enrolled } else { EventKind::Passed };
+                tx.log(visit, &KIND, event)?;
                 Ok(Passed { factor, confirmed_now, level: after.level, rose: after.exceed(before) })
             })
             .await
@@ -233,8 +233,8 @@ impl EmailCodes {
 
     /// Counts an email with a code against all limits that apply.
     async fn apply_rate_limits(&self, visit: &Visit, purpose: Purpose, to: &MailAddress, now: Timestamp) -> Answer<()> {
-        let pause = keys::email_code_sends(visit.session.handle);
-        if let Count::Over(until) = self.backend.store.count(&pause, &RESEND_LIMIT, now).await? {
+        let sends_key = keys::email_code_sends(visit.session.handle);
+        if let Count::Over(until) = self.backend.store.count(&sends_key, &RESEND_LIMIT, now).await? {
             return Err(Refusal::SendTooSoon { until }.into());
         }
         let device = match visit.browser.devices.as_slice() {

@@ -1,4 +1,4 @@
-//! `/api/v1/hotp`: counter tokens.
+//! `/api/v1/hotp`: hardware tokens (HOTP).
 
 use postern_core::factor::hotp::Setting;
 use postern_core::model::Visit;
@@ -31,8 +31,8 @@ struct BeginHotp {
     #[schema(minimum = 5, maximum = 10, example = 5)]
     #[serde(default, deserialize_with = "whole")]
     resync_threshold: Option<u64>,
-    /// The account name that the app shows: 1 to 128 characters, without control characters or changes of direction. The
-    /// default is the verified email address.
+    /// The account name that the app shows: 1 to 128 characters, without control characters or bidirectional overrides.
+    /// The default is the verified email address.
     #[schema(
         pattern = r"^\s*[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^:\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,126}[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
         example = "ada@example.org"
@@ -120,8 +120,8 @@ struct TwoOtps {
 
 /// Synchronize a counter token
 ///
-/// Finds the counter from two consecutive codes among the next 100 (RFC 4226, 7.4). This is one attempt, and it verifies
-/// the token.
+/// Finds the counter from two consecutive codes among the next 100 (RFC 4226, 7.4). This is one attempt, and it
+/// verifies the token.
 #[utoipa::path(
     post,
     path = "/api/v1/hotp/resync",

@@ -10,8 +10,8 @@ use postern_core::engine::{Answer, UseCaseError};
 /// A one-time code.
 #[derive(Deserialize, ToSchema)]
 pub struct Otp {
-    /// 6 or 8 digits. White space, dashes and invisible characters (Unicode category Cf) are ignored, and decimal digits of
-    /// all scripts are accepted.
+    /// 6 or 8 digits. White space, dashes and invisible characters (Unicode category Cf) are ignored, and decimal
+    /// digits of all scripts are accepted.
     #[schema(max_length = 64, pattern = r"^[\s-]*([0-9][\s-]*){6}(([0-9][\s-]*){2})?$", example = "482 913")]
     otp: String,
 }
@@ -49,7 +49,7 @@ pub struct EnrolmentResponse {
 
 /// The hash function of the HMAC (RFC 6238, 1.2).
 #[derive(ToSchema)]
-#[expect(dead_code, reason = "described here; the factor reads it")]
+#[expect(dead_code, reason = "schema only")]
 pub enum Algorithm {
     SHA1,
     SHA256,

@@ -41,7 +41,7 @@ pub fn routes<S: OathPage>(forms: Routes, holders: &Holders) -> Routes {
         .provide(OathService::<S>::new(holders.clone()))
 }
 
-/// What the page shows besides the factors.
+/// View state of the page, apart from the factors.
 #[derive(Clone)]
 pub struct PageState {
     pub kind: FactorKind,

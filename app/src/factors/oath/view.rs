@@ -24,8 +24,8 @@ pub fn SettingsCard(
     let algorithm = page.flash.typed("algorithm").and_then(Algorithm::named).unwrap_or_default();
     let digits = page.flash.typed("digits").and_then(|digits| digits.parse().ok()).unwrap_or(6);
     let is_open = is_customized || page.bad_setting().is_some() || algorithm != Algorithm::default() || digits != 6;
-    let algorithms = Algorithm::ALL.map(|it| radio("algorithm", it.name().to_owned(), it == algorithm)).collect_view();
-    let lengths = [6, 8].map(|it: u8| radio("digits", it.to_string(), it == digits)).collect_view();
+    let algorithms = Algorithm::ALL.map(|option| radio("algorithm", option.name().to_owned(), option == algorithm)).collect_view();
+    let lengths = [6, 8].map(|option: u8| radio("digits", option.to_string(), option == digits)).collect_view();
     view! {
         <Card>
             <PostForm action=action class="stack">
@@ -72,7 +72,7 @@ pub fn EnrolmentCard<S: OathSetting>(
 ) -> impl IntoView {
     let (uri, key) = (enrolment.provisioning.uri.expose().clone(), enrolment.provisioning.key.expose().clone());
     let (digits, expires_in_secs) = (enrolment.setting.format().digits, page.now.secs_until(enrolment.expires_at));
-    let (refused, tried, hint) = (answer.is_marked, answer.note.is_some(), code_hint(&answer, Some(hint)));
+    let (refused, has_error, hint) = (answer.is_marked, answer.note.is_some(), code_hint(&answer, Some(hint)));
     // The app ignores a setting, so the user has to start over with the default.
     let needs_new_setting = match page.hint() {
         Some(Hint::Counter { app_at, expected }) => app_at < expected,
@@ -84,7 +84,7 @@ pub fn EnrolmentCard<S: OathSetting>(
             <div class="scan-card">
                 <div class="scan-side">
                     <PostForm once=true action={action::<Check>(S::KIND)}>
-                        <CodeField label=t!("oath-code") digits=digits refused=refused autofocus=tried hint=hint>
+                        <CodeField label=t!("oath-code") digits=digits refused=refused autofocus=has_error hint=hint>
                             <Submit label=t!("oath-confirm") />
                         </CodeField>
                     </PostForm>
@@ -125,9 +125,9 @@ pub fn ConfirmedCard(
     remove_label: String,
     children: Children,
 ) -> impl IntoView {
-    // A page has at most one filled button: the next step, or else the code form.
+    // A page has at most one primary button: the next step, or else the code form.
     let kind = if page.next_step.is_some() { Kind::Outlined } else { Kind::Filled };
-    let (refused, tried, hint) = (answer.is_marked, answer.note.is_some(), code_hint(&answer, Some(hint)));
+    let (refused, has_error, hint) = (answer.is_marked, answer.note.is_some(), code_hint(&answer, Some(hint)));
     let check = action::<Check>(&page.kind);
     let manage = match name {
         Some(name) => {
@@ -143,7 +143,7 @@ pub fn ConfirmedCard(
         {page.next_step.map(|next| view! { <p class="next-step"><ButtonLink label=next.label href=next.path /></p> })}
         <Card>
             <PostForm once=true action=check>
-                <CodeField label=t!("oath-code") digits refused autofocus=tried hint>
+                <CodeField label=t!("oath-code") digits refused autofocus=has_error hint>
                     <Submit label=t!("oath-verify") kind />
                 </CodeField>
             </PostForm>

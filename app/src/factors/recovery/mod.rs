@@ -71,7 +71,7 @@ impl FactorModule for RecoveryCodes {
     /// typo.
     fn challenge(&self, request: ChallengeRequest<'_>) -> ChallengeForm {
         let answer = request.state(&RecoveryWording);
-        let more = (answer.attempts_left.is_some() || answer.wait_secs.is_some())
+        let attempts_hint = (answer.attempts_left.is_some() || answer.wait_secs.is_some())
             .then(|| view! { <p class="hint">{code_hint(&answer, None)}</p> });
         let form = view! {
             <PostForm once=true action=request.action class="stacked-form">
@@ -87,7 +87,7 @@ impl FactorModule for RecoveryCodes {
                 >
                     <Submit label=t!("challenge-confirm") />
                 </TextField>
-                {more}
+                {attempts_hint}
             </PostForm>
         };
         ChallengeForm { above: answer.note.map(|note| view! { <Note note=note /> }).into_any(), form: form.into_any() }

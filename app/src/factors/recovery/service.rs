@@ -54,9 +54,9 @@ impl RecoveryCodeService {
         self.count_renewal(visit, state.now).await?;
         let (entropy, now) = (Arc::clone(&self.holders.backend.entropy), state.now);
         let work = move || {
-            let drawn = draw(|bytes| entropy.fill(bytes));
-            let codes = drawn.codes().map(RecoveryCode::grouped).collect();
-            drawn.state(stretch, now).map(|state| (codes, state))
+            let generated = draw(|bytes| entropy.fill(bytes));
+            let codes = generated.codes().map(RecoveryCode::grouped).collect();
+            generated.state(stretch, now).map(|state| (codes, state))
         };
         let (codes, state): (Vec<_>, State) =
             self.holders.backend.heavy.answer(work_order(visit, WorkPriority::Creation), work).await??;
@@ -111,8 +111,8 @@ impl RecoveryCodeService {
     }
 
     async fn count_renewal(&self, visit: &Visit, now: Timestamp) -> Answer<()> {
-        let count = keys::recovery_renewals(visit.session.holder);
-        match self.holders.backend.store.count(&count, &RENEWAL_LIMIT, now).await? {
+        let key = keys::recovery_renewals(visit.session.holder);
+        match self.holders.backend.store.count(&key, &RENEWAL_LIMIT, now).await? {
             Count::Within(_) => Ok(()),
             Count::Over(until) => Err(Refusal::TooManyRenewals { until }.into()),
         }
@@ -128,25 +128,25 @@ impl RecoveryCodeService {
     async fn try_verify(&self, request: VerificationRequest<'_>, code: &RecoveryCode) -> Answer<Passed> {
         let now = self.holders.backend.now();
         // Reserved before the attempt is counted, so that a full queue does not count as a failed attempt.
-        let slot = self.holders.backend.heavy.reserve(work_order(request.visit, WorkPriority::Verification))?;
+        let permit = self.holders.backend.heavy.reserve(work_order(request.visit, WorkPriority::Verification))?;
         let context = self.holders.verification(request);
         let counted = engine::count(&context, &KIND, now).await?;
         let hashing = async {
             let holder = counted.holder(&context)?;
             let record = holder.as_ref().and_then(|holder| holder.only(&KIND));
             let Some(state) = record.map(|record| State::read(&record.state)).transpose()? else { return Ok(None) };
-            let unstretched = state.unstretched(code);
-            Ok(Some(slot.answer(move || unstretched.stretched(stretch)).await??))
+            let unhashed = state.unstretched(code);
+            Ok(Some(permit.answer(move || unhashed.stretched(stretch)).await??))
         };
-        let stretched = engine::take_back_if_unjudged(&context, &KIND, &counted, hashing.await, now).await?;
-        let Some(stretched) = stretched else {
+        let hashed = engine::take_back_if_unjudged(&context, &KIND, &counted, hashing.await, now).await?;
+        let Some(hashed) = hashed else {
             return engine::refuse_not_enrolled(&context, &KIND).await;
         };
-        self.holders.verify_counted(request, &KIND, &Submission::Recovery(&stretched), counted, now).await
+        self.holders.verify_counted(request, &KIND, &Submission::Recovery(&hashed), counted, now).await
     }
 }
 
-/// Returns the order for heavy work on behalf of the visit's holder.
+/// Returns the queueing parameters for CPU-intensive work of the visit's holder.
 fn work_order(visit: &Visit, priority: WorkPriority) -> WorkOrder {
     WorkOrder::new(priority, visit.network).for_subject(format!("holder {}", visit.session.holder))
 }

@@ -25,15 +25,15 @@ struct BeginTotp {
     #[schema(minimum = 30, maximum = 60, example = 30)]
     #[serde(default, deserialize_with = "whole")]
     interval: Option<u64>,
-    /// The account name that the app shows: 1 to 128 characters, without control characters or changes of direction. The
-    /// default is the verified email address.
+    /// The account name that the app shows: 1 to 128 characters, without control characters or bidirectional overrides.
+    /// The default is the verified email address.
     #[schema(
         pattern = r"^\s*[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^:\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,126}[^:\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
         example = "ada@example.org"
     )]
     account: Option<String>,
-    /// The name of a further authenticator app, 1 to 40 characters. Without a name, an account that has one gets 409; with a
-    /// name it can have 5.
+    /// The name of a further authenticator app, 1 to 40 characters. Without a name, an account that has one gets 409;
+    /// with a name it can have 5.
     #[schema(
         pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,38}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
         example = "Spare phone"
@@ -70,8 +70,8 @@ async fn begin(
 
 /// Verify a code of an authenticator app
 ///
-/// The first correct code confirms the secret. Each code is accepted once, also one time step early or late. If the level
-/// of the session rises, the session gets a new cookie and the old one stops working.
+/// The first correct code confirms the secret. Each code is accepted once, also one time step early or late. If the
+/// level of the session rises, the session gets a new cookie and the old one stops working.
 #[utoipa::path(
     post,
     path = "/api/v1/totp/verify",

@@ -60,7 +60,7 @@ fn TotpPage(status: TotpStatus, page: PageState) -> impl IntoView {
         }
         TotpStatus::Enrolled(apps) => {
             let (title, name) = match apps.as_slice() {
-                [(only, _)] => (t!("totp-confirmed-heading"), Some(only.name.clone())),
+                [(record, _)] => (t!("totp-confirmed-heading"), Some(record.name.clone())),
                 _ => (t!("totp-several-heading"), None),
             };
             let digits = apps.iter().all(|(_, app)| app.digits == setting.digits).then_some(setting.digits);
@@ -121,8 +121,8 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
     use crate::factors::oath::samples::{add, bad_setting, common, replayed, wrong};
     use postern_core::model::Hint;
 
-    let own = [("scan-replayed", replayed(Some(12))), ("scan-clock", wrong(3, Some(Hint::Clock { ahead_secs: 120 })))];
-    for (name, flash) in common().into_iter().chain(own) {
+    let totp_cases = [("scan-replayed", replayed(Some(12))), ("scan-clock", wrong(3, Some(Hint::Clock { ahead_secs: 120 })))];
+    for (name, flash) in common().into_iter().chain(totp_cases) {
         add(samples, &format!("totp-{name}"), Setting::default(), flash);
     }
     for (name, flash) in [

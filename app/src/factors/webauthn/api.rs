@@ -18,7 +18,7 @@ pub(super) fn routes() -> OpenApiRouter<SecurityKeys> {
 /// The name of the new key.
 #[derive(Deserialize, ToSchema)]
 struct BeginRegistration {
-    /// 1 to 40 characters, without control characters or changes of direction. By default the portal chooses a name.
+    /// 1 to 40 characters, without control characters or bidirectional overrides. By default the portal chooses a name.
     #[schema(
         pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,38}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
         example = "Blue key"
@@ -63,8 +63,8 @@ struct KeySummary {
 
 /// Register a security key
 ///
-/// Checks the registration (WebAuthn Level 3, 7.1). In a session without an account, the key still has to be verified. If
-/// the level of the session rises, the session gets a new cookie and the old one stops working.
+/// Checks the registration (WebAuthn Level 3, 7.1). In a session without an account, the key still has to be verified.
+/// If the level of the session rises, the session gets a new cookie and the old one stops working.
 #[utoipa::path(
     put,
     path = "/api/v1/security-keys/registration",
@@ -81,9 +81,9 @@ struct KeySummary {
 async fn finish_registration(
     State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
-    Json(answer): Json<RegistrationAnswer>,
+    Json(response): Json<RegistrationAnswer>,
 ) -> ApiResult<impl IntoResponse> {
-    let KeyAdded { id, name, .. } = keys.finish_registration(&visit, &answer, None).await?;
+    let KeyAdded { id, name, .. } = keys.finish_registration(&visit, &response, None).await?;
     Ok((StatusCode::CREATED, Json(KeySummary { id: id.to_string(), name })))
 }
 
@@ -122,8 +122,8 @@ pub struct Verified {
 
 /// Verify a security key
 ///
-/// Checks the assertion (WebAuthn Level 3, 7.2). If the key may have been copied, its owner is notified. If the level of
-/// the session rises, the session gets a new cookie and the old one stops working.
+/// Checks the assertion (WebAuthn Level 3, 7.2). If the key may have been copied, its owner is notified. If the level
+/// of the session rises, the session gets a new cookie and the old one stops working.
 #[utoipa::path(
     put,
     path = "/api/v1/security-keys/authentication",
@@ -140,9 +140,9 @@ pub struct Verified {
 async fn finish_authentication(
     State(keys): State<SecurityKeys>,
     Extension(visit): Extension<Visit>,
-    Json(answer): Json<AssertionAnswer>,
+    Json(response): Json<AssertionAnswer>,
 ) -> ApiResult<impl IntoResponse> {
-    let passed = keys.finish_authentication(&visit, &answer).await?;
+    let passed = keys.finish_authentication(&visit, &response).await?;
     Ok(Json(Verified { status: true, id: passed.factor.to_string() }))
 }
 
@@ -150,7 +150,7 @@ async fn finish_authentication(
 #[derive(Deserialize, ToSchema)]
 #[schema(as = RenameKey)]
 struct Rename {
-    /// 1 to 40 characters, without control characters or changes of direction.
+    /// 1 to 40 characters, without control characters or bidirectional overrides.
     #[schema(
         pattern = r"^\s*[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]([^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{0,38}[^\s\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069])?\s*$",
         example = "Green key"

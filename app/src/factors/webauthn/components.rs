@@ -25,8 +25,8 @@ pub(super) fn challenge_form(request: ChallengeRequest<'_>) -> ChallengeForm {
     ChallengeForm { above: above.into_any(), form: form.into_any() }
 }
 
-/// Returns the form that signs in with a passkey alone. With `is_unknown`, the script tells the password manager that no
-/// account has the passkey that was just used.
+/// Returns the form that signs in with a passkey alone. With `is_unknown`, the script tells the password manager that
+/// no account has the passkey that was just used.
 pub fn passkey_form(note: Option<NoteView>, is_unknown: bool, action: &'static str, origin: &str) -> ChallengeForm {
     let above = view! {
         <ScriptNotes note origin />

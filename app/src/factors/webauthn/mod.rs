@@ -44,7 +44,7 @@ impl FactorModule for SecurityKey {
     }
 
     fn page(&self) -> Option<Page> {
-        Some(page::HERE)
+        Some(page::PAGE)
     }
 
     fn has_room(&self, count: usize) -> bool {

@@ -12,32 +12,32 @@ use postern_core::factor::security_key::{AssertionAnswer, KIND, RegistrationAnsw
 use postern_core::model::{NextTry, Refusal, Timestamp};
 use postern_core::rules::limits;
 
-pub(super) const HERE: Page = Page::SecurityKeys;
+pub(super) const PAGE: Page = Page::SecurityKeys;
 const SCRIPTS: &[&str] = &["local-time.js", "countdown.js", "security-key.js", PASSKEYS_SCRIPT];
 
 pub(super) fn routes() -> Routes {
     Routes::new()
-        .page(HERE, load)
-        .form::<Register>(HERE, &[field!(Register.name)])
-        .form::<Authenticate>(HERE, &[])
-        .form::<Rename>(HERE, &[field!(Rename.key), field!(Rename.name)])
-        .form::<Remove>(HERE, &[])
+        .page(PAGE, load)
+        .form::<Register>(PAGE, &[field!(Register.name)])
+        .form::<Authenticate>(PAGE, &[])
+        .form::<Rename>(PAGE, &[field!(Rename.key), field!(Rename.name)])
+        .form::<Remove>(PAGE, &[])
 }
 
 async fn load() -> UiResult {
     let (context, service) = context::<SecurityKeys>()?;
-    let flash = context.message(HERE).await?.unwrap_or_default();
+    let flash = context.message(PAGE).await?.unwrap_or_default();
     let state = context.state().await?;
     let next_attempt = expect_context::<Holders>().next_attempt(&context.visit, &KIND).await?;
     let (keys, details, done) = (service.list(&state)?, service.passkey_details(&state)?, flash.done());
     let note = flash_note(&flash, &keys, next_attempt, state.now);
-    let (next, max_keys) = (next_step(&context, &state, HERE), limits::max_keys(context.visit.is_signed_in()));
+    let (next, max_keys) = (next_step(&context, &state, PAGE), limits::max_keys(context.visit.is_signed_in()));
     let (origin, overview) = (context.app.origin.clone(), context.app.walkthrough());
     let content = view! {
         <SecurityKeysPage keys max_keys flash note next origin overview />
         <Passkeys details />
     };
-    Ok(Reply::page(t!("webauthn-label-name"), SCRIPTS, beside(&state, HERE, done, content.into_any())?))
+    Ok(Reply::page(t!("webauthn-label-name"), SCRIPTS, beside(&state, PAGE, done, content.into_any())?))
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/register")]
@@ -52,7 +52,7 @@ async fn register(name: Input, answer: Input) -> UiResult {
     if context.visit.is_signed_in() {
         return after_setup(&context, &holders, key.id).await;
     }
-    Ok(Reply::done(Outcome::KeyAdded, HERE))
+    Ok(Reply::done(Outcome::KeyAdded, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/authenticate")]
@@ -60,14 +60,14 @@ async fn authenticate(answer: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
     let answer = AssertionAnswer::read(answer.required()?.trim()).map_err(Refusal::BadAssertion)?;
     keys.finish_authentication(&context.visit, &answer).await?;
-    Ok(Reply::done(Outcome::KeyPassed, HERE))
+    Ok(Reply::done(Outcome::KeyPassed, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/rename")]
 async fn rename(key: Input, name: Input) -> UiResult {
     let (context, keys) = context::<SecurityKeys>()?;
     keys.rename(&context.visit, parse_id(key.text())?, name.text()).await?;
-    Ok(Reply::done(Outcome::Renamed, HERE))
+    Ok(Reply::done(Outcome::Renamed, PAGE))
 }
 
 #[server(prefix = "/forms", endpoint = "security-keys/remove")]
@@ -78,7 +78,7 @@ async fn remove(key: Input) -> UiResult {
         return Ok(Reply::redirect(Page::RemoveFactor).with("factor", id.to_string()));
     }
     keys.remove(&context.visit, id).await?;
-    Ok(Reply::done(Outcome::Removed, HERE))
+    Ok(Reply::done(Outcome::Removed, PAGE))
 }
 
 /// Returns the note for the result of the last form or, without one, for a back-off or lockout.
@@ -127,7 +127,7 @@ fn SecurityKeysPage(
         (_, true) => (t!("webauthn-verified-heading"), t!("webauthn-verified-intro")),
     };
     let next = next.filter(|_| is_verified);
-    // A page has at most one filled button: the next step, or else the key.
+    // A page has at most one primary button: the next step, or else the key.
     let kind = if next.is_some() { Kind::Outlined } else { Kind::Filled };
     let list = (count > 0).then(|| {
         let cards = keys.into_iter().map(|key| key_card(key, &flash)).collect_view();
@@ -302,11 +302,11 @@ pub(crate) fn samples(samples: &mut crate::ui::samples::Samples) {
         (cards[3].state, cards[3].just_passed) = (if used > 0 { Passed(at()) } else { Next }, name == "passed");
         let back_off = NextTry::At(at() + std::time::Duration::from_secs(30));
         let note = flash_note(&flash, &keys, if name == "throttled" { back_off } else { NextTry::Left(5) }, at());
-        let (next, origin) = (next_of(&cards, HERE.path()), "http://localhost:3000".to_owned());
+        let (next, origin) = (next_of(&cards, PAGE.path()), "http://localhost:3000".to_owned());
         let session = session(if used > 0 { 3 } else { 2 });
-        samples.add(format!("security-keys-{name}"), HERE, || {
+        samples.add(format!("security-keys-{name}"), PAGE, || {
             view! {
-                <Beside cards session here=HERE.path()>
+                <Beside cards session here=PAGE.path()>
                     <SecurityKeysPage keys max_keys=20 flash note next origin overview=Page::Overview />
                 </Beside>
             }

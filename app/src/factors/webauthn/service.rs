@@ -45,7 +45,7 @@ struct NamedRegistration {
     name: Option<String>,
 }
 
-/// What password managers need to know to keep their passkeys in step with an account (WebAuthn Level 3, 5.1.10).
+/// The data that password managers need to sync their passkeys with an account (WebAuthn Level 3, 5.1.10).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PasskeyDetails {
     /// The `user.id` of all keys of the account, in unpadded base64url.
@@ -89,9 +89,9 @@ impl SecurityKeys {
         };
         let (ceremony, options) = RegistrationCeremony::begin(self.relying_party(), user, &keys)?;
         let hash = ceremony.challenge_hash();
-        let named = NamedRegistration { ceremony, name };
+        let registration = NamedRegistration { ceremony, name };
         let scope = (&*visit.session.handle.to_string(), CeremonyKind::Registration);
-        ceremony::store(&self.backend.records, scope, &hash, &named, state.now).await?;
+        ceremony::store(&self.backend.records, scope, &hash, &registration, state.now).await?;
         Ok(options)
     }
 
@@ -107,23 +107,23 @@ impl SecurityKeys {
     pub async fn finish_registration(
         &self,
         visit: &Visit,
-        answer: &RegistrationAnswer,
+        response: &RegistrationAnswer,
         name: Option<&str>,
     ) -> Answer<KeyAdded> {
-        let outcome = self.register(visit, answer, name).await;
+        let outcome = self.register(visit, response, name).await;
         logged(visit, &KIND, AuthEvent::Enrolled, outcome)
     }
 
-    async fn register(&self, visit: &Visit, answer: &RegistrationAnswer, name: Option<&str>) -> Answer<KeyAdded> {
+    async fn register(&self, visit: &Visit, response: &RegistrationAnswer, name: Option<&str>) -> Answer<KeyAdded> {
         // Checked before the ceremony is used up: a name can be corrected, but a new ceremony needs another touch.
         let name = name.map(checked_name).transpose()?;
         let now = self.backend.now();
-        let hash = answer.challenge_hash().map_err(Refusal::BadRegistration)?;
+        let hash = response.challenge_hash().map_err(Refusal::BadRegistration)?;
         let scope = (&*visit.session.handle.to_string(), CeremonyKind::Registration);
         let stored = ceremony::take(&self.backend.records, scope, &hash, now).await?;
         let NamedRegistration { ceremony, name: initial_name } =
             stored.ok_or(Refusal::BadRegistration(KeyFlaw::NoCeremony))?;
-        let state = security_key::verify_registration(&ceremony, answer)
+        let state = security_key::verify_registration(&ceremony, response)
             .map_err(|error| UseCaseError::of_key_answer(error, Refusal::BadRegistration))?;
         if visit.is_signed_in() {
             self.holders.index.reserve(UniqueKey::Credential(&state.credential_id), visit.session.holder, now).await?;
@@ -184,30 +184,30 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// Refuses an invalid assertion, a cloned key, and attempts during a back-off or lockout.
-    pub async fn finish_authentication(&self, visit: &Visit, answer: &AssertionAnswer) -> Answer<Passed> {
-        self.verify_key(visit.into(), answer).await
+    pub async fn finish_authentication(&self, visit: &Visit, response: &AssertionAnswer) -> Answer<Passed> {
+        self.verify_key(visit.into(), response).await
     }
 
     pub(super) async fn verify_key(
         &self,
         request: VerificationRequest<'_>,
-        answer: &AssertionAnswer,
+        response: &AssertionAnswer,
     ) -> Answer<Passed> {
-        let outcome = self.authenticate(request, answer).await;
+        let outcome = self.authenticate(request, response).await;
         logged(request.visit, &KIND, AuthEvent::Verified, outcome)
     }
 
-    async fn authenticate(&self, request: VerificationRequest<'_>, answer: &AssertionAnswer) -> Answer<Passed> {
+    async fn authenticate(&self, request: VerificationRequest<'_>, response: &AssertionAnswer) -> Answer<Passed> {
         let (visit, now) = (request.visit, self.backend.now());
         let refuse = Refusal::BadAssertion;
-        let hash = answer.challenge_hash().map_err(refuse)?;
+        let hash = response.challenge_hash().map_err(refuse)?;
         let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
         let attempt =
             ceremony::begin_key_attempt(&self.holders.verification(request), scope, &hash, |_| true, now).await?;
         let KeyAttempt::<AuthenticationCeremony> { counted, keys, ceremony } = attempt;
-        let named = keys.iter().find(|key| key.credential_id == answer.credential_id());
-        let key = named.ok_or(refuse(KeyFlaw::UnknownKey))?;
-        let assertion = security_key::verify_assertion(&ceremony, key, answer)
+        let key = keys.iter().find(|key| key.credential_id == response.credential_id());
+        let key = key.ok_or(refuse(KeyFlaw::UnknownKey))?;
+        let assertion = security_key::verify_assertion(&ceremony, key, response)
             .map_err(|error| UseCaseError::of_key_answer(error, refuse))?;
         self.holders.verify_counted(request, &KIND, &Submission::Assertion(&assertion), counted, now).await
     }
@@ -226,8 +226,8 @@ impl SecurityKeys {
     ///
     /// # Errors
     /// Refuses an invalid assertion, an unknown, suspended or cloned key, and a missing user verification.
-    pub async fn sign_in_with_passkey(&self, visit: &Visit, answer: &AssertionAnswer) -> Answer<(FactorId, SignedIn)> {
-        match self.verify_passkey(visit, answer).await {
+    pub async fn sign_in_with_passkey(&self, visit: &Visit, response: &AssertionAnswer) -> Answer<(FactorId, SignedIn)> {
+        match self.verify_passkey(visit, response).await {
             Ok((account_visit, factor, signed_in)) => {
                 logged(&account_visit, &KIND, AuthEvent::Verified, Ok((factor, signed_in)))
             }
@@ -235,15 +235,16 @@ impl SecurityKeys {
         }
     }
 
-    /// Anybody can send an assertion, so nothing is counted or written for the account before the signature is verified.
-    async fn verify_passkey(&self, visit: &Visit, answer: &AssertionAnswer) -> Answer<(Visit, FactorId, SignedIn)> {
+    /// Anybody can send an assertion, so nothing is counted or written for the account before the signature is
+    /// verified.
+    async fn verify_passkey(&self, visit: &Visit, response: &AssertionAnswer) -> Answer<(Visit, FactorId, SignedIn)> {
         let (refuse, now) = (Refusal::BadAssertion, self.backend.now());
-        let hash = answer.challenge_hash().map_err(refuse)?;
-        let (found, key) = self.find_passkey(answer, now).await?;
+        let hash = response.challenge_hash().map_err(refuse)?;
+        let (found, key) = self.find_passkey(response, now).await?;
         let scope = (&*visit.session.handle.to_string(), CeremonyKind::Authentication);
         let ceremony = ceremony::take(&self.backend.records, scope, &hash, now).await?;
         let assertion =
-            security_key::verify_assertion(&ceremony.ok_or(refuse(KeyFlaw::NoCeremony))?, &key.state, answer)
+            security_key::verify_assertion(&ceremony.ok_or(refuse(KeyFlaw::NoCeremony))?, &key.state, response)
                 .map_err(|error| UseCaseError::of_key_answer(error, refuse))?;
         if found.holder.factor(key.record.id).is_none() {
             return Err(Refusal::Suspended.into());
@@ -261,9 +262,9 @@ impl SecurityKeys {
     }
 
     /// Returns the credential of an assertion and its account, which the user handle must name (7.2, step 6).
-    async fn find_passkey(&self, answer: &AssertionAnswer, now: Timestamp) -> Answer<(FoundAccount, Key)> {
+    async fn find_passkey(&self, response: &AssertionAnswer, now: Timestamp) -> Answer<(FoundAccount, Key)> {
         let refuse = Refusal::BadAssertion;
-        let (id, user) = (answer.credential_id(), answer.user_handle().ok_or(refuse(KeyFlaw::NoUser))?);
+        let (id, user) = (response.credential_id(), response.user_handle().ok_or(refuse(KeyFlaw::NoUser))?);
         let found =
             self.holders.index.find(UniqueKey::Credential(id), now).await?.ok_or(refuse(KeyFlaw::UnknownKey))?;
         let mut keys = keys_of(found.holder.all_factors())?.into_iter();
@@ -362,8 +363,8 @@ impl SecurityKeys {
 
 /// Fails with [`Refusal::NotEnrolled`] if the factor does not exist or is not a security key.
 fn ensure_key_exists(state: &VisitState, id: FactorId) -> Result<(), Refusal> {
-    let held = state.factors().any(|factor| factor.id == id && factor.kind == KIND);
-    if held { Ok(()) } else { Err(Refusal::NotEnrolled) }
+    let exists = state.factors().any(|factor| factor.id == id && factor.kind == KIND);
+    if exists { Ok(()) } else { Err(Refusal::NotEnrolled) }
 }
 
 /// Returns the security keys among `factors`.
@@ -393,8 +394,8 @@ fn default_name(keys: &[Key], form: KeyForm) -> String {
         KeyForm::BuiltIn => t!("webauthn-suggestion-built-in", number = number),
         KeyForm::Phone => t!("webauthn-suggestion-phone", number = number),
     };
-    let taken = |name: &String| keys.iter().any(|key| key.record.name == *name);
-    (1..=keys.len() + 1).map(name).find(|name| !taken(name)).unwrap_or_default()
+    let is_taken = |name: &String| keys.iter().any(|key| key.record.name == *name);
+    (1..=keys.len() + 1).map(name).find(|name| !is_taken(name)).unwrap_or_default()
 }
 
 /// Parses the id of a key. A malformed id is refused like an unknown one.

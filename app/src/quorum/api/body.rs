@@ -19,10 +19,10 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrForm<T> {
         if media_type::is(request.headers(), media_type::FORM) {
             let body = Bytes::from_request(request, state).await;
             let body = body.map_err(|rejection| Problem::of_status(rejection.into_response().status()))?;
-            return read(&body).map(Self).map_err(|problem| *problem);
+            return parse_form(&body).map(Self).map_err(|problem| *problem);
         }
         match Json::from_request(request, state).await {
-            Ok(Json(read)) => Ok(Self(read)),
+            Ok(Json(value)) => Ok(Self(value)),
             Err(problem) if problem.is_of(StatusCode::UNSUPPORTED_MEDIA_TYPE) => Err(Problem::new(
                 problem_kind::MEDIA_TYPE,
                 "Send application/json or application/x-www-form-urlencoded.",
@@ -32,7 +32,7 @@ impl<S: Send + Sync, T: DeserializeOwned> FromRequest<S> for JsonOrForm<T> {
     }
 }
 
-fn read<T: DeserializeOwned>(body: &[u8]) -> Result<T, Box<Problem>> {
+fn parse_form<T: DeserializeOwned>(body: &[u8]) -> Result<T, Box<Problem>> {
     percent_encoding::percent_decode(body).decode_utf8().map_err(|_| Box::new(Problem::no_text()))?;
     serde_path_to_error::deserialize(serde_html_form::Deserializer::from_bytes(body)).map_err(|error| {
         // The message can quote secrets. Only member names, which the API defines, are taken from it.
@@ -54,7 +54,7 @@ mod tests {
     use super::*;
 
     #[derive(Debug, Deserialize, PartialEq)]
-    struct Read {
+    struct TestForm {
         name: String,
         #[serde(default, deserialize_with = "crate::api::prelude::whole")]
         number: Option<u64>,
@@ -63,11 +63,11 @@ mod tests {
     }
 
     #[test]
-    fn a_form_is_read_as_strictly_as_json() {
-        let right: Read = read(b"name=a+b%2B%C3%A4&list=1&number=7&list=2&other=x").expect("a form");
+    fn form_is_parsed_as_strictly_as_json() {
+        let parsed: TestForm = parse_form(b"name=a+b%2B%C3%A4&list=1&number=7&list=2&other=x").expect("valid form");
         let list = vec!["1".to_owned(), "2".to_owned()];
-        assert_eq!(right, Read { name: "a b+\u{e4}".to_owned(), number: Some(7), list });
-        for wrong in [
+        assert_eq!(parsed, TestForm { name: "a b+\u{e4}".to_owned(), number: Some(7), list });
+        for invalid in [
             "",
             "name=a&name=b",
             "name=a&number=",
@@ -79,26 +79,26 @@ mod tests {
             "%ff=a&name=a",
             "list=a",
         ] {
-            assert!(read::<Read>(wrong.as_bytes()).is_err(), "{wrong}");
+            assert!(parse_form::<TestForm>(invalid.as_bytes()).is_err(), "{invalid}");
         }
         assert_eq!(
-            read::<Read>(b"name=a&other=1&other=2").expect("a form").name,
+            parse_form::<TestForm>(b"name=a&other=1&other=2").expect("valid form").name,
             "a",
-            "what nobody reads may be repeated"
+            "unknown fields may be repeated"
         );
-        assert_eq!(read::<Read>(b"name").expect("a form").name, "");
+        assert_eq!(parse_form::<TestForm>(b"name").expect("valid form").name, "");
     }
 
     #[test]
-    fn refusal_names_the_member_and_quotes_nothing() {
-        for (form, says) in [
+    fn error_names_field_and_omits_value() {
+        for (form, expected) in [
             ("number=7", "The member name is missing."),
             ("name=a&name=b", "The member name is repeated."),
             ("name=a&number=secret", "The member number is of the wrong type."),
             ("name=%ff", "The body is not UTF-8."),
         ] {
-            let problem = read::<Read>(form.as_bytes()).expect_err("a problem");
-            assert_eq!(problem.detail, says, "{form}");
+            let problem = parse_form::<TestForm>(form.as_bytes()).expect_err("a problem");
+            assert_eq!(problem.detail, expected, "{form}");
         }
     }
 }

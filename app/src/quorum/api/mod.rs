@@ -27,8 +27,8 @@ pub(super) fn routes() -> OpenApiRouter<Quorum> {
     OpenApiRouter::new().nest("/api/v1/quorum", routes)
 }
 
-/// A secret, and into how many shares it is to be split. `totp_secret_key` and `encryption_keys`, the names of farMFA, are
-/// also accepted for `secret_key` and `recipients`.
+/// A secret, and into how many shares it is to be split. `totp_secret_key` and `encryption_keys`, the names of farMFA,
+/// are also accepted for `secret_key` and `recipients`.
 #[derive(Deserialize, ToSchema)]
 struct DealShares {
     /// A TOTP secret: its key of 10 to 128 bytes in base32 (RFC 4648, 6), in groups or not, or an `otpauth://totp/`
@@ -48,8 +48,8 @@ struct DealShares {
     #[schema(value_type = Option<Vec<AgeRecipient>>, max_items = 255)]
     #[serde(default, alias = "encryption_keys")]
     recipients: Option<Vec<String>>,
-    /// A note for the reader of the request: 1 to 200 characters, none of them a control character or a change of
-    /// direction. It is not stored.
+    /// A note for the reader of the request: 1 to 200 characters, none of them a control character or a bidirectional
+    /// override. It is not stored.
     #[schema(
         pattern = r"^[^\x00-\x1f\x7f-\x9f\u2028-\u202e\u2066-\u2069]{1,200}$",
         example = "Root of the cloud account"
@@ -60,7 +60,7 @@ struct DealShares {
 /// A public key of age (`age1…`) or SSH (`ssh-ed25519 …` or `ssh-rsa …`).
 #[derive(ToSchema)]
 #[schema(value_type = String, format = "age-recipient", example = "age19ydt3tz3yc6ayaley5z983ttczanhvmshjlc08yj8p5y3d8jwy9shcl87h")]
-#[expect(dead_code, reason = "for the description of a list's items")]
+#[expect(dead_code, reason = "schema only")]
 struct AgeRecipient(String);
 
 /// The shares. They cannot be requested again.
@@ -84,9 +84,9 @@ struct QuorumShare(Secret<String>);
 
 /// Split a secret into shares
 ///
-/// Uses Shamir's secret sharing (over GF(256) with the polynomial 0x11d). Any `threshold` of the shares can create codes
-/// together; fewer reveal nothing about the secret. Nothing is stored: the shares are only in this response. Each network
-/// can send 60 requests within 10 minutes.
+/// Uses Shamir's secret sharing (over GF(256) with the polynomial 0x11d). Any `threshold` of the shares can create
+/// codes together; fewer reveal nothing about the secret. Nothing is stored: the shares are only in this response. Each
+/// network can send 60 requests within 10 minutes.
 #[utoipa::path(
     post,
     path = "/shares",
@@ -117,7 +117,7 @@ async fn deal(
     Ok(Json(DealtShares { prefix, shares: shares.into_iter().map(QuorumShare).collect(), public_keys }))
 }
 
-/// A group whose custodians are to be remembered. None of this is secret.
+/// A group to register for drills. None of this is secret.
 #[derive(Deserialize, ToSchema)]
 struct CreateDrill {
     /// The prefix of the group's shares.
@@ -136,7 +136,7 @@ struct CreateDrill {
 /// A public key and a name.
 #[derive(ToSchema)]
 #[schema(value_type = String, pattern = "^[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048]( [A-Za-z]{1,60})?$", example = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo Ada")]
-#[expect(dead_code, reason = "for the description of a list's items")]
+#[expect(dead_code, reason = "schema only")]
 struct DrillMember(String);
 
 /// The last drill of a group.
@@ -151,7 +151,7 @@ pub struct QuorumDrill {
     pub threshold: u8,
     #[schema(format = DateTime, example = "2026-11-22T06:00:00Z")]
     pub started_at: String,
-    /// What custodians sign, in the text `postern quorum drill v1 ID CHALLENGE`.
+    /// The challenge that custodians sign, as part of the message `postern quorum drill v1 ID CHALLENGE`.
     #[schema(pattern = "^[A-Za-z0-9_-]{22}$", example = "Zx0bTqj3Q4uYV5n2mJcE1g")]
     pub challenge: String,
     pub custodians: Vec<QuorumDrillCustodian>,
@@ -190,8 +190,8 @@ fn drill_response(id: &DrillId, drill: Drill) -> Json<QuorumDrill> {
 
 /// Set up drills for a group
 ///
-/// Stores the names and public keys of the custodians, and starts the first drill. They are deleted 400 days after the last
-/// drill started or was answered. Each network can set up drills for 10 groups a day.
+/// Stores the names and public keys of the custodians, and starts the first drill. They are deleted 400 days after the
+/// last drill started or was answered. Each network can set up drills for 10 groups a day.
 #[utoipa::path(
     post,
     path = "/drills",
@@ -258,8 +258,8 @@ async fn restart_drill(
 /// The answer of a custodian, both as unpadded base64url.
 #[derive(Deserialize, ToSchema)]
 struct AnswerDrill {
-    /// The Ed25519 key that is derived from the share: HKDF-SHA-256 of its Shamir bytes, with the group's id as salt and
-    /// `postern quorum drill v1` as info, yields the seed.
+    /// The Ed25519 key that is derived from the share: HKDF-SHA-256 of its Shamir bytes, with the group's id as salt
+    /// and `postern quorum drill v1` as info, yields the seed.
     #[schema(example = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo")]
     public_key: String,
     /// The signature of `postern quorum drill v1 ID CHALLENGE`.
@@ -349,8 +349,8 @@ pub struct QuorumSession {
 
 /// Start a quorum session
 ///
-/// The first custodian sends their own share. It is stored encrypted with the public key of the session. The private key
-/// is only in this response. Each network can start 60 sessions an hour.
+/// The first custodian sends their own share. It is stored encrypted with the public key of the session. The private
+/// key is only in this response. Each network can start 60 sessions an hour.
 #[utoipa::path(
     post,
     path = "/sessions",
@@ -438,7 +438,7 @@ struct BringShare {
 #[derive(ToSchema)]
 #[schema(as = BringShare)]
 #[serde(untagged)]
-#[expect(dead_code, reason = "for the description of `BringShare`")]
+#[expect(dead_code, reason = "schema only")]
 enum ShareBody {
     Plain {
         /// A plain share, `PREFIX$INDEX$DATA`.
@@ -458,10 +458,10 @@ enum ShareBody {
 
 /// Submit a share
 ///
-/// A plain share is checked at once. An encrypted one is checked with the next request for a code. The number of waiting
-/// encrypted shares is limited to the size of the group, and to 3 for each network. Up to 4 different shares with the same
-/// number are kept until the genuine one is known. Each network can submit 120 shares within 10 minutes, 60 of them to one
-/// session.
+/// A plain share is checked at once. An encrypted one is checked with the next request for a code. The number of
+/// waiting encrypted shares is limited to the size of the group, and to 3 for each network. Up to 4 different shares
+/// with the same number are kept until the genuine one is known. Each network can submit 120 shares within 10 minutes,
+/// 60 of them to one session.
 #[utoipa::path(
     post,
     path = "/sessions/{id}/shares",
@@ -517,9 +517,9 @@ pub struct QuorumCode {
 
 /// Create a code
 ///
-/// Can be repeated until the session ends. Waiting encrypted shares are read first. The secret exists only in memory while
-/// this request is processed. Wrong private keys are limited by session and network; the correct one is always accepted.
-/// Each session can create 120 codes within 10 minutes, and each network 300.
+/// Can be repeated until the session ends. Waiting encrypted shares are read first. The secret exists only in memory
+/// while this request is processed. Wrong private keys are limited by session and network; the correct one is always
+/// accepted. Each session can create 120 codes within 10 minutes, and each network 300.
 #[utoipa::path(
     post,
     path = "/sessions/{id}/totp",

@@ -11,7 +11,7 @@ pub fn script_path(name: &str) -> Option<String> {
     site().assets.script(name).map(|script| script.path.clone())
 }
 
-/// What the pages show about the portal.
+/// Site data that the quorum pages display.
 #[derive(Clone)]
 pub struct SiteInfo {
     pub origin: String,

@@ -122,7 +122,7 @@ mod tests {
     }
 
     #[test]
-    fn streams_are_bounded_by_network_and_in_all_and_make_room_when_they_end() {
+    fn streams_are_limited_per_network_and_in_total_until_closed() {
         assert_eq!(open_all(&Streams::new(6), 0).len(), 3);
         let streams = Streams::new(256);
         assert_eq!(open_all(&streams, 0).len(), MAX_STREAMS_PER_NETWORK);

@@ -49,7 +49,7 @@ pub fn into_refusal(error: UseCaseError) -> UiResult<QuorumRefusal> {
     }
 }
 
-/// A field, or several, that a refusal is about.
+/// The form field or field group that failed validation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Field {
     Secret,

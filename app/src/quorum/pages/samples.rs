@@ -19,9 +19,9 @@ use crate::quorum::shared_secret::SecretError;
 use crate::ui::prelude::*;
 use crate::ui::samples::{Samples, at};
 
-const LINE: &str = "K7QV3MZP$2$AVfqmk3Yc0rT1mXcJ9mUuVZ1gAwUC8mHq0o4yTqHk1q9sV2xX0d7bNf1Ae5gPiK6tYxEwq3Zl0VvT9yHkXo2cWm8sJ4bRd7uNf1Ae5gPiK6tYxEw";
-const TEK: &str = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p";
-const FILE: &str = "-----BEGIN AGE ENCRYPTED FILE-----\nYWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSBqUmZ2\nS0tqdHZwV2dUZ2pZ\n-----END AGE ENCRYPTED FILE-----\n";
+const PLAIN_SHARE: &str = "K7QV3MZP$2$AVfqmk3Yc0rT1mXcJ9mUuVZ1gAwUC8mHq0o4yTqHk1q9sV2xX0d7bNf1Ae5gPiK6tYxEwq3Zl0VvT9yHkXo2cWm8sJ4bRd7uNf1Ae5gPiK6tYxEw";
+const AGE_RECIPIENT: &str = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p";
+const ENCRYPTED_SHARE: &str = "-----BEGIN AGE ENCRYPTED FILE-----\nYWdlLWVuY3J5cHRpb24ub3JnL3YxCi0+IFgyNTUxOSBqUmZ2\nS0tqdHZwV2dUZ2pZ\n-----END AGE ENCRYPTED FILE-----\n";
 const ID: &str = "p9Qmdm3yT0mXcJ9mUuVZ1g";
 const KEY: &str = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 const PUBLIC_KEY: &str = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo";
@@ -50,17 +50,17 @@ fn deals(samples: &mut Samples) {
         ("deal-bad-numbers", form(KEY), Some(error(QuorumRefusal::InvalidNumbers)), None),
         ("deal-too-many-shares", form(KEY), Some(error(QuorumRefusal::TooManyShares { most: 32 })), None),
         ("deal-bad-names", form(KEY), Some(FormError::invalid_names()), None),
-        ("deal-bad-ages", DealForm { ages: TEK.into(), ..form(KEY) }, Some(error(QuorumRefusal::RecipientCount)), None),
+        ("deal-bad-ages", DealForm { ages: AGE_RECIPIENT.into(), ..form(KEY) }, Some(error(QuorumRefusal::RecipientCount)), None),
         ("deal-too-many", form(KEY), Some(error(RATE_LIMITED)), None),
     ] {
         let page =
             || view! { <DealPage form error preview max_size=32 scripts="/assets/copy.js".into() site=site() /> };
         samples.add(format!("quorum-{name}"), Page::Quorum, page);
     }
-    for (name, text, kept_until) in [("quorum-shares", LINE, None), ("quorum-shares-age", FILE, Some(at()))] {
+    for (name, text, expires_at) in [("quorum-shares", PLAIN_SHARE, None), ("quorum-shares-age", ENCRYPTED_SHARE, Some(at()))] {
         let shares = vec![text.to_owned().into(); 3];
         let dealt = Dealt { prefix: "K7QV3MZP".into(), shares, public_keys: vec![PUBLIC_KEY.into()] };
-        let view = SharesView::new(dealt, 2, vec!["Ada Lovelace".into(), "Byron".into()], kept_until);
+        let view = SharesView::new(dealt, 2, vec!["Ada Lovelace".into(), "Byron".into()], expires_at);
         samples.add(name, Page::Quorum, || view! { <SharesPage view site=site() /> });
     }
 }
@@ -68,8 +68,8 @@ fn deals(samples: &mut Samples) {
 fn requests(samples: &mut Samples) {
     for (name, share, error) in [
         ("quorum-ask", "", None),
-        ("quorum-ask-bad-share", &LINE[..40], Some(error(ShareError::Cut))),
-        ("quorum-ask-bad-reason", LINE, Some(error(QuorumRefusal::InvalidReason))),
+        ("quorum-ask-bad-share", &PLAIN_SHARE[..40], Some(error(ShareError::Cut))),
+        ("quorum-ask-bad-reason", PLAIN_SHARE, Some(error(QuorumRefusal::InvalidReason))),
     ] {
         let form = RequestForm { share: share.into(), ..RequestForm::initial("3600") };
         samples.add(name, Page::AskTogether, || view! { <AskPage form error qr_reader=site().qr_reader /> });
@@ -79,7 +79,7 @@ fn requests(samples: &mut Samples) {
         ("quorum-redeal-retired", Some(error(QuorumRefusal::Retired))),
         ("quorum-redeal-bad-key", Some(error(QuorumRefusal::InvalidRecipient(2)))),
     ] {
-        let [names, ages, threshold] = ["Dora", TEK, "2"].map(Input::from);
+        let [names, ages, threshold] = ["Dora", AGE_RECIPIENT, "2"].map(Input::from);
         let form = RequestForm { names, ages, threshold, ..RequestForm::initial("86400") };
         samples.add(name, Page::Redeal, || view! { <RedealPage form error /> });
     }
@@ -109,7 +109,7 @@ fn drills(samples: &mut Samples) {
             challenge: "Zx0bTqj3Q4uYV5n2mJcE1g".to_owned(),
             began_at: Timestamp::from_secs(1_789_990_000),
         };
-        let id = ID.parse().expect("an id");
+        let id = ID.parse().expect("valid id");
         samples.add(format!("quorum-{name}"), "", || view! { <DrillPage id drill note site=site() /> });
     }
     samples.add("quorum-no-new-drill", "", || view! { <DrillRefusedPage note=error(RATE_LIMITED).note /> });
@@ -123,7 +123,7 @@ fn progress(provided: usize, waiting: usize, dropped: Vec<QuorumRefusal>) -> Pro
         waiting,
         threshold: 3,
         size: 5,
-        tek: TEK.to_owned(),
+        tek: AGE_RECIPIENT.to_owned(),
         ends_at: Timestamp::from_secs(1_790_002_000),
         dropped,
         redeal: None,
@@ -138,7 +138,7 @@ fn sessions(samples: &mut Samples) {
     let code = Code { digits: "59040513".to_owned().into(), expires_in: 17, period: 60 };
     let dropped = || vec![NotEncrypted, DuplicateShare(2), OtherGroup, ForgedShare(4)];
     let redeal = |provided| {
-        let custodian = |name: &str| NewCustodian { name: name.to_owned(), recipient: TEK.to_owned() };
+        let custodian = |name: &str| NewCustodian { name: name.to_owned(), recipient: AGE_RECIPIENT.to_owned() };
         let custodians = vec![custodian("Dora"), custodian("")];
         Progress { redeal: Some(Redeal { threshold: 2, custodians, dealt: None }), ..progress(provided, 0, vec![]) }
     };
@@ -149,15 +149,15 @@ fn sessions(samples: &mut Samples) {
         ("agree", progress(1, 0, vec![]), None, custodian("")),
         ("agree-joined", progress(2, 1, vec![]), joined(), custodian("")),
         ("agree-waits", progress(1, 2, vec![]), Some(NoteView::done(message!("quorum-waits"))), custodian("")),
-        ("agree-bad", progress(1, 0, vec![]), note(ShareError::Damaged.into()), custodian(LINE)),
-        ("agree-twice", progress(2, 0, vec![]), note(DuplicateShare(2)), custodian(LINE)),
+        ("agree-bad", progress(1, 0, vec![]), note(ShareError::Damaged.into()), custodian(PLAIN_SHARE)),
+        ("agree-twice", progress(2, 0, vec![]), note(DuplicateShare(2)), custodian(PLAIN_SHARE)),
         ("agree-complete", progress(3, 0, vec![]), joined(), custodian("")),
         ("asked", progress(1, 0, vec![]), None, Viewer::RequesterWaiting),
         ("asked-dropped", progress(2, 0, dropped()), None, Viewer::RequesterWaiting),
         ("asked-forged", progress(3, 0, vec![]), note(QuorumRefusal::Forged), Viewer::RequesterWaiting),
         ("asked-code", progress(3, 0, dropped()), None, Viewer::RequesterWithCode(code)),
     ] {
-        let id = ID.parse().expect("an id");
+        let id = ID.parse().expect("valid id");
         samples.add(format!("quorum-{name}"), "", || view! { <SessionPage id progress viewer note site=site() /> });
     }
     for (name, missing) in [

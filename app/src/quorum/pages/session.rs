@@ -81,7 +81,7 @@ async fn load() -> UiResult {
     Ok(reply.clear_public_flash(&path(id)))
 }
 
-/// Tries the private key in the cookie, which also decrypts waiting shares. The note says why that yields no secret.
+/// Tries the private key in the cookie, which also decrypts waiting shares. The note explains a failure.
 async fn identify_viewer(id: QuorumId) -> UiResult<(Viewer, Option<NoteView>)> {
     let Some(key) = private_key() else { return Ok((Viewer::Custodian(Input::default()), None)) };
     let (quorum, network) = quorum_context().await?;
@@ -202,7 +202,7 @@ pub fn SessionPage(
 #[component]
 fn ProgressCard(progress: Progress, now: Timestamp, is_requester: bool) -> impl IntoView {
     let Progress { prefix, reason, provided, waiting, threshold, ends_at, .. } = progress;
-    let who = (!is_requester).then(|| {
+    let requester = (!is_requester).then(|| {
         view! {
             <Fact name=t!("quorum-who")>
                 {t!("quorum-who-text")}" "<span class="badge unverified">{t!("quorum-unverified")}</span>
@@ -213,7 +213,7 @@ fn ProgressCard(progress: Progress, now: Timestamp, is_requester: bool) -> impl 
     view! {
         <Card>
             <Facts>
-                {who}
+                {requester}
                 <Fact name=if is_requester { t!("quorum-reason-of-yours") } else { t!("quorum-reason") }>{reason}</Fact>
                 <Fact name=t!("quorum-group")><code>{prefix}</code></Fact>
                 <Fact name=t!("quorum-agreed")>

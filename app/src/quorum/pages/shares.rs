@@ -17,7 +17,7 @@ pub struct SharesView {
     /// A line for each custodian: the public key for drills, a space, and a name.
     custodians: String,
     /// Until when the shares of a redeal can be fetched. Other shares are shown only once.
-    kept_until: Option<Timestamp>,
+    expires_at: Option<Timestamp>,
 }
 
 /// Numbers are strings, so that a template can have placeholders instead.
@@ -36,7 +36,7 @@ struct ShareView {
 }
 
 impl SharesView {
-    pub fn new(dealt: Dealt, threshold: u64, mut names: Vec<String>, kept_until: Option<Timestamp>) -> Self {
+    pub fn new(dealt: Dealt, threshold: u64, mut names: Vec<String>, expires_at: Option<Timestamp>) -> Self {
         names.resize(dealt.shares.len(), String::new());
         let lines: Vec<_> = dealt.public_keys.iter().zip(&names).map(|(key, name)| format!("{key} {name}")).collect();
         let group = GroupView { prefix: dealt.prefix, threshold: threshold.to_string(), size: names.len().to_string() };
@@ -45,14 +45,14 @@ impl SharesView {
             name: custodian_name(name, index),
             text,
         });
-        Self { group, shares: shares.collect(), custodians: lines.join("\n"), kept_until }
+        Self { group, shares: shares.collect(), custodians: lines.join("\n"), expires_at }
     }
 
     /// Returns one card with placeholders, which `public/quorum/deal.js` fills in.
     pub fn template() -> Self {
         let group = GroupView { prefix: "{prefix}".into(), threshold: "{threshold}".into(), size: "{size}".into() };
         let share = ShareView { index: "{index}".into(), name: "{name}".into(), text: Secret::new("{share}".into()) };
-        Self { group, shares: vec![share], custodians: "{custodians}".into(), kept_until: None }
+        Self { group, shares: vec![share], custodians: "{custodians}".into(), expires_at: None }
     }
 
     pub fn reply(self) -> Reply {
@@ -62,7 +62,7 @@ impl SharesView {
 
 #[component]
 pub fn SharesPage(view: SharesView, site: SiteInfo) -> impl IntoView {
-    let title = if view.kept_until.is_some() { t!("quorum-new-shares-heading") } else { t!("quorum-shares-heading") };
+    let title = if view.expires_at.is_some() { t!("quorum-new-shares-heading") } else { t!("quorum-shares-heading") };
     view! {
         <Plain class="quorum shares-page">
             <Heading title />
@@ -73,11 +73,11 @@ pub fn SharesPage(view: SharesView, site: SiteInfo) -> impl IntoView {
 
 #[component]
 pub fn ShareCards(view: SharesView, site: SiteInfo, by_browser: bool) -> impl IntoView {
-    let SharesView { group, shares, custodians, kept_until } = view;
+    let SharesView { group, shares, custodians, expires_at } = view;
     let card = |share| view! { <ShareCard share group=group.clone() site=site.clone() /> };
     let cards = shares.into_iter().map(card).collect_view();
     let GroupView { prefix, threshold, size } = group;
-    let note = NoteView::wait(match kept_until {
+    let note = NoteView::wait(match expires_at {
         Some(until) => {
             Message::new(t!("quorum-new-shares-kept"), t!("quorum-new-shares-kept", "text", day = time::day(until)))
         }

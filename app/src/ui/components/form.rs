@@ -133,7 +133,7 @@ pub fn CodeField(
 ) -> impl IntoView {
     let id = id.unwrap_or_else(|| "code".to_owned());
     let hint_id = format!("{id}-hint");
-    let described = described(hint.is_some(), &hint_id, refused);
+    let described_by = described_by(hint.is_some(), &hint_id, refused);
     view! {
         <div class="field">
             <label for=id.clone()>{label}</label>
@@ -153,18 +153,18 @@ pub fn CodeField(
                     required=true
                     autofocus=autofocus
                     aria-invalid=refused.then_some("true")
-                    aria-describedby=described
+                    aria-describedby=described_by
                 />
                 {children.map(|children| children())}
             </div>
             {hint.map(|hint| view! { <p class="hint" id=hint_id>{hint}</p> })}
-            {digits.map(submit_at)}
+            {digits.map(auto_submit_checkbox)}
         </div>
     }
 }
 
 /// The option to submit the form after the last digit. `public/submit-code.js` shows it and remembers the choice.
-fn submit_at(digits: u8) -> impl IntoView {
+fn auto_submit_checkbox(digits: u8) -> impl IntoView {
     view! {
         <label class="tick submit-at" hidden=true data-submit-at="">
             <input type="checkbox" />
@@ -192,14 +192,14 @@ pub fn TextField(
     /// Uses a monospaced font, for text that is compared character by character.
     #[prop(optional)]
     mono: bool,
-    /// The names of the notes by which scripts refuse this field.
+    /// The names of the client-side errors that mark this field as invalid.
     #[prop(optional, into)]
     errors: Option<&'static str>,
     #[prop(optional)] children: Option<Children>,
 ) -> impl IntoView {
     let id = id.unwrap_or_else(|| name.clone());
     let hint_id = format!("{id}-hint");
-    let described = described(hint.is_some(), &hint_id, refused);
+    let described_by = described_by(hint.is_some(), &hint_id, refused);
     let is_left_to_right = mono || inputmode == Some("numeric") || matches!(kind, "email" | "password");
     view! {
         <div class="field">
@@ -221,7 +221,7 @@ pub fn TextField(
                     required=true
                     autofocus=autofocus
                     aria-invalid=refused.then_some("true")
-                    aria-describedby=described
+                    aria-describedby=described_by
                     data-errors=errors
                 />
                 {children.map(|children| children())}
@@ -232,7 +232,7 @@ pub fn TextField(
 }
 
 /// Returns the ids of the elements that describe a field: the note that explains a refusal, and the hint.
-fn described(has_hint: bool, hint_id: &str, refused: bool) -> Option<String> {
+fn described_by(has_hint: bool, hint_id: &str, refused: bool) -> Option<String> {
     match (has_hint, refused) {
         (true, true) => Some(format!("{REFUSAL_ID} {hint_id}")),
         (true, false) => Some(hint_id.to_owned()),
@@ -254,7 +254,7 @@ pub fn TextArea(
     /// Uses a monospaced font, for text that is compared character by character.
     #[prop(optional)]
     mono: bool,
-    /// The names of the notes by which scripts refuse this field.
+    /// The names of the client-side errors that mark this field as invalid.
     #[prop(optional, into)]
     errors: Option<&'static str>,
     /// Content below the field.
@@ -262,7 +262,7 @@ pub fn TextArea(
     children: Option<Children>,
 ) -> impl IntoView {
     let hint_id = format!("{name}-hint");
-    let described = described(hint.is_some(), &hint_id, refused);
+    let described_by = described_by(hint.is_some(), &hint_id, refused);
     view! {
         <div class="field">
             <label for=name>{label}</label>
@@ -277,7 +277,7 @@ pub fn TextArea(
                 autocapitalize="off"
                 spellcheck="false"
                 aria-invalid=refused.then_some("true")
-                aria-describedby=described
+                aria-describedby=described_by
                 data-errors=errors
             >
                 {escapable_text(&value)}
@@ -308,7 +308,7 @@ pub fn escapable_text(text: &str) -> String {
     escaped
 }
 
-/// The name of the field.
+/// The name of the "trust this browser" checkbox.
 pub const TRUST_FIELD: &str = "trust";
 
 /// Renders nothing if browsers cannot be trusted.

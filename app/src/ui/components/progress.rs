@@ -1,4 +1,4 @@
-//! The progress of a session: which factors it has passed, its level, and its remaining time.
+//! The progress of a session: which factors it has verified, its level, and its remaining time.
 
 use leptos::prelude::*;
 
@@ -20,11 +20,11 @@ pub struct FactorLabel {
     pub technical: String,
     /// A sentence that describes the factor.
     pub summary: String,
-    /// What using it takes, without a full stop: `a code from your phone`.
+    /// What the user needs, without a full stop: `a code from your phone`.
     pub requirement: String,
-    /// On the button that begins to add one: `Set up an authenticator app`.
+    /// Label of the enrolment button: `Set up an authenticator app`.
     pub set_up: String,
-    /// On the button that leads to its page.
+    /// Label of the link to the factor's page.
     pub continue_to: String,
     /// What remains to be done on the phone or the key, once the factor is removed here.
     pub after_removal: String,
@@ -71,7 +71,7 @@ pub fn next_step(cards: &[CardView], here: &str, after_all: &'static str) -> Opt
     Some(Link { label: next.label.continue_to.clone(), path: next.path })
 }
 
-/// The picture alone. The text beside it always states the same.
+/// A decorative door icon for a factor's state. The adjacent text carries the same information.
 #[component]
 pub fn Door(state: FactorCardState, #[prop(optional)] just_passed: bool) -> impl IntoView {
     let class = format!("door {}{}", state.class(), if just_passed { " opening" } else { "" });
@@ -106,7 +106,7 @@ pub fn FactorCard(card: CardView) -> impl IntoView {
     }
 }
 
-/// The rail: each factor with its picture, and the session under them. On a phone the factors are a row.
+/// The navigation rail (sidebar): all factors, then the session. On phones the factors form a row.
 #[component]
 fn Rail(cards: Vec<CardView>, session: SessionView, here: &'static str) -> impl IntoView {
     let steps = cards.into_iter().map(|card| view! { <Step card=card here=here /> }).collect_view();
@@ -123,20 +123,20 @@ fn Rail(cards: Vec<CardView>, session: SessionView, here: &'static str) -> impl 
 #[component]
 fn Step(card: CardView, here: &'static str) -> impl IntoView {
     let CardView { label, path, state, just_passed } = card;
-    let small = match state {
+    let caption = match state {
         FactorCardState::Closed => label.technical.into_any(),
         FactorCardState::Next => view! { {label.technical}" \u{b7} "{t!("factor-short-next")} }.into_any(),
         FactorCardState::Passed(at) => embed(&t!("factor-short-verified-at", time = SLOT), view! { <Moment at=at /> }),
     };
-    let inside = view! {
+    let content = view! {
         <Door state=state just_passed=just_passed />
         <span class="rail-words">
             <span class="rail-name">{label.name}</span>
-            <span class="rail-small">{small}</span>
+            <span class="rail-small">{caption}</span>
         </span>
     };
     let current = (path == here).then_some("page");
-    view! { <li><a class="rail-door" href=path aria-current=current>{inside}</a></li> }
+    view! { <li><a class="rail-door" href=path aria-current=current>{content}</a></li> }
 }
 
 /// The session of a visitor or of an account.
@@ -155,7 +155,7 @@ pub struct SessionView {
 #[component]
 fn SessionPanel(session: SessionView) -> impl IntoView {
     if let Some(address) = session.account {
-        return signed_in("session-panel", address, session.level);
+        return account_session_view("session-panel", address, session.level);
     }
     view! {
         <section class="session-panel" aria-label=t!("session-label")>
@@ -178,7 +178,7 @@ fn SessionPanel(session: SessionView) -> impl IntoView {
 #[component]
 pub fn SessionFoot(session: SessionView, start_over: Option<&'static str>) -> impl IntoView {
     if let Some(address) = session.account {
-        return signed_in("session-foot", address, session.level);
+        return account_session_view("session-foot", address, session.level);
     }
     let start_over = start_over
         .map(|action| confirm_deletion(action, t!("session-start-over"), t!("walkthrough-start-over-deleting")));
@@ -192,7 +192,7 @@ pub fn SessionFoot(session: SessionView, start_over: Option<&'static str>) -> im
     .into_any()
 }
 
-fn signed_in(class: &'static str, address: String, level: u8) -> AnyView {
+fn account_session_view(class: &'static str, address: String, level: u8) -> AnyView {
     let link = view! { <a href=Page::Account.path()>{address}</a> };
     view! {
         <section class=class aria-label=t!("session-account-label")>

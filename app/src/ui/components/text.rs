@@ -60,11 +60,11 @@ pub fn Address(#[prop(into)] address: String) -> impl IntoView {
 /// A code to be read aloud or typed, in large digits and two groups.
 #[component]
 pub fn Digits(#[prop(into)] code: String) -> impl IntoView {
-    view! { <span class="digits" dir="ltr">{grouped(&code)}</span> }
+    view! { <span class="digits" dir="ltr">{split_in_halves(&code)}</span> }
 }
 
 /// Splits a code into two halves that stay on one line, as in `482 913` and `1234 5678`.
-fn grouped(code: &str) -> String {
+fn split_in_halves(code: &str) -> String {
     match code.split_at_checked(code.len().div_ceil(2)) {
         Some((head, tail)) if code.len() > 4 => format!("{head}\u{a0}{tail}"),
         _ => code.to_owned(),
@@ -142,9 +142,9 @@ fn groups_of_four(key: &str) -> Vec<String> {
 }
 
 /// The minimum width of a module in pixels, so that cameras can read it.
-const MODULE: usize = 3;
+const MIN_MODULE_PX: usize = 3;
 /// The width of both borders together, in pixels.
-const BORDERS: usize = 2;
+const BORDERS_PX: usize = 2;
 /// The minimum width of a QR code, in pixels.
 const MIN_WIDTH: usize = 240;
 
@@ -152,7 +152,7 @@ const MIN_WIDTH: usize = 240;
 #[component]
 pub fn QrCode(#[prop(into)] text: String, #[prop(into)] label: String) -> impl IntoView {
     let Drawing { path, side } = draw(&text)?;
-    let width = (side * MODULE + BORDERS).max(MIN_WIDTH).to_string();
+    let width = (side * MIN_MODULE_PX + BORDERS_PX).max(MIN_WIDTH).to_string();
     Some(view! {
         <svg
             class="qr"
@@ -175,13 +175,13 @@ mod tests {
 
     #[test]
     fn codes_are_shown_in_two_halves() {
-        assert_eq!(grouped("482913"), "482\u{a0}913");
-        assert_eq!(grouped("12345678"), "1234\u{a0}5678");
-        assert_eq!(grouped(""), "");
+        assert_eq!(split_in_halves("482913"), "482\u{a0}913");
+        assert_eq!(split_in_halves("12345678"), "1234\u{a0}5678");
+        assert_eq!(split_in_halves(""), "");
     }
 
     #[test]
-    fn a_key_is_shown_in_groups_of_four() {
+    fn key_is_shown_in_groups_of_four() {
         assert_eq!(groups_of_four("K7QV3MZPL2"), ["K7QV", "3MZP", "L2"]);
     }
 }

@@ -58,7 +58,7 @@ pub fn Countdown(
         return view! { <span>{text.elapsed}</span> }.into_any();
     }
     let units = if short { time::Units::Short } else { time::Units::Long };
-    let again = match at_end {
+    let restart_secs = match at_end {
         AtEnd::Again(period) => Some(period.to_string()),
         AtEnd::Say | AtEnd::Reload => None,
     };
@@ -69,7 +69,7 @@ pub fn Countdown(
             data-left=secs.to_string()
             data-forms=units.script_patterns()
             data-over=text.elapsed
-            data-again=again
+            data-again=restart_secs
             data-reload=at_end == AtEnd::Reload
         >
             {text.before}
@@ -88,17 +88,17 @@ pub fn Countdown(
 pub fn TimeRing(left: u64, period: u64) -> impl IntoView {
     let (period, left) = (period.max(1), left.min(period));
     // The elapsed part in degrees, clockwise from the top.
-    let gone = 360 - 360 * left / period;
-    let first = Turn { from: gone.min(180), begin: 0, secs: left.saturating_sub(period / 2) };
-    let second = Turn { from: gone.saturating_sub(180), begin: first.secs, secs: left - first.secs };
+    let elapsed_degrees = 360 - 360 * left / period;
+    let first = Rotation { from: elapsed_degrees.min(180), begin: 0, secs: left.saturating_sub(period / 2) };
+    let second = Rotation { from: elapsed_degrees.saturating_sub(180), begin: first.secs, secs: left - first.secs };
     view! {
         <svg class="ring" viewBox="0 0 36 36" width="36" height="36" aria-hidden="true" focusable="false">
             <circle class="ring-ground" cx="18" cy="18" r="15" />
             <svg x="18" width="18" height="36" viewBox="18 0 18 36">
-                <Half path="M18 3a15 15 0 0 1 0 30" turn=first />
+                <HalfRing path="M18 3a15 15 0 0 1 0 30" rotation=first />
             </svg>
             <svg width="18" height="36" viewBox="0 0 18 36">
-                <Half path="M18 33a15 15 0 0 1 0-30" turn=second />
+                <HalfRing path="M18 33a15 15 0 0 1 0-30" rotation=second />
             </svg>
         </svg>
     }
@@ -106,7 +106,7 @@ pub fn TimeRing(left: u64, period: u64) -> impl IntoView {
 
 /// A rotation from an angle to 180 degrees.
 #[derive(Clone, Copy)]
-struct Turn {
+struct Rotation {
     from: u64,
     /// The start, in seconds from now.
     begin: u64,
@@ -114,8 +114,8 @@ struct Turn {
 }
 
 #[component]
-fn Half(path: &'static str, turn: Turn) -> impl IntoView {
-    let Turn { from, begin, secs } = turn;
+fn HalfRing(path: &'static str, rotation: Rotation) -> impl IntoView {
+    let Rotation { from, begin, secs } = rotation;
     let from = format!("{from} 18 18");
     let animation = (secs > 0).then(|| {
         view! {

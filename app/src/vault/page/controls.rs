@@ -2,7 +2,7 @@
 
 use crate::ui::prelude::*;
 
-/// A button that the script handles by its name.
+/// A button whose click handler the script selects by `press`.
 #[component]
 pub fn VaultButton(press: &'static str, #[prop(into)] label: String, #[prop(optional)] kind: Kind) -> impl IntoView {
     view! { <button type="button" class=kind.class() data-press=press>{label}</button> }
@@ -80,20 +80,20 @@ pub fn Select(
 
 /// The fields for the service and the account of an entry. The old format has one name for both.
 #[component]
-pub fn NameFields(of: &'static str) -> impl IntoView {
+pub fn NameFields(id_prefix: &'static str) -> impl IntoView {
     view! {
         <div class="field-pair">
             <div data-not-old="">
-                <Field id=format!("{of}-issuer") label=t!("vault-issuer") errors="too-long" />
+                <Field id=format!("{id_prefix}-issuer") label=t!("vault-issuer") errors="too-long" />
             </div>
-            <Field id=format!("{of}-account") label=t!("vault-account") errors="too-long" />
+            <Field id=format!("{id_prefix}-account") label=t!("vault-account") errors="too-long" />
         </div>
     }
 }
 
 /// The fields for the settings of an entry's codes. The script shows those that the type has.
 #[component]
-pub fn SettingFields(of: &'static str) -> impl IntoView {
+pub fn SettingFields(id_prefix: &'static str) -> impl IntoView {
     let kinds = vec![("totp", t!("vault-type-totp")), ("hotp", t!("vault-type-hotp")), ("steam", t!("vault-steam"))];
     let algorithms = Vec::from(["SHA1", "SHA256", "SHA512"].map(|name| (name, name.to_owned())));
     let digits = Vec::from(["6", "7", "8"].map(|count| (count, count.to_owned())));
@@ -102,18 +102,18 @@ pub fn SettingFields(of: &'static str) -> impl IntoView {
             <Disclosure summary=t!("vault-settings")>
                 <p class="hint">{t!("vault-settings-hint")}</p>
                 <div class="field-pair">
-                    <Select id=format!("{of}-type") label=t!("vault-kind") options=kinds />
+                    <Select id=format!("{id_prefix}-type") label=t!("vault-kind") options=kinds />
                     <div data-of-type="totp hotp">
-                        <Select id=format!("{of}-algorithm") label=t!("vault-algorithm") options=algorithms />
+                        <Select id=format!("{id_prefix}-algorithm") label=t!("vault-algorithm") options=algorithms />
                     </div>
                     <div data-of-type="totp hotp">
-                        <Select id=format!("{of}-digits") label=t!("vault-digits") options=digits />
+                        <Select id=format!("{id_prefix}-digits") label=t!("vault-digits") options=digits />
                     </div>
                     <div data-of-type="totp">
-                        <Field id=format!("{of}-period") label=t!("vault-period") errors="setting" inputmode="numeric" maxlength=3 />
+                        <Field id=format!("{id_prefix}-period") label=t!("vault-period") errors="setting" inputmode="numeric" maxlength=3 />
                     </div>
                     <div data-of-type="hotp" hidden=true>
-                        <Field id=format!("{of}-counter") label=t!("vault-counter") errors="setting" inputmode="numeric" maxlength=16 />
+                        <Field id=format!("{id_prefix}-counter") label=t!("vault-counter") errors="setting" inputmode="numeric" maxlength=16 />
                     </div>
                 </div>
             </Disclosure>

@@ -30,8 +30,8 @@ pub fn AddDialog() -> impl IntoView {
                 />
                 <VaultButton press="scan-key" label=t!("vault-scan") kind=Kind::Outlined />
                 <FileField id="add-picture" label=t!("vault-picture") hint=t!("vault-picture-hint") accept="image/*" />
-                <NameFields of="add" />
-                <SettingFields of="add" />
+                <NameFields id_prefix="add" />
+                <SettingFields id_prefix="add" />
                 <div>
                     <label class="tick">
                         <input type="checkbox" id="add-old" autocomplete="off" aria-describedby="add-old-hint" data-errors="old" />
@@ -48,7 +48,7 @@ pub fn AddDialog() -> impl IntoView {
     }
 }
 
-/// The picture of the camera, until it shows a QR code. The button closes only this dialog.
+/// The camera preview, shown until a QR code is detected. The button closes only this dialog.
 #[component]
 pub fn CameraDialog() -> impl IntoView {
     view! {
@@ -67,8 +67,8 @@ pub fn EntryDialog() -> impl IntoView {
     view! {
         <Dialog name="entry">
             <ScriptForm action="change">
-                <NameFields of="edit" />
-                <SettingFields of="edit" />
+                <NameFields id_prefix="edit" />
+                <SettingFields id_prefix="edit" />
                 <p class="actions">
                     <button type="submit" class=Kind::Filled.class()>{t!("vault-save")}</button>
                     <VaultButton press="leave" label=t!("vault-cancel") kind=Kind::Quiet />

@@ -4,7 +4,7 @@ use crate::i18n::{Message, time};
 use crate::ui::prelude::*;
 
 /// The badge of entries in the format of the open2fa program.
-const OLD_BADGE: &str = "open2fa";
+const LEGACY_BADGE: &str = "open2fa";
 
 #[component]
 pub fn RowTemplate() -> impl IntoView {
@@ -30,7 +30,7 @@ pub fn RowTemplate() -> impl IntoView {
                 <div class="row-words">
                     <p class="vault-name" data-name=""></p>
                     <p class="quiet" data-account=""></p>
-                    <span class="badge off" data-badge="" hidden=true>{OLD_BADGE}</span>
+                    <span class="badge off" data-badge="" hidden=true>{LEGACY_BADGE}</span>
                 </div>
                 <div class="vault-code">
                     <button type="button" class="code-button" data-code="">

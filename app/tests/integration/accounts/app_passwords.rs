@@ -1,4 +1,4 @@
-//! App passwords, by which programs open applications behind the gate.
+//! App passwords, which authenticate non-browser clients at the gate.
 
 use std::time::Duration;
 
@@ -14,7 +14,7 @@ use postern_core::rules::gate::{
 };
 use postern_core::rules::sign_up::AllowListEntry;
 
-use crate::accounts::setup::{FRESH, HOUR, MINUTE, ticket, with_key, with_mail, with_totp};
+use crate::accounts::setup::{FRESH, HOUR, MINUTE, ticket, with_key, email_account, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 
 pub const WIKI: &str = "https://wiki.example.org/";
@@ -49,16 +49,15 @@ pub const CALENDAR: ProgramAccess<'_> =
     ProgramAccess { name: "Calendar", hosts: &[], has_highest_level: false, lasts: None };
 
 impl Visitor {
-    pub async fn tries_to_create(&self, access: ProgramAccess<'_>, hosts: &[&str]) -> Answer<String> {
+    pub async fn try_create_password(&self, access: ProgramAccess<'_>, hosts: &[&str]) -> Answer<String> {
         let state = self.app.portal.holders.load_visit_state(&self.visit).await?;
         let hosts: Vec<String> = hosts.iter().map(ToString::to_string).collect();
         let access = ProgramAccess { hosts: &hosts, ..access };
         Ok(gate(&self.app).create_app_password(&self.visit, &state, access).await?.expose().clone())
     }
 
-    /// The value of a new app password.
-    async fn creates(&self, hosts: &[&str]) -> String {
-        self.tries_to_create(CALENDAR, hosts).await.done()
+    async fn create_password(&self, hosts: &[&str]) -> String {
+        self.try_create_password(CALENDAR, hosts).await.done()
     }
 
     async fn app_passwords(&self) -> Vec<AppPasswordId> {
@@ -73,18 +72,18 @@ pub async fn send(app: &TestApp, address: &str, password: &str) -> Result<Identi
     match gate(app).check_program(request, password).await {
         Ok(identity) => Ok(identity),
         Err(UseCaseError::Refused(refusal)) => Err(refusal),
-        Err(UseCaseError::InternalError(fault)) => panic!("{fault}"),
+        Err(UseCaseError::InternalError(error)) => panic!("{error}"),
     }
 }
 
 #[tokio::test]
-async fn request_of_a_program_costs_one_read_and_once_a_minute_a_write() {
+async fn app_password_check_costs_one_read_and_one_write_per_minute() {
     let app = TestApp::open().await;
-    let ada = with_mail(&app).await;
-    let password = ada.creates(&["wiki.example.org", "*.apps.example.org"]).await;
+    let ada = email_account(&app).await;
+    let password = ada.create_password(&["wiki.example.org", "*.apps.example.org"]).await;
     let calls = async |address: &str| {
         let before = app.store.calls();
-        let identity = send(&app, address, &password).await.expect("let in");
+        let identity = send(&app, address, &password).await.expect("allowed");
         assert_eq!((identity.user, identity.level), (ada.visit.session.holder.to_string(), 1));
         app.store.calls() - before
     };
@@ -94,7 +93,7 @@ async fn request_of_a_program_costs_one_read_and_once_a_minute_a_write() {
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     let last = state.account().and_then(|account| account.app_passwords[0].last_use.clone()).expect("a use");
     assert_eq!((last.at, last.network), (app.now(), Network::LOCAL.to_string()));
-    // It is for these hosts only.
+    // The password is not valid for other hosts.
     for address in [CODE, "https://apps.example.org/", "https://books.example.org/"] {
         let refused = send(&app, address, &password).await;
         let is_unknown = address.contains("//apps.");
@@ -103,12 +102,12 @@ async fn request_of_a_program_costs_one_read_and_once_a_minute_a_write() {
 }
 
 #[tokio::test]
-async fn app_password_is_worth_its_level_and_never_a_fresh_factor() {
+async fn app_password_satisfies_its_level_but_no_freshness_rule() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
-    let low = ada.creates(&["wiki.example.org"]).await;
+    let low = ada.create_password(&["wiki.example.org"]).await;
     let both = ProgramAccess { has_highest_level: true, ..CALENDAR };
-    let high = ada.tries_to_create(both, &["wiki.example.org"]).await.done();
+    let high = ada.try_create_password(both, &["wiki.example.org"]).await.done();
     let unmet = |shortfall| Err(ProgramRefusal::Gate(GateRefusal::Session(shortfall)));
     assert_eq!(send(&app, WIKI, &low).await.map(|identity| identity.level), Ok(1));
     assert_eq!(send(&app, "https://wiki.example.org/admin", &low).await, unmet(Shortfall::Level(2)));
@@ -119,68 +118,68 @@ async fn app_password_is_worth_its_level_and_never_a_fresh_factor() {
 #[tokio::test]
 async fn only_hosts_that_the_session_can_open_are_offered() {
     let app = TestApp::open().await;
-    let ada = with_mail(&app).await;
+    let ada = email_account(&app).await;
     let offered = async || {
         let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
         gate(&app).offered_hosts(&state).into_iter().map(|offered| offered.host).collect::<Vec<_>>()
     };
     assert_eq!(offered().await, ["wiki.example.org", "*.apps.example.org"]);
-    ada.enrols_totp().await;
+    ada.enrol_totp().await;
     assert_eq!(offered().await, ["wiki.example.org", "code.example.org", "*.apps.example.org"]);
     let bad = Refusal::BadSetting("host".to_owned());
     for hosts in [&[][..], &["root.example.org"], &["wiki.example.org", "books.example.org"], &["a.apps.example.org"]] {
-        assert_eq!(ada.tries_to_create(CALENDAR, hosts).await.refusal(), bad, "{hosts:?}");
+        assert_eq!(ada.try_create_password(CALENDAR, hosts).await.refusal(), bad, "{hosts:?}");
     }
     let unnamed = ProgramAccess { name: " ", ..CALENDAR };
-    let refusal = ada.tries_to_create(unnamed, &["wiki.example.org"]).await.refusal();
+    let refusal = ada.try_create_password(unnamed, &["wiki.example.org"]).await.refusal();
     assert_eq!(refusal, Refusal::BadSetting("name".to_owned()));
 }
 
 #[tokio::test]
-async fn creation_and_removal_need_a_recent_factor_and_are_told() {
+async fn creation_and_removal_require_step_up_and_notify_owner() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     app.advance(FRESH + MINUTE);
     let step_up = Refusal::StepUp { with: vec![app::KIND] };
-    assert_eq!(ada.tries_to_create(CALENDAR, &["wiki.example.org"]).await.refusal(), step_up);
-    ada.passes_totp(&phone).await.done();
-    let told = app.news_of(ada.creates(&["wiki.example.org"])).await;
-    let [letter] = told.as_slice() else { panic!("{told:?}") };
-    assert!(letter.subject.expose().ends_with("An app password was created for your account"));
-    let text = letter.text.expose();
+    assert_eq!(ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.refusal(), step_up);
+    ada.pass_totp(&phone).await.done();
+    let emails = app.notifications_of(ada.create_password(&["wiki.example.org"])).await;
+    let [email] = emails.as_slice() else { panic!("{emails:?}") };
+    assert!(email.subject.expose().ends_with("An app password was created for your account"));
+    let text = email.text.expose();
     assert!(text.contains("Calendar") && text.contains("/not-me?ticket=") && !text.contains("postern_"), "{text}");
     let id = ada.app_passwords().await[0];
     app.advance(FRESH + MINUTE);
     assert_eq!(app.portal.accounts.remove_app_password(&ada.visit, id).await.refusal(), step_up);
-    ada.passes_totp(&phone).await.done();
-    let told = app.news_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
-    assert!(told[0].subject.expose().ends_with("An app password of your account was removed"));
+    ada.pass_totp(&phone).await.done();
+    let emails = app.notifications_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
+    assert!(emails[0].subject.expose().ends_with("An app password of your account was removed"));
     assert!(ada.app_passwords().await.is_empty());
-    let told = app.news_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
-    assert!(told.is_empty(), "it was removed already");
+    let emails = app.notifications_of(async { app.portal.accounts.remove_app_password(&ada.visit, id).await.done() }).await;
+    assert!(emails.is_empty(), "it was removed already");
 }
 
 #[tokio::test]
-async fn account_has_at_most_20_and_expired_ones_make_room() {
+async fn account_is_limited_to_20_unexpired_app_passwords() {
     let app = TestApp::open().await;
-    let ada = with_mail(&app).await;
+    let ada = email_account(&app).await;
     let day = ProgramAccess { lasts: Some(DAY), ..CALENDAR };
-    let first = ada.tries_to_create(day, &["wiki.example.org"]).await.done();
+    let first = ada.try_create_password(day, &["wiki.example.org"]).await.done();
     for _ in 1..20 {
-        ada.creates(&["wiki.example.org"]).await;
+        ada.create_password(&["wiki.example.org"]).await;
     }
-    assert_eq!(ada.tries_to_create(CALENDAR, &["wiki.example.org"]).await.refusal(), Refusal::TooManyAppPasswords);
-    app.almost(DAY);
+    assert_eq!(ada.try_create_password(CALENDAR, &["wiki.example.org"]).await.refusal(), Refusal::TooManyAppPasswords);
+    app.advance_almost(DAY);
     assert!(send(&app, WIKI, &first).await.is_ok());
     app.advance(MINUTE);
     assert_eq!(send(&app, WIKI, &first).await, Err(ProgramRefusal::Wrong));
-    let ada = ada.again().await.signs_in(ADA).await;
-    ada.creates(&["wiki.example.org"]).await;
+    let ada = ada.new_session().await.sign_in(ADA).await;
+    ada.create_password(&["wiki.example.org"]).await;
     assert_eq!(ada.app_passwords().await.len(), 20);
 }
 
 #[tokio::test]
-async fn app_password_ends_with_what_its_owner_cannot_have_wanted_and_survives_the_rest() {
+async fn app_password_is_revoked_only_by_report_reset_or_deletion() {
     for (change, survives) in [
         ("sign-out everywhere", true),
         ("address", true),
@@ -191,23 +190,23 @@ async fn app_password_ends_with_what_its_owner_cannot_have_wanted_and_survives_t
     ] {
         let app = TestApp::open().await;
         let (ada, _) = with_totp(&app).await;
-        let password = ada.creates(&["wiki.example.org"]).await;
+        let password = ada.create_password(&["wiki.example.org"]).await;
         let address = ADA.parse().expect("an address");
         match change {
             "sign-out everywhere" => {
                 app.portal.accounts.end_other_sessions(&ada.visit).await.done();
                 app.portal.holders.sign_out(&ada.visit).await.done();
             }
-            "address" => ada.moves_to("ada@example.net").await,
-            "factor removed" => ada.removes(&app::KIND).await.done(),
+            "address" => ada.change_address("ada@example.net").await,
+            "factor removed" => ada.remove(&app::KIND).await.done(),
             "not me" => {
-                // It is older than an hour.
+                // A report also revokes passwords that are older than an hour.
                 let ticket = ticket(&app).await;
                 app.advance(HOUR * 2);
                 let report = app.portal.reports.report(&app.visitor().await.visit, &ticket).await.done();
                 assert_eq!(report.app_passwords, 1);
-                let told = app.news().await.pop().expect("a letter");
-                assert!(told.text.expose().contains("Your app password was removed"), "{}", told.text.expose());
+                let emails = app.notifications().await.pop().expect("an email");
+                assert!(emails.text.expose().contains("Your app password was removed"), "{}", emails.text.expose());
             }
             "reset by an operator" => app.portal.admin.reset_factors(&address).await.done(),
             _ => app.portal.accounts.delete(&ada.visit, ADA, true).await.done(),
@@ -217,10 +216,10 @@ async fn app_password_ends_with_what_its_owner_cannot_have_wanted_and_survives_t
 }
 
 #[tokio::test]
-async fn wrong_app_passwords_are_limited_and_the_right_one_never_waits() {
+async fn rate_limit_applies_only_to_wrong_app_passwords() {
     let app = TestApp::open().await;
-    let ada = with_mail(&app).await;
-    let right = ada.creates(&["wiki.example.org"]).await;
+    let ada = email_account(&app).await;
+    let right = ada.create_password(&["wiki.example.org"]).await;
     let wrong = format!("{}{}", &right[..right.len() - 2], if right.ends_with("AA") { "BB" } else { "AA" });
     for _ in 0..20 {
         assert_eq!(send(&app, WIKI, &wrong).await, Err(ProgramRefusal::Wrong));
@@ -232,44 +231,44 @@ async fn wrong_app_passwords_are_limited_and_the_right_one_never_waits() {
         let refused = send(&app, WIKI, &format!("postern_{number}")).await;
         assert!(refused.is_err(), "{number}");
     }
-    let other = ada.creates(&["wiki.example.org"]).await;
+    let other = ada.create_password(&["wiki.example.org"]).await;
     assert!(matches!(send(&app, CODE, &other).await, Err(ProgramRefusal::TooMany { .. })), "the network has to wait");
     assert!(send(&app, WIKI, &other).await.is_ok());
 }
 
 #[tokio::test]
-async fn account_that_only_programs_use_stays_and_is_found_by_its_address() {
+async fn app_password_use_prevents_account_expiry() {
     let month = DAY * 30;
     let app = TestApp::with(Settings { unused_lasts: Some(month), ..Settings::default() }).await;
-    let ada = with_mail(&app).await;
-    let password = ada.creates(&["wiki.example.org"]).await;
+    let ada = email_account(&app).await;
+    let password = ada.create_password(&["wiki.example.org"]).await;
     for _ in 0..4 {
         app.clock.set(app.now() + month - MINUTE);
         assert!(send(&app, WIKI, &password).await.is_ok());
     }
-    let back = app.visitor().await.signs_in(ADA).await;
-    assert_eq!(back.visit.session.holder, ada.visit.session.holder);
+    let returning = app.visitor().await.sign_in(ADA).await;
+    assert_eq!(returning.visit.session.holder, ada.visit.session.holder);
 }
 
 #[tokio::test]
 async fn level_for_one_host_does_not_apply_to_another() {
     let app = TestApp::open().await;
     let (ada, _) = with_totp(&app).await;
-    let password = ada.creates(&["wiki.example.org", "code.example.org"]).await;
+    let password = ada.create_password(&["wiki.example.org", "code.example.org"]).await;
     assert_eq!(send(&app, CODE, &password).await.expect("allowed").level, 2);
     assert!(send(&app, "https://wiki.example.org/admin", &password).await.is_err());
 }
 
 #[tokio::test]
-async fn level_3_needs_a_fresh_key_and_ends_with_the_last_one() {
+async fn level_3_password_needs_fresh_key_and_fails_after_last_key_is_removed() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
-    let (phone, password) = (ada.enrols_totp().await, ada.creates(&["root.example.org"]).await);
+    let (phone, password) = (ada.enrol_totp().await, ada.create_password(&["root.example.org"]).await);
     app.advance(FRESH);
-    ada.passes_totp(&phone).await.done();
-    assert!(matches!(ada.tries_to_create(CALENDAR, &["root.example.org"]).await.refusal(), Refusal::StepUp { .. }));
+    ada.pass_totp(&phone).await.done();
+    assert!(matches!(ada.try_create_password(CALENDAR, &["root.example.org"]).await.refusal(), Refusal::StepUp { .. }));
     assert!(send(&app, "https://root.example.org/", &password).await.is_ok());
-    ada.steps_up_with(&mut key).await;
-    ada.removes(&postern_core::factor::security_key::KIND).await.done();
+    ada.step_up_with(&mut key).await;
+    ada.remove(&postern_core::factor::security_key::KIND).await.done();
     assert!(send(&app, "https://root.example.org/", &password).await.is_err());
 }

@@ -10,7 +10,7 @@ use postern_core::model::{FactorId, KeyFlaw, MailAddress, Refusal};
 use postern_core::testing::Authenticator;
 
 use super::reports::report_latest;
-use super::setup::{BOB, FRESH, HOUR, MINUTE, ticket, ticket_of, totp, with_key, with_mail, with_totp};
+use super::setup::{BOB, FRESH, HOUR, MINUTE, ticket, ticket_of, totp, with_key, email_account, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 
 fn ada_address() -> MailAddress {
@@ -29,7 +29,7 @@ impl Visitor {
     /// Redeems a recovery link with the emailed code.
     pub async fn redeem(&self, ticket: &str) -> Answer<SignedIn> {
         self.app.portal.sign_in.begin_recovery(&self.visit, ticket).await?;
-        match self.answers_sign_in_mail(&self.mailed_code().await).await? {
+        match self.submit_sign_in_code(&self.mailed_code().await).await? {
             SignInOutcome::In(signed_in) => Ok(signed_in),
             SignInOutcome::Second(_) => panic!("the recovery link was ignored"),
         }
@@ -45,10 +45,10 @@ impl Visitor {
 async fn key_added_with_a_code_gives_level_2_until_an_approved_key_approves_it() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    let real = ada.registers(&mut Authenticator::new(1)).await;
-    let (eve, mut key) = (app.visitor().await.signs_in_with_phone(&phone).await, Authenticator::new(2));
-    let fingerprint = eve.fingerprint(eve.registers(&mut key).await).await;
-    for eve in [eve, app.visitor().await.signs_in_with_passkey(&mut key).await] {
+    let real = ada.register(&mut Authenticator::new(1)).await;
+    let (eve, mut key) = (app.visitor().await.sign_in_with_totp(&phone).await, Authenticator::new(2));
+    let fingerprint = eve.fingerprint(eve.register(&mut key).await).await;
+    for eve in [eve, app.visitor().await.sign_in_with_passkey(&mut key).await] {
         assert_eq!(eve.level().await, 2);
         let (portal, needs_key) = (&app.portal, Refusal::StepUp { with: vec![security_key::KIND] });
         assert_eq!(portal.holders.remove_factor(&eve.visit, real).await.refusal(), needs_key);
@@ -57,20 +57,20 @@ async fn key_added_with_a_code_gives_level_2_until_an_approved_key_approves_it()
         assert_eq!(portal.accounts.delete(&eve.visit, ADA, true).await.refusal(), needs_key);
     }
     app.portal.accounts.approve_key(&ada.visit, &fingerprint.to_lowercase()).await.done();
-    assert_eq!(app.visitor().await.signs_in_with_passkey(&mut key).await.level().await, 3);
+    assert_eq!(app.visitor().await.sign_in_with_passkey(&mut key).await.level().await, 3);
 }
 
 #[tokio::test]
 async fn other_session_cannot_see_confirm_or_cancel_an_enrolment() {
     let app = TestApp::open().await;
-    let (ada, other) = (with_mail(&app).await, with_mail(&app).await);
-    let phone = ada.begins_totp().await;
+    let (ada, other) = (email_account(&app).await, email_account(&app).await);
+    let phone = ada.start_totp().await;
     let state = app.portal.holders.load_visit_state(&other.visit).await.done();
     assert!(matches!(app.portal.totp.status(&state).done(), TotpStatus::None));
-    assert_eq!(other.passes_totp(&phone).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(other.pass_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     app.portal.holders.abandon_enrolment(&other.visit, &app_kind::KIND).await.done();
-    ada.passes_totp(&phone).await.done();
-    ada.removes(&app_kind::KIND).await.done();
+    ada.pass_totp(&phone).await.done();
+    ada.remove(&app_kind::KIND).await.done();
     assert!(!other.is_admitted().await, "the first factor ended it for good");
 }
 
@@ -79,20 +79,20 @@ async fn step_up_of_a_stale_session_rotates_its_id() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     app.advance(FRESH);
-    assert!(ada.passes_totp(&phone).await.done().rose);
+    assert!(ada.pass_totp(&phone).await.done().rose);
 }
 
 #[tokio::test]
 async fn browser_trust_does_not_return_when_a_new_factor_is_removed() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
-    let pending = app.visitor().await.waits(ADA).await;
-    let ada = pending.inside(
+    let pending = app.visitor().await.begin_sign_in(ADA).await;
+    let ada = pending.with_session(
         app.portal.sign_in.verify_second_factor(&pending.visit, &totp(&phone.code(app.now())), true).await.done(),
     );
-    ada.enrols_hotp().await;
-    ada.removes(&hotp::KIND).await.done();
-    ada.again().await.waits(ADA).await;
+    ada.enrol_hotp().await;
+    ada.remove(&hotp::KIND).await.done();
+    ada.new_session().await.begin_sign_in(ADA).await;
 }
 
 #[tokio::test]
@@ -100,45 +100,45 @@ async fn forged_passkey_assertions_do_not_lock_the_key() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
     let (eve, mut forged) = (app.visitor().await, Authenticator { secret: [0x77; 32], ..key.clone() });
-    let answer = eve.answers_with_passkey(&mut forged, |_| {}).await;
+    let answer = eve.passkey_assertion(&mut forged, |_| {}).await;
     for _ in 0..50 {
-        assert!(matches!(eve.tries_passkey(&answer).await.refusal(), Refusal::BadAssertion(_)));
+        assert!(matches!(eve.submit_passkey(&answer).await.refusal(), Refusal::BadAssertion(_)));
     }
-    ada.steps_up_with(&mut key).await;
+    ada.step_up_with(&mut key).await;
 }
 
 #[tokio::test]
 async fn key_that_gets_a_pin_later_signs_in_alone_only_after_use_with_an_email_code() {
     let app = TestApp::open().await;
-    let (ada, mut key) = (with_mail(&app).await, Authenticator { verifies: false, ..Authenticator::new(1) });
-    ada.registers(&mut key).await;
+    let (ada, mut key) = (email_account(&app).await, Authenticator { verifies: false, ..Authenticator::new(1) });
+    ada.register(&mut key).await;
     key.verifies = true;
     let thief = app.visitor().await;
-    let answer = thief.answers_with_passkey(&mut key, |_| {}).await;
-    assert_eq!(thief.tries_passkey(&answer).await.refusal(), Refusal::BadAssertion(KeyFlaw::Unverified));
-    ada.steps_up_with(&mut key).await;
-    app.visitor().await.signs_in_with_passkey(&mut key).await;
+    let answer = thief.passkey_assertion(&mut key, |_| {}).await;
+    assert_eq!(thief.submit_passkey(&answer).await.refusal(), Refusal::BadAssertion(KeyFlaw::Unverified));
+    ada.step_up_with(&mut key).await;
+    app.visitor().await.sign_in_with_passkey(&mut key).await;
 }
 
 #[tokio::test]
 async fn recovery_link_survives_a_report_and_enrols_an_approved_key_once() {
     let app = TestApp::with(Settings { support: Some("help@example.org".to_owned()), ..Settings::default() }).await;
-    let ada = with_mail(&app).await;
+    let ada = email_account(&app).await;
     let earlier_link = ticket(&app).await;
-    ada.registers(&mut Authenticator::new(1)).await;
+    ada.register(&mut Authenticator::new(1)).await;
     let link = app.recovery_ticket(ADA).await;
     report_latest(&app).await;
     let ada = app.visitor().await;
-    let ada = ada.inside(ada.redeem(&link).await.done());
+    let ada = ada.with_session(ada.redeem(&link).await.done());
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     assert_eq!((state.level.number(), state.must_enrol, state.suspended().count()), (0, true, 0));
     assert_eq!(app.portal.accounts.export(&ada.visit).await.refusal(), Refusal::SecondFactorNeeded);
-    let emails = app.news_of(ada.registers(&mut Authenticator::new(2))).await;
+    let emails = app.notifications_of(ada.register(&mut Authenticator::new(2))).await;
     assert!(ticket_of(&emails[0]).is_none() && emails[0].text.expose().contains("help@example.org"));
     assert_eq!(ada.level().await, 3);
     assert_eq!(app.visitor().await.redeem(&link).await.refusal(), Refusal::TicketOver);
     assert_eq!(app.portal.reports.report(&ada.visit, &earlier_link).await.refusal(), Refusal::TicketOver);
-    assert!(app.letters().await.iter().all(|email| !email.text.expose().contains(&link)));
+    assert!(app.emails().await.iter().all(|email| !email.text.expose().contains(&link)));
 }
 
 #[tokio::test]
@@ -159,7 +159,7 @@ async fn recovery_session_without_a_new_factor_ends_after_ten_minutes() {
     let app = TestApp::open().await;
     with_totp(&app).await;
     let ada = app.visitor().await;
-    let ada = ada.inside(ada.redeem(&app.recovery_ticket(ADA).await).await.done());
+    let ada = ada.with_session(ada.redeem(&app.recovery_ticket(ADA).await).await.done());
     app.advance(FRESH + MINUTE);
     assert!(!ada.is_admitted().await);
 }
@@ -170,28 +170,28 @@ async fn address_of_an_expired_account_stays_reserved_until_an_operator_releases
     with_totp(&app).await;
     assert_eq!(app.portal.admin.release_address(&ada_address()).await.refusal(), Refusal::AddressNotReserved);
     app.advance(HOUR * 24 * 400);
-    assert_eq!(app.visitor().await.tries_to_sign_in(ADA).await.refusal(), Refusal::AddressReserved);
+    assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::AddressReserved);
     app.portal.admin.release_address(&ada_address()).await.done();
-    with_mail(&app).await;
+    email_account(&app).await;
 }
 
 #[tokio::test]
 async fn former_address_stays_reserved_until_its_owner_releases_it() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    ada.moves_to(BOB).await;
+    ada.change_address(BOB).await;
     assert!(matches!(
         app.portal.accounts.release_former_address(&ada.visit, ADA).await.refusal(),
         Refusal::AddressReplaced { .. }
     ));
     app.advance(HOUR * 24 * 7);
-    assert_eq!(app.visitor().await.tries_to_sign_in(ADA).await.refusal(), Refusal::AddressReserved);
-    let eve = app.visitor().await.signs_in("eve@example.net").await;
+    assert_eq!(app.visitor().await.try_sign_in(ADA).await.refusal(), Refusal::AddressReserved);
+    let eve = app.visitor().await.sign_in("eve@example.net").await;
     assert_eq!(
         app.portal.accounts.release_former_address(&eve.visit, ADA).await.refusal(),
         Refusal::AddressNotReserved
     );
-    let ada = app.visitor().await.signs_in_with(BOB, &totp(&phone.code(app.now()))).await;
+    let ada = app.visitor().await.sign_in_with(BOB, &totp(&phone.code(app.now()))).await;
     app.portal.accounts.release_former_address(&ada.visit, ADA).await.done();
-    with_mail(&app).await;
+    email_account(&app).await;
 }

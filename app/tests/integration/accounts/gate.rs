@@ -1,4 +1,4 @@
-//! The gate, from the use cases down: what a request costs, and what a pass is worth.
+//! Forward auth: store calls per request, and the validity of gate passes.
 
 use std::time::Duration;
 
@@ -10,7 +10,7 @@ use postern_core::rules::gate::{
     Access, HostPattern, Member, Method, PathPrefix, Requirement, Rule, Rules, Shortfall, Target,
 };
 
-use crate::accounts::setup::{BOB, FRESH, HOUR, MINUTE, with_key, with_mail, with_totp};
+use crate::accounts::setup::{BOB, FRESH, HOUR, MINUTE, with_key, email_account, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 
 const WIKI: &str = "https://wiki.example.org/";
@@ -42,13 +42,13 @@ async fn pass(gate: &Gate, session: &Visitor, address: &str) -> String {
     }
 }
 
-async fn ask(gate: &Gate, address: &str, passes: &[&str]) -> Answer<Identity> {
+async fn check(gate: &Gate, address: &str, passes: &[&str]) -> Answer<Identity> {
     let (target, method) = (target(address), Method::get());
     gate.check(GateRequest { target: &target, method: &method, passes, network: Network::LOCAL }).await
 }
 
 async fn refusal(gate: &Gate, address: &str, passes: &[&str]) -> GateRefusal {
-    match ask(gate, address, passes).await {
+    match check(gate, address, passes).await {
         Err(UseCaseError::Refused(refusal)) => refusal,
         other => panic!("not refused: {other:?}"),
     }
@@ -57,9 +57,9 @@ async fn refusal(gate: &Gate, address: &str, passes: &[&str]) -> GateRefusal {
 #[tokio::test]
 async fn non_canonical_path_is_checked_against_each_requirement_of_the_host() {
     let app = TestApp::open().await;
-    let (gate, ada) = (gate(&app), with_mail(&app).await);
+    let (gate, ada) = (gate(&app), email_account(&app).await);
     let (pass, address) = (pass(&gate, &ada, WIKI).await, "https://wiki.example.org/f/50%2510.txt");
-    assert!(ask(&gate, address, &[&pass]).await.is_ok());
+    assert!(check(&gate, address, &[&pass]).await.is_ok());
     app.advance(MINUTE * 2);
     let rule = |path: &str, level, fresh, who| Rule {
         hosts: vec![HostPattern::read("wiki.example.org").expect("a host")],
@@ -77,18 +77,18 @@ async fn non_canonical_path_is_checked_against_each_requirement_of_the_host() {
         let (rules, cookie_domains) = (Rules::new(rules.clone()), vec!["example.org".to_owned()]);
         gate.replace_settings(GateSettings { rules, cookie_domains, remote_user: RemoteUser::Id });
         assert_eq!(refusal(&gate, address, &[&pass]).await.name(), reason);
-        assert!(ask(&gate, WIKI, &[&pass]).await.is_ok());
+        assert!(check(&gate, WIKI, &[&pass]).await.is_ok());
     }
 }
 
 #[tokio::test]
 async fn request_costs_one_read_and_once_a_minute_a_write() {
     let app = TestApp::open().await;
-    let (gate, ada) = (gate(&app), with_mail(&app).await);
+    let (gate, ada) = (gate(&app), email_account(&app).await);
     let pass = pass(&gate, &ada, WIKI).await;
-    let calls = async |passes: &[&str], is_let_in: bool| {
+    let calls = async |passes: &[&str], is_allowed: bool| {
         let before = app.store.calls();
-        assert_eq!(ask(&gate, WIKI, passes).await.is_ok(), is_let_in);
+        assert_eq!(check(&gate, WIKI, passes).await.is_ok(), is_allowed);
         app.store.calls() - before
     };
     assert_eq!(calls(&[&pass], true).await, 1);
@@ -106,23 +106,23 @@ async fn request_costs_one_read_and_once_a_minute_a_write() {
 }
 
 #[tokio::test]
-async fn pass_is_worth_what_the_session_had_proved_when_it_was_issued() {
+async fn pass_keeps_level_at_time_of_issue() {
     let app = TestApp::open().await;
-    let (gate, ada) = (gate(&app), with_mail(&app).await);
+    let (gate, ada) = (gate(&app), email_account(&app).await);
     let stolen = pass(&gate, &ada, WIKI).await;
     assert_eq!(refusal(&gate, CODE, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
-    ada.enrols_totp().await;
+    ada.enrol_totp().await;
     assert_eq!(refusal(&gate, CODE, &[&stolen]).await, GateRefusal::Session(Shortfall::Level(2)));
     let newer = pass(&gate, &ada, CODE).await;
     // The newest pass of a session counts.
-    let identity = ask(&gate, CODE, &[&stolen, &newer, &stolen]).await.expect("let in");
+    let identity = check(&gate, CODE, &[&stolen, &newer, &stolen]).await.expect("allowed");
     assert_eq!((identity.level, identity.name.as_str()), (2, "Ada.Byron@example.org"), "the domain has no capitals");
-    assert_eq!(identity.email, ADA.to_lowercase(), "no two accounts have the same");
+    assert_eq!(identity.email, ADA.to_lowercase(), "the address is normalised");
     assert_eq!(identity.user, ada.visit.session.holder.to_string());
 }
 
 #[tokio::test]
-async fn pass_ends_with_its_session_and_no_other_text_is_one() {
+async fn tampered_conflicting_and_revoked_passes_are_rejected() {
     let app = TestApp::open().await;
     let gate = gate(&app);
     let (ada, phone) = with_totp(&app).await;
@@ -133,11 +133,11 @@ async fn pass_ends_with_its_session_and_no_other_text_is_one() {
         let changed = String::from_utf8(changed).expect("text");
         assert_eq!(refusal(&gate, CODE, &[&changed]).await, GateRefusal::SignIn(PassState::Invalid), "{at}");
     }
-    let bob = app.visitor().await.signs_in(BOB).await;
-    let of_bob = self::pass(&gate, &bob, WIKI).await;
-    assert_eq!(refusal(&gate, WIKI, &[&pass, &of_bob]).await, GateRefusal::SignIn(PassState::Several));
+    let bob = app.visitor().await.sign_in(BOB).await;
+    let bob_pass = self::pass(&gate, &bob, WIKI).await;
+    assert_eq!(refusal(&gate, WIKI, &[&pass, &bob_pass]).await, GateRefusal::SignIn(PassState::Several));
     app.advance(Duration::from_secs(phone.setting.period));
-    let elsewhere = ada.again().await.signs_in_with_phone(&phone).await;
+    let elsewhere = ada.new_session().await.sign_in_with_totp(&phone).await;
     app.portal.accounts.end_other_sessions(&elsewhere.visit).await.done();
     assert_eq!(refusal(&gate, CODE, &[&pass]).await, GateRefusal::SignIn(PassState::Invalid));
 }
@@ -146,7 +146,7 @@ async fn pass_ends_with_its_session_and_no_other_text_is_one() {
 async fn account_without_a_required_second_factor_is_refused() {
     let settings = postern_app::backend::Settings { require_second_factor: true, ..Default::default() };
     let app = TestApp::with(settings).await;
-    let ada = with_mail(&app).await;
+    let ada = email_account(&app).await;
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     let entered = gate(&app).enter(&target(WIKI), &state);
     assert!(matches!(entered, Err(UseCaseError::Refused(GateRefusal::SecondFactorNeeded))), "{entered:?}");
@@ -156,9 +156,9 @@ async fn account_without_a_required_second_factor_is_refused() {
 async fn fresh_totp_code_does_not_satisfy_a_fresh_level_3_rule() {
     let app = TestApp::open().await;
     let (gate, (ada, _)) = (gate(&app), with_key(&app).await);
-    let phone = ada.enrols_totp().await;
+    let phone = ada.enrol_totp().await;
     app.advance(FRESH);
-    ada.passes_totp(&phone).await.done();
+    ada.pass_totp(&phone).await.done();
     let refused = refusal(&gate, "https://root.example.org/", &[&pass(&gate, &ada, CODE).await]).await;
     assert_eq!(refused, GateRefusal::Session(Shortfall::Fresh(Grade::Key)));
 }

@@ -1,28 +1,28 @@
-//! Accounts, from the use cases down: signing in, what an account may do, and what its owner hears of it.
+//! Account use cases: sign-in, account management and notifications.
 
 mod setup;
 
 mod activity;
 mod address;
-mod after_faults;
+mod store_failures;
 mod app_passwords;
 mod assurance;
-mod crossed;
+mod deletion_races;
 mod deletion;
 mod digest;
 mod gate;
-mod guessed;
-mod keeping;
+mod sign_in_alerts;
+mod from_visit;
 mod keys;
-mod letters;
+mod notifications;
 mod limits;
 mod names;
 mod passkeys;
 mod purposes;
-mod raced;
+mod sign_in_races;
 mod recovery;
 mod reports;
-mod returning;
+mod sign_in;
 mod sessions;
 mod several_apps;
 mod sign_up;

@@ -1,35 +1,35 @@
-//! What factors are called: by their owner where the kind has names of its own, and never in a way that misleads.
+//! Renaming factors and validating their names.
 
 use postern_core::factor::{email_code, recovery_codes, security_key, totp};
 use postern_core::model::{FactorKind, Refusal};
 use postern_core::testing::{BACKED_UP, BACKUP_ELIGIBLE};
 
-use crate::accounts::setup::{BOB, with_key, with_paper};
+use crate::accounts::setup::{BOB, with_key, with_recovery_codes};
 use crate::harness::{ADA, ExpectAnswer, TestApp};
 
 #[tokio::test]
 async fn email_factor_and_recovery_codes_cannot_be_renamed() {
     let app = TestApp::open().await;
-    let (ada, _, _) = with_paper(&app).await;
+    let (ada, _, _) = with_recovery_codes(&app).await;
     for kind in [email_code::KIND, recovery_codes::KIND] {
         let id = ada.factor(&kind).await.expect("a factor");
-        let told = app
-            .news_of(async {
+        let emails = app
+            .notifications_of(async {
                 let renamed = app.portal.holders.rename_factor(&ada.visit, id, BOB).await;
                 assert_eq!(renamed.refusal(), Refusal::FixedName);
                 assert_eq!(app.portal.security_keys.rename(&ada.visit, id, BOB).await.refusal(), Refusal::FixedName);
             })
             .await;
-        assert!(told.is_empty());
+        assert!(emails.is_empty());
     }
-    let look = app.portal.holders.load_visit_state(&ada.visit).await.done();
-    assert_eq!(look.only(&email_code::KIND).expect("a factor").name, ADA);
+    let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
+    assert_eq!(state.only(&email_code::KIND).expect("a factor").name, ADA);
     let id = ada.factor(&totp::KIND).await.expect("an app");
     assert_eq!(app.portal.holders.rename_factor(&ada.visit, id, " Work phone ").await.done(), "Work phone");
 }
 
 #[tokio::test]
-async fn names_are_kept_without_invisible_characters_and_refused_with_a_change_of_direction() {
+async fn rename_strips_invisible_characters_and_rejects_bidi_controls() {
     let app = TestApp::open().await;
     let (ada, _) = with_key(&app).await;
     let id = ada.factor(&security_key::KIND).await.expect("a key");
@@ -42,14 +42,14 @@ async fn names_are_kept_without_invisible_characters_and_refused_with_a_change_o
 }
 
 #[tokio::test]
-async fn owner_is_told_by_letter_that_a_key_became_synced() {
+async fn key_becoming_synced_notifies_owner_once() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
     key.backup = BACKUP_ELIGIBLE | BACKED_UP;
-    let told = app.news_of(ada.steps_up_with(&mut key)).await;
-    assert_eq!(told.len(), 1, "{told:?}");
-    assert!(told[0].subject.expose().ends_with("A security key of your account can now be synced"), "{told:?}");
-    assert!(app.news_of(ada.steps_up_with(&mut key)).await.is_empty(), "once");
+    let emails = app.notifications_of(ada.step_up_with(&mut key)).await;
+    assert_eq!(emails.len(), 1, "{emails:?}");
+    assert!(emails[0].subject.expose().ends_with("A security key of your account can now be synced"), "{emails:?}");
+    assert!(app.notifications_of(ada.step_up_with(&mut key)).await.is_empty(), "once");
     let kinds: Vec<FactorKind> = ada.enrolled().await;
     assert!(kinds.contains(&security_key::KIND));
 }

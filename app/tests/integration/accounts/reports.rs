@@ -9,8 +9,8 @@ use postern_core::factor::{self, security_key};
 use postern_core::model::{EventKind, Refusal};
 use postern_core::testing::Authenticator;
 
-use super::setup::{BOB, HOUR, MINUTE, MOMENT, hotp, ticket, ticket_of, ticket_to, totp, with_mail, with_totp};
-use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, at_once, code};
+use super::setup::{BOB, HOUR, MINUTE, MILLISECOND, hotp, ticket, ticket_of, ticket_to, totp, email_account, with_totp};
+use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, concurrently, code};
 
 async fn report(app: &TestApp, link: &str) -> ReportEffects {
     app.portal.reports.report(&app.visitor().await.visit, link).await.done()
@@ -41,13 +41,13 @@ async fn report_ends_pending_sign_ins() {
     let (_, phone) = with_older_totp(&app).await;
     app.advance(HOUR);
     let thief = app.visitor().await;
-    let thief = thief.waits(ADA).await;
+    let thief = thief.begin_sign_in(ADA).await;
     report(&app, &ticket(&app).await).await;
     let right = totp(&phone.code(app.now()));
-    assert_eq!(thief.answers_second(&right).await.refusal(), Refusal::NoSignIn);
+    assert_eq!(thief.submit_factor(&right).await.refusal(), Refusal::NoSignIn);
     assert!(app.portal.sign_in.pending(&thief.visit).await.done().is_none());
-    // The code was not spent by it.
-    app.visitor().await.signs_in_with(ADA, &right).await;
+    // The refusal did not consume the code.
+    app.visitor().await.sign_in_with(ADA, &right).await;
 }
 
 #[tokio::test]
@@ -55,10 +55,10 @@ async fn ending_all_other_sessions_ends_pending_sign_ins() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let thief = app.visitor().await;
-    let thief = thief.waits(ADA).await;
+    let thief = thief.begin_sign_in(ADA).await;
     app.portal.accounts.end_other_sessions(&ada.visit).await.done();
     let right = totp(&phone.code(app.now()));
-    assert_eq!(thief.answers_second(&right).await.refusal(), Refusal::NoSignIn);
+    assert_eq!(thief.submit_factor(&right).await.refusal(), Refusal::NoSignIn);
     assert!(ada.is_admitted().await);
 }
 
@@ -66,11 +66,11 @@ async fn ending_all_other_sessions_ends_pending_sign_ins() {
 async fn ending_one_session_keeps_pending_sign_ins() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    let other = app.visitor().await.signs_in_with_phone(&phone).await;
+    let other = app.visitor().await.sign_in_with_totp(&phone).await;
     let waiting = app.visitor().await;
-    let waiting = waiting.waits(ADA).await;
+    let waiting = waiting.begin_sign_in(ADA).await;
     app.portal.accounts.end_session(&ada.visit, other.visit.session.handle).await.done();
-    waiting.answers_second(&totp(&phone.code(app.now()))).await.done();
+    waiting.submit_factor(&totp(&phone.code(app.now()))).await.done();
 }
 
 #[tokio::test]
@@ -80,21 +80,21 @@ async fn sign_in_that_races_with_a_report_leaves_no_session() {
         let (_, phone) = with_older_totp(&app).await;
         app.advance(HOUR);
         let thief = app.visitor().await;
-        let thief = thief.waits(ADA).await;
+        let thief = thief.begin_sign_in(ADA).await;
         let (link, right) = (ticket(&app).await, totp(&phone.code(app.now())));
-        let acts: [std::pin::Pin<Box<dyn Future<Output = ()> + Send>>; 2] = [
+        let tasks: [std::pin::Pin<Box<dyn Future<Output = ()> + Send>>; 2] = [
             Box::pin({
                 let thief = thief.clone();
-                async move { drop(thief.answers_second(&right).await) }
+                async move { drop(thief.submit_factor(&right).await) }
             }),
             Box::pin({
                 let app = app.clone();
                 async move { drop(report(&app, &link).await) }
             }),
         ];
-        at_once(acts).await;
+        concurrently(tasks).await;
         app.advance(MINUTE);
-        let ada = app.visitor().await.signs_in_with_phone(&phone).await;
+        let ada = app.visitor().await.sign_in_with_totp(&phone).await;
         assert_eq!(ada.sessions().await, 1);
     }
 }
@@ -102,31 +102,31 @@ async fn sign_in_that_races_with_a_report_leaves_no_session() {
 #[tokio::test]
 async fn link_describes_its_event() {
     let app = TestApp::open().await;
-    let ada = with_mail(&app).await;
+    let ada = email_account(&app).await;
     let reader = app.visitor().await;
-    let made = app.portal.reports.preview(&reader.visit, &ticket(&app).await).await.done();
-    assert_eq!((made.what, made.at, made.network), (EventKind::AccountMade, app.now(), ada.visit.network.to_string()));
+    let preview = app.portal.reports.preview(&reader.visit, &ticket(&app).await).await.done();
+    assert_eq!((preview.what, preview.at, preview.network), (EventKind::AccountMade, app.now(), ada.visit.network.to_string()));
 }
 
 #[tokio::test]
 async fn report_ends_all_sessions_and_forgets_browsers() {
     let app = TestApp::open().await;
-    let (first, second) = (with_mail(&app).await, with_mail(&app).await);
+    let (first, second) = (email_account(&app).await, email_account(&app).await);
     report_latest(&app).await;
     assert!(!first.is_admitted().await && !second.is_admitted().await);
     assert_eq!(app.portal.holders.load_visit_state(&first.visit).await.refusal(), Refusal::NoSession);
-    let told = app.news_of(async { first.again().await.signs_in(ADA).await }).await;
-    assert_eq!(told.len(), 1, "the browser is a new one again");
+    let emails = app.notifications_of(async { first.new_session().await.sign_in(ADA).await }).await;
+    assert_eq!(emails.len(), 1, "the browser is a new one again");
 }
 
 #[tokio::test]
 async fn report_cancels_unfinished_enrolments() {
     let app = TestApp::open().await;
-    let ada = with_mail(&app).await;
-    let phone = ada.begins_totp().await;
+    let ada = email_account(&app).await;
+    let phone = ada.start_totp().await;
     report_latest(&app).await;
-    let back = app.visitor().await.signs_in(ADA).await;
-    assert_eq!(back.passes_totp(&phone).await.refusal(), Refusal::NotEnrolled);
+    let returning = app.visitor().await.sign_in(ADA).await;
+    assert_eq!(returning.pass_totp(&phone).await.refusal(), Refusal::NotEnrolled);
 }
 
 #[tokio::test]
@@ -135,15 +135,15 @@ async fn report_cancels_an_unfinished_address_change() {
     let (_, phone) = with_older_totp(&app).await;
     let link = ticket(&app).await;
     app.advance(HOUR);
-    let ada = app.visitor().await.signs_in_with_phone(&phone).await;
+    let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     app.advance(MINUTE);
     app.portal.accounts.begin_address_change(&ada.visit, BOB).await.done();
     let digits = code(&ada.mailed_code().await);
     app.portal.reports.report(&app.visitor().await.visit, &link).await.done();
     assert_eq!(app.portal.accounts.finish_address_change(&ada.visit, &digits).await.refusal(), Refusal::NoSession);
-    let mut back = app.visitor().await.signs_in_with_phone(&phone).await;
-    back.visit.session.handle = ada.visit.session.handle;
-    assert!(app.portal.accounts.finish_address_change(&back.visit, &digits).await.is_err());
+    let mut returning = app.visitor().await.sign_in_with_totp(&phone).await;
+    returning.visit.session.handle = ada.visit.session.handle;
+    assert!(app.portal.accounts.finish_address_change(&returning.visit, &digits).await.is_err());
 }
 
 #[tokio::test]
@@ -154,14 +154,14 @@ async fn link_works_once() {
     app.advance(HOUR);
     let reader = app.visitor().await;
     app.portal.reports.report(&reader.visit, &link).await.done();
-    let ada = app.visitor().await.signs_in_with_phone(&phone).await;
+    let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     for _ in 0..5 {
         assert_eq!(app.portal.reports.preview(&reader.visit, &link).await.refusal(), Refusal::TicketUsed);
         assert_eq!(app.portal.reports.report(&reader.visit, &link).await.refusal(), Refusal::TicketUsed);
         app.advance(MINUTE);
     }
     assert!(ada.is_admitted().await);
-    // The letter of the later sign-in has a link of its own.
+    // The email of the later sign-in has a link of its own.
     app.portal.reports.report(&reader.visit, &ticket(&app).await).await.done();
     assert!(!ada.is_admitted().await);
 }
@@ -169,12 +169,12 @@ async fn link_works_once() {
 #[tokio::test]
 async fn link_expires_after_seven_days() {
     let app = TestApp::open().await;
-    with_mail(&app).await;
+    email_account(&app).await;
     let link = ticket(&app).await;
-    app.almost(HOUR * 24 * 7);
+    app.advance_almost(HOUR * 24 * 7);
     let reader = app.visitor().await;
     app.portal.reports.preview(&reader.visit, &link).await.done();
-    app.advance(MOMENT);
+    app.advance(MILLISECOND);
     assert_eq!(app.portal.reports.preview(&reader.visit, &link).await.refusal(), Refusal::TicketOver);
     assert_eq!(app.portal.reports.report(&app.visitor().await.visit, &link).await.refusal(), Refusal::TicketOver);
 }
@@ -182,11 +182,11 @@ async fn link_expires_after_seven_days() {
 #[tokio::test]
 async fn forged_link_is_refused() {
     let app = TestApp::open().await;
-    let ada = with_mail(&app).await;
+    let ada = email_account(&app).await;
     let link = ticket(&app).await;
     let reader = app.visitor().await;
-    let elsewhere = TestApp::over(Arc::default(), Arc::default(), &[9], 9, 1).await.expect("a house that opens");
-    elsewhere.visitor().await.signs_in(BOB).await;
+    let elsewhere = TestApp::over(Arc::default(), Arc::default(), &[9], 9, 1).await.expect("startup");
+    elsewhere.visitor().await.sign_in(BOB).await;
     let mut tampered = Vec::new();
     for at in [0, link.len() / 2, link.len() - 2] {
         let other = if link.as_bytes()[at] == b'A' { "B" } else { "A" };
@@ -203,7 +203,7 @@ async fn forged_link_is_refused() {
 #[tokio::test]
 async fn link_of_a_deleted_account_is_refused() {
     let app = TestApp::open().await;
-    let ada = with_mail(&app).await;
+    let ada = email_account(&app).await;
     let link = ticket(&app).await;
     app.portal.accounts.delete(&ada.visit, ADA, true).await.done();
     assert_eq!(app.portal.reports.report(&ada.visit, &link).await.refusal(), Refusal::TicketOver);
@@ -212,11 +212,11 @@ async fn link_of_a_deleted_account_is_refused() {
 #[tokio::test]
 async fn report_is_emailed_and_logged() {
     let app = TestApp::open().await;
-    with_mail(&app).await;
-    let told = app.news_of(report_latest(&app)).await;
-    assert_eq!(told.len(), 1);
-    assert!(told[0].subject.expose().contains("Everyone was signed out of your account"));
-    let ada = app.visitor().await.signs_in(ADA).await;
+    email_account(&app).await;
+    let emails = app.notifications_of(report_latest(&app)).await;
+    assert_eq!(emails.len(), 1);
+    assert!(emails[0].subject.expose().contains("Everyone was signed out of your account"));
+    let ada = app.visitor().await.sign_in(ADA).await;
     assert!(
         app.portal.accounts.activity(&ada.visit).await.done().iter().any(|event| event.what == EventKind::Disowned)
     );
@@ -227,10 +227,10 @@ async fn reporting_the_only_factor_does_not_fall_back_to_email() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
     assert!(report_latest(&app).await.needs_recovery);
-    assert!(app.news().await.last().expect("an email").text.expose().contains("recovery link"));
-    let reader = app.visitor().await.waits(ADA).await;
+    assert!(app.notifications().await.last().expect("an email").text.expose().contains("recovery link"));
+    let reader = app.visitor().await.begin_sign_in(ADA).await;
     assert!(app.portal.sign_in.pending(&reader.visit).await.done().expect("pending").needs_recovery);
-    assert_eq!(reader.answers_second(&totp(&phone.code(app.now()))).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(reader.submit_factor(&totp(&phone.code(app.now()))).await.refusal(), Refusal::NotEnrolled);
 }
 
 #[tokio::test]
@@ -238,30 +238,30 @@ async fn passkey_reported_days_later_is_suspended_until_the_owner_keeps_it() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
     let mut key = Authenticator::new(1);
-    let (id, link) = (ada.registers(&mut key).await, ticket(&app).await);
+    let (id, link) = (ada.register(&mut key).await, ticket(&app).await);
     app.advance(HOUR * 24 * 6);
     assert_eq!(report(&app, &link).await.suspended.len(), 1);
     let eve = app.visitor().await;
     assert_eq!(
-        eve.tries_passkey(&eve.answers_with_passkey(&mut key, |_| {}).await).await.refusal(),
+        eve.submit_passkey(&eve.passkey_assertion(&mut key, |_| {}).await).await.refusal(),
         Refusal::Suspended
     );
-    let ada = app.visitor().await.signs_in_with_phone(&phone).await;
+    let ada = app.visitor().await.sign_in_with_totp(&phone).await;
     assert_eq!(ada.passkeys().await.credentials.len(), 1, "password managers must not delete it");
     assert_eq!(app.portal.holders.remove_factor(&ada.visit, id).await.refusal(), Refusal::ApprovedKeyNeeded);
-    assert_eq!(ada.removes(&factor::totp::KIND).await.refusal(), Refusal::LastUsableFactor);
+    assert_eq!(ada.remove(&factor::totp::KIND).await.refusal(), Refusal::LastUsableFactor);
     app.portal.accounts.keep_factor(&ada.visit, id).await.done();
-    assert_eq!(eve.signs_in_with_passkey(&mut key).await.level().await, 3);
+    assert_eq!(eve.sign_in_with_passkey(&mut key).await.level().await, 3);
 }
 
 #[tokio::test]
 async fn code_cannot_keep_an_intruders_first_key_once_the_owner_has_an_approved_one() {
     let app = TestApp::open().await;
     let (intruder, phone) = with_totp(&app).await;
-    let id = intruder.registers(&mut Authenticator::new(1)).await;
+    let id = intruder.register(&mut Authenticator::new(1)).await;
     report_latest(&app).await;
-    let ada = app.visitor().await.signs_in_with_phone(&phone).await;
-    let fingerprint = ada.fingerprint(ada.registers(&mut Authenticator::new(2)).await).await;
+    let ada = app.visitor().await.sign_in_with_totp(&phone).await;
+    let fingerprint = ada.fingerprint(ada.register(&mut Authenticator::new(2)).await).await;
     app.portal.admin.approve_key(&ADA.parse().expect("an address"), &fingerprint).await.done();
     let refusal = app.portal.accounts.keep_factor(&ada.visit, id).await.refusal();
     assert_eq!(refusal, Refusal::StepUp { with: vec![security_key::KIND] });
@@ -271,7 +271,7 @@ async fn code_cannot_keep_an_intruders_first_key_once_the_owner_has_an_approved_
 async fn reporting_a_later_event_does_not_disarm_the_link_about_a_factor() {
     let app = TestApp::open().await;
     let (intruder, _) = with_totp(&app).await;
-    intruder.enrols_hotp().await;
+    intruder.enrol_hotp().await;
     let link = ticket(&app).await;
     app.portal.accounts.export(&intruder.visit).await.done();
     assert_eq!(report_latest(&app).await.suspended.len(), 0);
@@ -284,7 +284,7 @@ async fn link_in_a_digest_covers_every_change_in_it() {
     let (intruder, _) = with_totp(&app).await;
     // The first three additions are emailed at once.
     for number in 1..=4 {
-        intruder.registers(&mut Authenticator::new(number)).await;
+        intruder.register(&mut Authenticator::new(number)).await;
     }
     app.advance(MINUTE * 10);
     assert_eq!(report_latest(&app).await.suspended.len(), 2);
@@ -294,13 +294,13 @@ async fn link_in_a_digest_covers_every_change_in_it() {
 async fn restoring_an_address_needs_an_older_factor_and_voids_later_links() {
     let app = TestApp::open().await;
     let (intruder, phone) = with_totp(&app).await;
-    intruder.moves_to(BOB).await;
-    let mut token = intruder.enrols_hotp().await;
-    intruder.moves_to("carol@example.net").await;
+    intruder.change_address(BOB).await;
+    let mut token = intruder.enrol_hotp().await;
+    intruder.change_address("carol@example.net").await;
     let (link, later) = (ticket_to(&app, ADA).await, ticket_to(&app, BOB).await);
     let ada = begin_restore(&app, &link).await.done();
-    assert_eq!(ada.answers_second(&hotp(&token.press())).await.refusal(), Refusal::NotEnrolled);
-    let emails = app.news_of(async { ada.answers_second(&totp(&phone.code(app.now()))).await.done() }).await;
+    assert_eq!(ada.submit_factor(&hotp(&token.press())).await.refusal(), Refusal::NotEnrolled);
+    let emails = app.notifications_of(async { ada.submit_factor(&totp(&phone.code(app.now()))).await.done() }).await;
     assert_eq!((emails[0].to.to_string().as_str(), ticket_of(&emails[0])), ("carol@example.net", None));
     assert!(!intruder.is_admitted().await);
     let account = app.portal.admin.account(&ADA.parse().expect("an address")).await.done();
@@ -315,28 +315,28 @@ async fn restoring_an_address_needs_an_older_factor_and_voids_later_links() {
 async fn code_cannot_restore_an_address_that_a_key_changed() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    ada.registers(&mut Authenticator::new(1)).await;
-    ada.moves_to(BOB).await;
+    ada.register(&mut Authenticator::new(1)).await;
+    ada.change_address(BOB).await;
     let eve = begin_restore(&app, &ticket_to(&app, ADA).await).await.done();
-    assert_eq!(eve.answers_second(&totp(&phone.code(app.now()))).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(eve.submit_factor(&totp(&phone.code(app.now()))).await.refusal(), Refusal::NotEnrolled);
 }
 
 #[tokio::test]
 async fn link_alone_restores_an_address_only_if_the_account_never_had_a_second_factor() {
     for requirement in [RestoreRequirement::Link, RestoreRequirement::Operator] {
         let app = TestApp::open().await;
-        let intruder = with_mail(&app).await;
-        intruder.moves_to(BOB).await;
+        let intruder = email_account(&app).await;
+        intruder.change_address(BOB).await;
         if requirement == RestoreRequirement::Operator {
-            intruder.enrols_totp().await;
-            intruder.removes(&factor::totp::KIND).await.done();
+            intruder.enrol_totp().await;
+            intruder.remove(&factor::totp::KIND).await.done();
         }
         let (ada, link) = (app.visitor().await, ticket_to(&app, ADA).await);
         report(&app, &link).await;
         assert_eq!(app.portal.reports.address_restore_requirement(&ada.visit, &link).await.done(), Some(requirement));
         let is_restored = app.portal.reports.begin_address_restore(&ada.visit, &link).await.is_ok();
         assert_eq!(
-            [is_restored, ada.tries_to_sign_in(ADA).await.is_ok()],
+            [is_restored, ada.try_sign_in(ADA).await.is_ok()],
             [requirement == RestoreRequirement::Link; 2]
         );
     }
@@ -346,24 +346,24 @@ async fn link_alone_restores_an_address_only_if_the_account_never_had_a_second_f
 async fn answer_that_cannot_restore_an_address_does_not_reset_the_rate_limit() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    ada.registers(&mut Authenticator::new(1)).await;
-    ada.moves_to(BOB).await;
+    ada.register(&mut Authenticator::new(1)).await;
+    ada.change_address(BOB).await;
     let restoring = begin_restore(&app, &ticket_to(&app, ADA).await).await.done();
-    let (guessing, wrong) = (app.visitor().await.waits(BOB).await, totp(&phone.wrong_code(app.now())));
+    let (guessing, wrong) = (app.visitor().await.begin_sign_in(BOB).await, totp(&phone.wrong_code(app.now())));
     for browser in [&guessing, &guessing, &guessing, &guessing, &restoring] {
-        browser.answers_second(&wrong).await.refusal();
+        browser.submit_factor(&wrong).await.refusal();
     }
-    assert!(matches!(guessing.answers_second(&wrong).await.refusal(), Refusal::Throttled { .. }));
+    assert!(matches!(guessing.submit_factor(&wrong).await.refusal(), Refusal::Throttled { .. }));
 }
 
 #[tokio::test]
 async fn report_from_the_new_address_does_not_disarm_the_link_to_the_former_one() {
     let app = TestApp::open().await;
-    with_mail(&app).await.moves_to(BOB).await;
+    email_account(&app).await.change_address(BOB).await;
     report(&app, &ticket_to(&app, BOB).await).await;
-    app.visitor().await.signs_in(BOB).await.enrols_totp().await;
+    app.visitor().await.sign_in(BOB).await.enrol_totp().await;
     assert_eq!(report(&app, &ticket_to(&app, ADA).await).await.suspended.len(), 1);
-    assert_eq!(app.news().await.last().expect("an email").to.to_string(), ADA);
+    assert_eq!(app.notifications().await.last().expect("an email").to.to_string(), ADA);
 }
 
 #[tokio::test]
@@ -371,13 +371,13 @@ async fn link_provoked_during_a_recovery_cannot_suspend_the_new_factor() {
     let app = TestApp::open().await;
     let (_, lost) = with_totp(&app).await;
     let ada = app.visitor().await;
-    let ada = ada.inside(ada.redeem(&app.recovery_ticket(ADA).await).await.done());
-    let reader = app.visitor().await.waits(ADA).await;
+    let ada = ada.with_session(ada.redeem(&app.recovery_ticket(ADA).await).await.done());
+    let reader = app.visitor().await.begin_sign_in(ADA).await;
     for _ in 0..5 {
-        reader.answers_second(&totp(&lost.wrong_code(app.now()))).await.refusal();
+        reader.submit_factor(&totp(&lost.wrong_code(app.now()))).await.refusal();
     }
     let link = ticket(&app).await;
     app.portal.reports.preview(&reader.visit, &link).await.done();
-    ada.enrols_hotp().await;
+    ada.enrol_hotp().await;
     assert!(app.portal.reports.report(&reader.visit, &link).await.done().suspended.is_empty());
 }

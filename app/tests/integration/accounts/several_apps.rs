@@ -9,13 +9,13 @@ use crate::accounts::setup::{MINUTE, with_totp};
 use crate::harness::{ExpectAnswer, Phone, TestApp, Visitor};
 
 impl Visitor {
-    async fn begins_another_totp(&self, name: &str) -> Answer<TotpEnrolment> {
+    async fn start_named_totp(&self, name: &str) -> Answer<TotpEnrolment> {
         self.app.portal.totp.begin_named_enrolment(&self.visit, Setting::default(), None, Some(name)).await
     }
 
-    async fn enrols_another_totp(&self, name: &str) -> Phone {
-        let phone = Phone::scans(&self.begins_another_totp(name).await.done());
-        assert!(self.passes_totp(&phone).await.done().confirmed_now);
+    async fn enrol_named_totp(&self, name: &str) -> Phone {
+        let phone = Phone::scan(&self.start_named_totp(name).await.done());
+        assert!(self.pass_totp(&phone).await.done().confirmed_now);
         self.app.advance(MINUTE);
         phone
     }
@@ -30,47 +30,47 @@ impl Visitor {
 async fn each_of_five_apps_signs_in_until_it_is_removed() {
     let app = TestApp::open().await;
     let (ada, first) = with_totp(&app).await;
-    assert_eq!(ada.tries_to_begin_totp(Setting::default()).await.refusal(), Refusal::AlreadyEnrolled);
-    let second = ada.enrols_another_totp("Spare phone").await;
+    assert_eq!(ada.try_start_totp(Setting::default()).await.refusal(), Refusal::AlreadyEnrolled);
+    let second = ada.enrol_named_totp("Spare phone").await;
     for name in ["Tablet", "Watch", "Safe"] {
-        ada.enrols_another_totp(name).await;
+        ada.enrol_named_totp(name).await;
     }
     assert_eq!(ada.apps().await, ["Authenticator app", "Spare phone", "Tablet", "Watch", "Safe"]);
-    assert_eq!(ada.begins_another_totp("Sixth").await.refusal(), Refusal::AlreadyEnrolled);
+    assert_eq!(ada.start_named_totp("Sixth").await.refusal(), Refusal::AlreadyEnrolled);
     for phone in [&first, &second] {
-        ada.again().await.signs_in_with_phone(phone).await;
+        ada.new_session().await.sign_in_with_totp(phone).await;
         app.advance(MINUTE);
     }
 
     let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
     let spare = state.enrolled().find(|factor| factor.name == "Spare phone").expect("an app").id;
     app.portal.holders.remove_factor(&ada.visit, spare).await.done();
-    let refusal = ada.passes_totp(&second).await.refusal();
+    let refusal = ada.pass_totp(&second).await.refusal();
     assert!(matches!(refusal, Refusal::Wrong { hint: None, .. }), "{refusal:?}");
-    ada.passes_totp(&first).await.done();
+    ada.pass_totp(&first).await.done();
     app.portal.totp.remove(&ada.visit).await.done();
     assert_eq!(ada.apps().await, ["Authenticator app", "Tablet", "Watch"], "the newest is removed");
 }
 
 #[tokio::test]
-async fn codes_of_other_apps_pass_once_while_a_new_one_waits_for_its_first() {
+async fn existing_app_works_while_another_enrolment_is_pending() {
     let app = TestApp::open().await;
     let (ada, first) = with_totp(&app).await;
-    let second = Phone::scans(&ada.begins_another_totp("Spare phone").await.done());
-    assert!(!ada.passes_totp(&first).await.done().confirmed_now);
-    let refusal = ada.passes_totp(&first).await.refusal();
+    let second = Phone::scan(&ada.start_named_totp("Spare phone").await.done());
+    assert!(!ada.pass_totp(&first).await.done().confirmed_now);
+    let refusal = ada.pass_totp(&first).await.refusal();
     assert!(matches!(refusal, Refusal::Replayed { .. }), "the other app finds it wrong: {refusal:?}");
-    let early = ada.answers_totp(&second.code_steps_away(4, app.now())).await.refusal();
+    let early = ada.submit_totp(&second.code_steps_away(4, app.now())).await.refusal();
     assert!(matches!(early, Refusal::Wrong { hint: Some(Hint::Clock { .. }), .. }), "{early:?}");
     assert_eq!(ada.apps().await, ["Authenticator app"]);
-    assert!(ada.passes_totp(&second).await.done().confirmed_now);
+    assert!(ada.pass_totp(&second).await.done().confirmed_now);
     assert_eq!(ada.apps().await, ["Authenticator app", "Spare phone"]);
 }
 
 #[tokio::test]
-async fn visitor_has_one_app() {
+async fn visitor_is_limited_to_one_totp_app() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
-    visitor.enrols_totp().await;
-    assert_eq!(visitor.begins_another_totp("Spare phone").await.refusal(), Refusal::AlreadyEnrolled);
+    visitor.enrol_totp().await;
+    assert_eq!(visitor.start_named_totp("Spare phone").await.refusal(), Refusal::AlreadyEnrolled);
 }

@@ -20,7 +20,7 @@ use proptest::sample::{Index, select};
 use serde_json::json;
 
 use super::app_passwords::{CALENDAR, WIKI, send};
-use super::setup::{FRESH, HOUR, MINUTE, hotp, on_paper, recovery, ticket_of, totp, with_mail};
+use super::setup::{FRESH, HOUR, MINUTE, hotp, plain_codes, recovery, ticket_of, totp, email_account};
 use crate::harness::restore::{back_up, restore_over};
 use crate::harness::{ADA, ExpectAnswer, ORIGIN, Phone, TestApp, Token, Visitor, code};
 
@@ -147,7 +147,7 @@ fn accepted<T>(answer: Answer<T>) -> Option<T> {
 impl Model {
     async fn new(threat: Threat) -> Self {
         let app = TestApp::open().await;
-        let browsers = [with_mail(&app).await, app.visitor().await];
+        let browsers = [email_account(&app).await, app.visitor().await];
         Self {
             threat,
             step: 0,
@@ -216,7 +216,7 @@ impl Model {
     fn open_session(&mut self, actor: Actor, browser: &Visitor, signed_in: SignedIn) {
         assert!(actor == Actor::Owner || self.threat == Threat::RelayedCodes, "G1: a mailbox reader signed in");
         assert!(!signed_in.is_new, "G1, G2: an address of the account was used for a new one");
-        self.browsers[actor as usize] = browser.inside(signed_in);
+        self.browsers[actor as usize] = browser.with_session(signed_in);
         self.sessions.push(self.browsers[actor as usize].clone());
     }
 
@@ -256,9 +256,9 @@ impl Model {
     }
 
     async fn sign_in(&mut self, actor: Actor, address: &str, trust: bool, index: Option<Index>) -> Option<()> {
-        let mut browser = self.browsers[actor as usize].again().await;
-        accepted(browser.asks_to_sign_in(address).await)?;
-        let signed_in = match accepted(browser.answers_sign_in_mail(&browser.mailed_code().await).await)? {
+        let mut browser = self.browsers[actor as usize].new_session().await;
+        accepted(browser.request_sign_in(address).await)?;
+        let signed_in = match accepted(browser.submit_sign_in_code(&browser.mailed_code().await).await)? {
             SignInOutcome::In(signed_in) => signed_in,
             SignInOutcome::Second(session) => {
                 browser.visit.session = session;
@@ -284,9 +284,9 @@ impl Model {
     }
 
     async fn sign_in_with_passkey(&mut self, actor: Actor, at: usize) -> Option<()> {
-        let browser = self.browsers[actor as usize].again().await;
+        let browser = self.browsers[actor as usize].new_session().await;
         let Device::Key(key) = &mut self.credentials[at].device else { return None };
-        let signed_in = accepted(browser.tries_passkey(&browser.answers_with_passkey(key, |_| {}).await).await)?;
+        let signed_in = accepted(browser.submit_passkey(&browser.passkey_assertion(key, |_| {}).await).await)?;
         self.assert_usable(at);
         self.open_session(actor, &browser, signed_in);
         Some(())
@@ -381,7 +381,7 @@ impl Model {
             }
             Action::CreateAppPassword => {
                 let access = ProgramAccess { has_highest_level: true, ..CALENDAR };
-                self.app_passwords.push(accepted(browser.tries_to_create(access, &["wiki.example.org"]).await)?);
+                self.app_passwords.push(accepted(browser.try_create_password(access, &["wiki.example.org"]).await)?);
             }
             Action::ChangeAddress => {
                 let address = format!("step{}@example.org", self.step);
@@ -410,19 +410,19 @@ impl Model {
                     .totp
                     .begin_named_enrolment(visit, factor::totp::Setting::default(), None, Some("Phone"))
                     .await;
-                let phone = Phone::scans(&accepted(enrolment)?);
+                let phone = Phone::scan(&accepted(enrolment)?);
                 self.enrolling = Some(visit.session.handle);
                 if action == Action::BeginTotp {
                     return Some(());
                 }
-                let passed = accepted(browser.passes_totp(&phone).await)?;
+                let passed = accepted(browser.pass_totp(&phone).await)?;
                 (passed.factor, Device::Totp(phone), passed.rose)
             }
             Action::AddHotp => {
-                let mut token = Token::scans(&accepted(
+                let mut token = Token::scan(&accepted(
                     portal.hotp.begin_enrolment(visit, factor::hotp::Setting::default(), None).await,
                 )?);
-                let passed = accepted(browser.answers_hotp(&token.press()).await)?;
+                let passed = accepted(browser.submit_hotp(&token.press()).await)?;
                 (passed.factor, Device::Hotp(token), passed.rose)
             }
             Action::AddKey => {
@@ -439,7 +439,7 @@ impl Model {
                     portal.recovery_codes.activate(visit, id).await.done();
                 }
                 self.set_status(Status::Removed, |it| matches!(it.device, Device::RecoveryCodes(_)));
-                (browser.factor(&recovery_codes::KIND).await?, Device::RecoveryCodes(on_paper(&set)), false)
+                (browser.factor(&recovery_codes::KIND).await?, Device::RecoveryCodes(plain_codes(&set)), false)
             }
         };
         let is_shown_as_approved =
@@ -480,19 +480,19 @@ impl Model {
         let mut forged = Authenticator { secret: [0x77; 32], ..key.clone() };
         let before = self.app.portal.admin.diagnose(&self.mail_address(), None).await.done().reasons;
         let stranger = self.app.visitor().await;
-        let answer = stranger.answers_with_passkey(&mut forged, |_| {}).await;
+        let answer = stranger.passkey_assertion(&mut forged, |_| {}).await;
         for _ in 0..6 {
-            assert!(matches!(stranger.tries_passkey(&answer).await.refusal(), Refusal::BadAssertion(_)), "G5");
+            assert!(matches!(stranger.submit_passkey(&answer).await.refusal(), Refusal::BadAssertion(_)), "G5");
         }
         assert_eq!(
             self.app.portal.admin.diagnose(&self.mail_address(), None).await.done().reasons,
             before,
             "G5: a factor is locked"
         );
-        while accepted(self.app.visitor().await.asks_to_sign_in(&self.address).await).is_some() {}
+        while accepted(self.app.visitor().await.request_sign_in(&self.address).await).is_some() {}
         self.sign_in_with_passkey(Actor::Owner, at).await.expect("G5: a stranger blocked a passkey");
-        let known_browser = self.browsers[0].again().await;
-        accepted(known_browser.asks_to_sign_in(&self.address).await).expect("G5: a stranger blocked a known browser");
+        let known_browser = self.browsers[0].new_session().await;
+        accepted(known_browser.request_sign_in(&self.address).await).expect("G5: a stranger blocked a known browser");
         self.next_step().await;
         self.app.advance(HOUR);
         Some(())
@@ -502,7 +502,7 @@ impl Model {
         let (portal, address) = (self.app.portal.clone(), self.mail_address());
         match event {
             Event::Act(actor, action) => self.act(actor, action, index).await?,
-            Event::Wait(span) => self.app.advance(span),
+            Event::Wait(duration) => self.app.advance(duration),
             Event::StealCookie if self.threat == Threat::StaleCookie => {
                 self.app.advance(FRESH);
                 self.browsers[1].visit.session = self.browsers[0].visit.session.clone();
@@ -554,7 +554,7 @@ impl Model {
 
     /// Collects the links of new emails, and waits for the next TOTP step.
     async fn next_step(&mut self) {
-        let emails = self.app.letters().await;
+        let emails = self.app.emails().await;
         for email in &emails[std::mem::replace(&mut self.emails_read, emails.len())..] {
             // A digest arrives after the steps that it is about; `reports.rs` tests its link.
             let ticket = ticket_of(email).filter(|_| !email.subject.expose().contains("More changes to your account"));

@@ -1,4 +1,4 @@
-//! Whoever changes an account passed a factor a short while ago.
+//! Account changes require a recent verification (step-up).
 
 use postern_core::factor::email_code::KIND as EMAIL;
 use postern_core::factor::totp::{KIND as TOTP, Setting};
@@ -6,16 +6,15 @@ use postern_core::factor::{hotp, security_key};
 use postern_core::model::{FactorKind, Refusal};
 use postern_core::testing::Authenticator;
 
-use crate::accounts::setup::{BOB, FRESH, MINUTE, MOMENT, totp, with_key, with_mail, with_totp};
+use crate::accounts::setup::{BOB, FRESH, MINUTE, MILLISECOND, totp, with_key, email_account, with_totp};
 use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, code};
 
-/// The refusal, with the factors that help.
-fn asks_for(with: &[FactorKind]) -> Refusal {
+fn step_up_refusal(with: &[FactorKind]) -> Refusal {
     Refusal::StepUp { with: with.to_vec() }
 }
 
-/// Its second factors; its mail, where there is none.
-async fn kinds_that_do(ada: &Visitor) -> Vec<FactorKind> {
+/// Returns the account's second factors, or email if it has none.
+async fn step_up_kinds(ada: &Visitor) -> Vec<FactorKind> {
     let mut kinds = ada.enrolled().await;
     if kinds.len() > 1 {
         kinds.retain(|kind| *kind != EMAIL);
@@ -23,10 +22,10 @@ async fn kinds_that_do(ada: &Visitor) -> Vec<FactorKind> {
     kinds
 }
 
-/// Every act that changes the account, one after the other, each refused.
-async fn may_do_nothing(ada: &Visitor) {
+/// Asserts that every account change requires step-up.
+async fn assert_needs_step_up(ada: &Visitor) {
     let (portal, visit) = (&ada.app.portal, &ada.visit);
-    let step_up = asks_for(&kinds_that_do(ada).await);
+    let step_up = step_up_refusal(&step_up_kinds(ada).await);
     if ada.factor(&TOTP).await.is_none() {
         assert_eq!(portal.totp.begin_enrolment(visit, Setting::default(), None).await.refusal(), step_up);
     }
@@ -45,59 +44,58 @@ async fn may_do_nothing(ada: &Visitor) {
     assert_eq!(portal.accounts.delete(visit, ADA, true).await.refusal(), step_up);
 }
 
-/// Mail, read anew.
-async fn reads_mail(ada: &Visitor) {
+async fn step_up_by_email(ada: &Visitor) {
     ada.app.advance(MINUTE);
-    ada.proves(ADA).await;
+    ada.verify_address(ADA).await;
 }
 
-/// The app, once it shows something else.
-async fn passes(ada: &Visitor, phone: &Phone) {
+/// Steps up with the code of a later time step.
+async fn step_up_by_totp(ada: &Visitor, phone: &Phone) {
     ada.app.advance(MINUTE);
     let right = totp(&phone.code(ada.app.now()));
     ada.app.portal.sign_in.step_up(&ada.visit, &right).await.done();
 }
 
 #[tokio::test]
-async fn ten_minutes_after_the_last_factor_nothing_changes() {
+async fn changes_require_step_up_after_ten_minutes() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    passes(&ada, &phone).await;
+    step_up_by_totp(&ada, &phone).await;
     app.advance(FRESH);
     app.portal.accounts.export(&ada.visit).await.done();
-    app.advance(MOMENT);
-    may_do_nothing(&ada).await;
-    passes(&ada, &phone).await;
+    app.advance(MILLISECOND);
+    assert_needs_step_up(&ada).await;
+    step_up_by_totp(&ada, &phone).await;
     app.portal.accounts.export(&ada.visit).await.done();
 }
 
 #[tokio::test]
-async fn mail_alone_does_not_do_where_there_is_another_factor() {
+async fn email_code_is_not_enough_for_step_up_with_second_factor() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    app.advance(FRESH + MOMENT);
-    reads_mail(&ada).await;
-    may_do_nothing(&ada).await;
-    passes(&ada, &phone).await;
-    ada.begins_hotp().await;
+    app.advance(FRESH + MILLISECOND);
+    step_up_by_email(&ada).await;
+    assert_needs_step_up(&ada).await;
+    step_up_by_totp(&ada, &phone).await;
+    ada.start_hotp().await;
 }
 
 #[tokio::test]
-async fn where_there_is_only_mail_a_fresh_code_does() {
+async fn email_only_account_steps_up_with_email_code() {
     let app = TestApp::open().await;
-    let ada = with_mail(&app).await;
-    app.advance(FRESH + MOMENT);
-    may_do_nothing(&ada).await;
-    reads_mail(&ada).await;
-    ada.begins_totp().await;
+    let ada = email_account(&app).await;
+    app.advance(FRESH + MILLISECOND);
+    assert_needs_step_up(&ada).await;
+    step_up_by_email(&ada).await;
+    ada.start_totp().await;
     app.portal.accounts.export(&ada.visit).await.done();
 }
 
 #[tokio::test]
-async fn what_is_asked_for_is_the_second_factor_or_else_the_mail() {
+async fn step_up_offers_second_factor_or_else_email() {
     let app = TestApp::open().await;
-    let ada = with_mail(&app).await;
-    let asked = async || {
+    let ada = email_account(&app).await;
+    let offered_kinds = async || {
         let choices = app
             .portal
             .sign_in
@@ -106,69 +104,69 @@ async fn what_is_asked_for_is_the_second_factor_or_else_the_mail() {
             .done();
         choices.into_iter().map(|choice| choice.kind).collect::<Vec<_>>()
     };
-    assert_eq!(asked().await, [EMAIL]);
-    ada.enrols_totp().await;
-    assert_eq!(asked().await, [TOTP]);
+    assert_eq!(offered_kinds().await, [EMAIL]);
+    ada.enrol_totp().await;
+    assert_eq!(offered_kinds().await, [TOTP]);
 }
 
 #[tokio::test]
-async fn a_key_does_as_well() {
+async fn security_key_satisfies_step_up() {
     let app = TestApp::open().await;
     let (ada, mut key) = with_key(&app).await;
-    app.advance(FRESH + MOMENT);
-    may_do_nothing(&ada).await;
-    ada.steps_up_with(&mut key).await;
-    ada.removes(&security_key::KIND).await.done();
+    app.advance(FRESH + MILLISECOND);
+    assert_needs_step_up(&ada).await;
+    ada.step_up_with(&mut key).await;
+    ada.remove(&security_key::KIND).await.done();
 }
 
 #[tokio::test]
-async fn a_key_that_answers_late_is_not_added() {
+async fn key_registration_finished_in_stale_session_requires_step_up() {
     let app = TestApp::open().await;
-    let ada = with_mail(&app).await;
+    let ada = email_account(&app).await;
     app.advance(FRESH);
     let options = app.portal.security_keys.begin_registration(&ada.visit, None).await.done();
     let options = serde_json::to_value(options).expect("JSON");
     let answer = Authenticator::new(1).create(&options, crate::harness::ORIGIN, |_| {}).to_string();
     let answer = security_key::RegistrationAnswer::read(&answer).expect("an answer");
-    app.advance(MOMENT);
+    app.advance(MILLISECOND);
     let late = app.portal.security_keys.finish_registration(&ada.visit, &answer, None).await;
-    assert_eq!(late.refusal(), asks_for(&[EMAIL]));
+    assert_eq!(late.refusal(), step_up_refusal(&[EMAIL]));
     assert_eq!(ada.enrolled().await, [EMAIL]);
 }
 
 #[tokio::test]
-async fn a_session_that_is_not_fresh_confirms_nothing_that_another_began() {
+async fn stale_session_cannot_confirm_enrolment_of_other_session() {
     let app = TestApp::open().await;
-    let stale = with_mail(&app).await;
-    app.advance(FRESH + MOMENT);
-    let fresh = with_mail(&app).await;
-    let phone = fresh.begins_totp().await;
-    assert_eq!(stale.passes_totp(&phone).await.refusal(), Refusal::NotEnrolled);
+    let stale = email_account(&app).await;
+    app.advance(FRESH + MILLISECOND);
+    let fresh = email_account(&app).await;
+    let phone = fresh.start_totp().await;
+    assert_eq!(stale.pass_totp(&phone).await.refusal(), Refusal::NotEnrolled);
     let as_step_up = totp(&phone.code(app.now()));
     assert_eq!(app.portal.sign_in.step_up(&stale.visit, &as_step_up).await.refusal(), Refusal::NotEnrolled);
-    assert!(fresh.passes_totp(&phone).await.done().confirmed_now);
+    assert!(fresh.pass_totp(&phone).await.done().confirmed_now);
 }
 
 #[tokio::test]
-async fn one_sessions_proof_is_not_anothers() {
+async fn step_up_applies_only_to_own_session() {
     let app = TestApp::open().await;
     let (ada, phone) = with_totp(&app).await;
-    let other = app.visitor().await.signs_in_with_phone(&phone).await;
-    app.advance(FRESH + MOMENT);
-    passes(&ada, &phone).await;
-    may_do_nothing(&other).await;
+    let other = app.visitor().await.sign_in_with_totp(&phone).await;
+    app.advance(FRESH + MILLISECOND);
+    step_up_by_totp(&ada, &phone).await;
+    assert_needs_step_up(&other).await;
     app.portal.accounts.export(&ada.visit).await.done();
 }
 
 #[tokio::test]
-async fn a_visitor_needs_none() {
+async fn visitor_needs_no_step_up() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
-    visitor.proves(ADA).await;
-    app.advance(FRESH + MOMENT);
-    visitor.enrols_totp().await;
-    app.advance(FRESH + MOMENT);
-    visitor.enrols_hotp().await;
-    visitor.removes(&TOTP).await.done();
-    visitor.registers(&mut Authenticator::new(1)).await;
+    visitor.verify_address(ADA).await;
+    app.advance(FRESH + MILLISECOND);
+    visitor.enrol_totp().await;
+    app.advance(FRESH + MILLISECOND);
+    visitor.enrol_hotp().await;
+    visitor.remove(&TOTP).await.done();
+    visitor.register(&mut Authenticator::new(1)).await;
 }

@@ -1,4 +1,4 @@
-//! Forms that must not run twice: the first submission runs, the same one again gets its outcome.
+//! Idempotent form submissions: duplicates get the outcome of the first.
 
 use std::net::IpAddr;
 use std::time::Duration;
@@ -8,164 +8,164 @@ use postern_app::session::{
 };
 use postern_core::model::{Network, Timestamp};
 
-use crate::accounts::setup::{MINUTE, MOMENT};
-use crate::harness::{ExpectAnswer, TestApp, Visitor, at_once};
+use crate::accounts::setup::{MINUTE, MILLISECOND};
+use crate::harness::{ExpectAnswer, TestApp, Visitor, concurrently};
 
 const FORM: &str = "/forms/sign-in/check";
 const OUTCOME: &[u8] = b"see other: postern=a-new-session";
 
-fn of(visitor: &Visitor, body: &str) -> Submission {
+fn identify(visitor: &Visitor, body: &str) -> Submission {
     visitor.app.portal.submissions.identify(Submitter::Session(visitor.visit.session.handle), FORM, body.as_bytes())
 }
 
-/// A form with a token of its own.
+/// Returns a form body with a new submission token.
 fn form(app: &TestApp) -> String {
     format!("submission={}&code=123456", app.portal.submissions.new_token().as_str())
 }
 
-async fn begins(visitor: &Visitor, body: &str) -> SubmissionState {
-    visitor.app.portal.submissions.begin(&of(visitor, body)).await.done()
+async fn begin_submission(visitor: &Visitor, body: &str) -> SubmissionState {
+    visitor.app.portal.submissions.begin(&identify(visitor, body)).await.done()
 }
 
-async fn leases(visitor: &Visitor, body: &str) -> Lease {
-    match begins(visitor, body).await {
+async fn acquire_lease(visitor: &Visitor, body: &str) -> Lease {
+    match begin_submission(visitor, body).await {
         SubmissionState::First(lease) => lease,
         other => panic!("not the first: {other:?}"),
     }
 }
 
-async fn finishes(visitor: &Visitor, body: &str, lease: Lease) {
-    visitor.app.portal.submissions.finish(&of(visitor, body), lease, Some(OUTCOME)).await.expect("kept");
+async fn finish(visitor: &Visitor, body: &str, lease: Lease) {
+    visitor.app.portal.submissions.finish(&identify(visitor, body), lease, Some(OUTCOME)).await.expect("stored");
 }
 
 #[tokio::test]
-async fn of_equal_submissions_at_once_one_runs_and_all_others_get_its_outcome() {
+async fn concurrent_duplicates_run_once_and_share_outcome() {
     for count in [2, 20] {
         let app = TestApp::open().await;
-        let (first, other) = (app.visitor().await, app.another_process().await);
+        let (first, other) = (app.visitor().await, app.second_instance().await);
         let body = form(&app);
-        let begun = at_once((0..count).map(|number| {
+        let state = concurrently((0..count).map(|number| {
             let app = if number % 2 == 0 { app.clone() } else { other.clone() };
-            let (visitor, body) = (first.through(&app), body.clone());
-            async move { begins(&visitor, &body).await }
+            let (visitor, body) = (first.via(&app), body.clone());
+            async move { begin_submission(&visitor, &body).await }
         }));
         let mut leased: Vec<Lease> = Vec::new();
-        for begun in begun.await {
-            match begun {
+        for state in state.await {
+            match state {
                 SubmissionState::First(lease) => leased.push(lease),
                 SubmissionState::Running => {}
                 other => panic!("{other:?}"),
             }
         }
         assert_eq!(leased.len(), 1, "of {count}");
-        finishes(&first, &body, leased.remove(0)).await;
+        finish(&first, &body, leased.remove(0)).await;
         for app in [&app, &other] {
-            let again = begins(&first.through(app), &body).await;
+            let again = begin_submission(&first.via(app), &body).await;
             assert!(matches!(&again, SubmissionState::Done(Some(outcome)) if outcome == OUTCOME), "{again:?}");
         }
     }
 }
 
 #[tokio::test]
-async fn the_outcome_is_answered_for_two_minutes_and_then_only_that_it_was_done() {
+async fn outcome_expires_after_two_minutes_but_submission_stays_done() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let body = form(&app);
-    let lease = leases(&visitor, &body).await;
-    finishes(&visitor, &body, lease).await;
-    app.almost(OUTCOME_TTL);
-    assert!(matches!(begins(&visitor, &body).await, SubmissionState::Done(Some(_))));
-    app.advance(MOMENT);
-    assert!(matches!(begins(&visitor, &body).await, SubmissionState::Done(None)));
-    app.almost(TOKEN_TTL.saturating_sub(OUTCOME_TTL));
-    assert!(matches!(begins(&visitor, &body).await, SubmissionState::Done(None)), "as long as the token is good");
+    let lease = acquire_lease(&visitor, &body).await;
+    finish(&visitor, &body, lease).await;
+    app.advance_almost(OUTCOME_TTL);
+    assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Done(Some(_))));
+    app.advance(MILLISECOND);
+    assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Done(None)));
+    app.advance_almost(TOKEN_TTL.saturating_sub(OUTCOME_TTL));
+    assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Done(None)), "as long as the token is good");
 }
 
 #[tokio::test]
-async fn another_session_with_the_same_token_gets_nothing_of_it() {
+async fn same_token_in_other_session_is_new_submission() {
     let app = TestApp::open().await;
     let (visitor, other) = (app.visitor().await, app.visitor().await);
     let body = form(&app);
-    let lease = leases(&visitor, &body).await;
-    finishes(&visitor, &body, lease).await;
-    leases(&other, &body).await;
+    let lease = acquire_lease(&visitor, &body).await;
+    finish(&visitor, &body, lease).await;
+    acquire_lease(&other, &body).await;
 }
 
 #[tokio::test]
-async fn something_else_typed_into_the_same_page_is_another_submission() {
+async fn different_body_or_token_is_new_submission() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let body = form(&app);
-    let lease = leases(&visitor, &body).await;
-    finishes(&visitor, &body, lease).await;
-    leases(&visitor, &body.replace("123456", "654321")).await;
-    leases(&visitor, &form(&app)).await;
+    let lease = acquire_lease(&visitor, &body).await;
+    finish(&visitor, &body, lease).await;
+    acquire_lease(&visitor, &body.replace("123456", "654321")).await;
+    acquire_lease(&visitor, &form(&app)).await;
 }
 
 #[tokio::test]
-async fn what_was_given_up_can_be_submitted_again() {
+async fn released_submission_can_be_retried() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let body = form(&app);
-    let lease = leases(&visitor, &body).await;
-    app.portal.submissions.release(&of(&visitor, &body), lease).await.expect("given up");
-    leases(&visitor, &body).await;
+    let lease = acquire_lease(&visitor, &body).await;
+    app.portal.submissions.release(&identify(&visitor, &body), lease).await.expect("released");
+    acquire_lease(&visitor, &body).await;
 }
 
 #[tokio::test]
-async fn a_lease_that_ran_out_is_taken_over_and_the_late_one_ends_nothing() {
+async fn expired_lease_is_taken_over_and_cannot_finish() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let body = form(&app);
-    let late = leases(&visitor, &body).await;
-    app.almost(Duration::from_secs(30));
-    assert!(matches!(begins(&visitor, &body).await, SubmissionState::Running));
-    app.advance(MOMENT);
-    let next = leases(&visitor, &body).await;
-    finishes(&visitor, &body, late).await;
-    assert!(matches!(begins(&visitor, &body).await, SubmissionState::Running));
-    finishes(&visitor, &body, next).await;
-    assert!(matches!(begins(&visitor, &body).await, SubmissionState::Done(Some(_))));
+    let late = acquire_lease(&visitor, &body).await;
+    app.advance_almost(Duration::from_secs(30));
+    assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Running));
+    app.advance(MILLISECOND);
+    let next = acquire_lease(&visitor, &body).await;
+    finish(&visitor, &body, late).await;
+    assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Running));
+    finish(&visitor, &body, next).await;
+    assert!(matches!(begin_submission(&visitor, &body).await, SubmissionState::Done(Some(_))));
 }
 
 #[tokio::test]
-async fn a_lease_of_a_clock_that_was_ahead_holds_up_nothing_once_the_clock_is_right() {
+async fn lease_from_the_future_is_ignored() {
     let app = TestApp::open().await;
-    let (visitor, right) = (app.visitor().await, app.now());
+    let (visitor, now) = (app.visitor().await, app.now());
     let body = form(&app);
-    app.clock.set(right + Duration::from_hours(365 * 24));
-    leases(&visitor, &body).await;
-    app.clock.set(right);
-    leases(&visitor, &body).await;
+    app.clock.set(now + Duration::from_hours(365 * 24));
+    acquire_lease(&visitor, &body).await;
+    app.clock.set(now);
+    acquire_lease(&visitor, &body).await;
 }
 
 #[tokio::test]
-async fn an_outcome_that_is_too_large_is_done_but_not_kept() {
+async fn oversized_outcome_is_not_stored() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
-    for (size, kept) in [(MAX_OUTCOME_BYTES, true), (MAX_OUTCOME_BYTES + 1, false)] {
+    for (size, is_stored) in [(MAX_OUTCOME_BYTES, true), (MAX_OUTCOME_BYTES + 1, false)] {
         let body = form(&app);
-        let (submission, lease) = (of(&visitor, &body), leases(&visitor, &body).await);
+        let (submission, lease) = (identify(&visitor, &body), acquire_lease(&visitor, &body).await);
         app.portal.submissions.finish(&submission, lease, Some(&vec![b'x'; size])).await.expect("done");
-        let again = begins(&visitor, &body).await;
-        assert!(matches!(again, SubmissionState::Done(outcome) if outcome.is_some() == kept), "{size}");
+        let again = begin_submission(&visitor, &body).await;
+        assert!(matches!(again, SubmissionState::Done(outcome) if outcome.is_some() == is_stored), "{size}");
     }
 }
 
 #[tokio::test]
-async fn a_session_and_a_network_have_so_many_submissions_kept_and_no_more() {
+async fn tracked_submissions_are_limited_per_session_and_network() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     for _ in 0..60 {
-        leases(&visitor, &form(&app)).await;
+        acquire_lease(&visitor, &form(&app)).await;
     }
-    assert!(matches!(begins(&visitor, &form(&app)).await, SubmissionState::Unprotected));
+    assert!(matches!(begin_submission(&visitor, &form(&app)).await, SubmissionState::Unprotected));
     app.advance(MINUTE * 10);
-    leases(&visitor, &form(&app)).await;
+    acquire_lease(&visitor, &form(&app)).await;
 
-    let by = Submitter::Network(Network::LOCAL);
+    let submitter = Submitter::Network(Network::LOCAL);
     let begin = async |body: String| {
-        let submission = app.portal.submissions.identify(by, "/quorum", body.as_bytes());
+        let submission = app.portal.submissions.identify(submitter, "/quorum", body.as_bytes());
         app.portal.submissions.begin(&submission).await.done()
     };
     for _ in 0..60 {
@@ -175,39 +175,39 @@ async fn a_session_and_a_network_have_so_many_submissions_kept_and_no_more() {
 }
 
 #[tokio::test]
-async fn networks_of_one_site_have_ten_times_as_many_submissions_kept_together() {
+async fn ipv6_site_has_ten_times_the_submission_limit() {
     let app = TestApp::open().await;
     let begin = async |address: String| {
-        let by = Submitter::Network(Network::from(address.parse::<IpAddr>().expect("an address")));
-        let submission = app.portal.submissions.identify(by, "/quorum", form(&app).as_bytes());
+        let submitter = Submitter::Network(Network::from(address.parse::<IpAddr>().expect("an address")));
+        let submission = app.portal.submissions.identify(submitter, "/quorum", form(&app).as_bytes());
         app.portal.submissions.begin(&submission).await.done()
     };
     for number in 0..600 {
-        let begun = begin(format!("2001:db8:7:{:x}::1", number % 20)).await;
-        assert!(matches!(begun, SubmissionState::First(_)), "{number}: {begun:?}");
+        let state = begin(format!("2001:db8:7:{:x}::1", number % 20)).await;
+        assert!(matches!(state, SubmissionState::First(_)), "{number}: {state:?}");
     }
     assert!(matches!(begin("2001:db8:7:ffff::1".to_owned()).await, SubmissionState::Unprotected));
     assert!(matches!(begin("2001:db8:8::1".to_owned()).await, SubmissionState::First(_)), "another site");
 }
 
 #[tokio::test]
-async fn an_outcome_is_not_readable_in_the_store() {
+async fn outcome_is_not_readable_in_the_store() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let body = form(&app);
-    let lease = leases(&visitor, &body).await;
-    finishes(&visitor, &body, lease).await;
+    let lease = acquire_lease(&visitor, &body).await;
+    finish(&visitor, &body, lease).await;
     for text in [OUTCOME, body.as_bytes(), b"a-new-session"] {
         assert!(!app.store.holds(text));
     }
 }
 
 #[tokio::test]
-async fn whose_a_session_id_was_is_known_for_as_long_as_tokens_are_good() {
+async fn submitter_of_old_session_id_is_remembered_for_token_ttl() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
     let handle = visitor.visit.session.handle;
-    app.portal.submissions.remember_submitter("the old id", handle).await.expect("noted");
+    app.portal.submissions.remember_submitter("the old id", handle).await.expect("stored");
     assert_eq!(app.portal.submissions.recall_submitter("the old id").await.expect("a store"), Some(handle));
     assert_eq!(app.portal.submissions.recall_submitter("another").await.expect("a store"), None);
     app.advance(TOKEN_TTL);
@@ -215,13 +215,13 @@ async fn whose_a_session_id_was_is_known_for_as_long_as_tokens_are_good() {
 }
 
 #[test]
-fn a_token_reads_back_and_nothing_else_is_one() {
+fn token_parses_only_when_well_formed_and_expires_after_ttl() {
     for bad in
         ["", "-", "1000000000-", "x-AAAAAAAAAAAAAAAAAAAAAA", "1000000000-AAAA", "1000000000AAAAAAAAAAAAAAAAAAAAAA"]
     {
         assert!(SubmissionToken::read(bad).is_none(), "{bad}");
     }
     let token = SubmissionToken::read("1000000000-AAAAAAAAAAAAAAAAAAAAAA").expect("a token");
-    let made = Timestamp::from_secs(1_000_000_000);
-    assert!(!token.is_too_old(made + TOKEN_TTL - MOMENT) && token.is_too_old(made + TOKEN_TTL));
+    let issued_at = Timestamp::from_secs(1_000_000_000);
+    assert!(!token.is_too_old(issued_at + TOKEN_TTL - MILLISECOND) && token.is_too_old(issued_at + TOKEN_TTL));
 }

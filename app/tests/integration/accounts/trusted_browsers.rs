@@ -6,20 +6,20 @@ use postern_app::sign_in::SignInOutcome;
 use postern_core::factor::{recovery_codes, totp as kind};
 use postern_core::model::{Refusal, TrustedBrowser};
 
-use crate::accounts::setup::{MINUTE, recovery, totp, with_paper, with_totp};
+use crate::accounts::setup::{MINUTE, recovery, totp, with_recovery_codes, with_totp};
 use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor};
 
 const MONTH: Duration = Duration::from_hours(30 * 24);
 
 impl Visitor {
     /// Signs in with the phone and trusts this browser.
-    async fn signs_in_and_trusts(&self, phone: &Phone) -> Self {
-        let waiting = self.waits(ADA).await;
+    async fn sign_in_and_trust(&self, phone: &Phone) -> Self {
+        let waiting = self.begin_sign_in(ADA).await;
         let code = totp(&phone.code(self.app.now()));
-        let inside =
-            waiting.inside(self.app.portal.sign_in.verify_second_factor(&waiting.visit, &code, true).await.done());
+        let browser =
+            waiting.with_session(self.app.portal.sign_in.verify_second_factor(&waiting.visit, &code, true).await.done());
         self.app.advance(MINUTE);
-        inside
+        browser
     }
 
     async fn trusted(&self) -> Vec<TrustedBrowser> {
@@ -30,7 +30,7 @@ impl Visitor {
     /// Whether the email code alone signs in from here.
     async fn is_trusted(&self) -> bool {
         self.app.advance(MINUTE);
-        matches!(self.again().await.tries_to_sign_in(ADA).await.done(), SignInOutcome::In(_))
+        matches!(self.new_session().await.try_sign_in(ADA).await.done(), SignInOutcome::In(_))
     }
 }
 
@@ -39,9 +39,9 @@ async fn email_code_signs_in_to_a_trusted_browser_at_level_2_without_a_proof_of_
     let app = TestApp::open().await;
     let (owner, phone) = with_totp(&app).await;
     assert!(!owner.is_trusted().await, "it signed in before, which is not enough");
-    let ada = app.visitor().await.signs_in_and_trusts(&phone).await;
+    let ada = app.visitor().await.sign_in_and_trust(&phone).await;
     let first = ada.trusted().await;
-    let next = ada.again().await.signs_in(ADA).await;
+    let next = ada.new_session().await.sign_in(ADA).await;
     let state = app.portal.holders.load_visit_state(&next.visit).await.done();
     assert_eq!(state.level.number(), 2);
     assert!(next.is_admitted().await);
@@ -60,14 +60,14 @@ async fn email_code_signs_in_to_a_trusted_browser_at_level_2_without_a_proof_of_
 async fn trust_ends_after_30_days_whether_the_browser_is_used_or_not() {
     let app = TestApp::open().await;
     let (_, phone) = with_totp(&app).await;
-    let mut ada = app.visitor().await.signs_in_and_trusts(&phone).await;
-    let ends = ada.trusted().await[0].ends;
+    let mut ada = app.visitor().await.sign_in_and_trust(&phone).await;
+    let expires_at = ada.trusted().await[0].ends;
     for _ in 0..2 {
         app.advance(MONTH / 3);
-        ada = ada.again().await.signs_in(ADA).await;
+        ada = ada.new_session().await.sign_in(ADA).await;
     }
-    app.clock.set(ends - MINUTE / 2);
-    ada = ada.again().await.signs_in(ADA).await;
+    app.clock.set(expires_at - MINUTE / 2);
+    ada = ada.new_session().await.sign_in(ADA).await;
     assert!(!ada.is_trusted().await);
 }
 
@@ -84,21 +84,21 @@ async fn trust_ends_with_every_change_that_may_come_from_an_intruder() {
         "all",
     ] {
         let app = TestApp::open().await;
-        let (owner, phone, paper) = with_paper(&app).await;
-        let ada = app.visitor().await.signs_in_and_trusts(&phone).await;
+        let (owner, phone, codes) = with_recovery_codes(&app).await;
+        let ada = app.visitor().await.sign_in_and_trust(&phone).await;
         let session = ada.trusted().await[0].session;
         match change {
-            "factor added" => drop(ada.enrols_hotp().await),
-            "factor removed" => ada.removes(&recovery_codes::KIND).await.done(),
+            "factor added" => drop(ada.enrol_hotp().await),
+            "factor removed" => ada.remove(&recovery_codes::KIND).await.done(),
             "address" => {
-                ada.moves_to("ada@example.net").await;
-                ada.moves_to(ADA).await;
+                ada.change_address("ada@example.net").await;
+                ada.change_address(ADA).await;
             }
             "sign-out everywhere" => app.portal.accounts.end_other_sessions(&ada.visit).await.done(),
             "sessions ended by the operator" => {
                 app.portal.admin.end_all_sessions(&ADA.parse().expect("an address")).await.done();
             }
-            "recovery code" => drop(app.visitor().await.signs_in_with(ADA, &recovery(&paper[0])).await),
+            "recovery code" => drop(app.visitor().await.sign_in_with(ADA, &recovery(&codes[0])).await),
             "revoked" => app.portal.accounts.revoke_browser_trust(&owner.visit, Some(session)).await.done(),
             _ => app.portal.accounts.revoke_browser_trust(&owner.visit, None).await.done(),
         }
@@ -107,10 +107,10 @@ async fn trust_ends_with_every_change_that_may_come_from_an_intruder() {
 }
 
 #[tokio::test]
-async fn trust_of_one_browser_is_worth_nothing_in_another_or_for_another_account() {
+async fn trust_applies_only_to_the_trusted_browser() {
     let app = TestApp::open().await;
     let (owner, phone) = with_totp(&app).await;
-    let ada = app.visitor().await.signs_in_and_trusts(&phone).await;
+    let ada = app.visitor().await.sign_in_and_trust(&phone).await;
     assert!(!app.visitor().await.is_trusted().await);
     assert!(!owner.is_trusted().await);
     app.portal.accounts.revoke_browser_trust(&owner.visit, Some(owner.visit.session.handle)).await.done();

@@ -1,15 +1,15 @@
-//! Where an operator says so, an account that nobody uses is gone after a while.
+//! Optional expiry of unused accounts.
 
 use std::time::Duration;
 
 use postern_app::backend::Settings;
 
-use crate::accounts::setup::{HOUR, MINUTE, with_mail, with_totp};
+use crate::accounts::setup::{HOUR, MINUTE, email_account, with_totp};
 use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 
 const MONTH: Duration = Duration::from_hours(30 * 24);
 
-fn a_month() -> Settings {
+fn monthly_expiry() -> Settings {
     Settings { unused_lasts: Some(MONTH), ..Settings::default() }
 }
 
@@ -19,101 +19,101 @@ fn is_same(one: &Visitor, other: &Visitor) -> bool {
 
 #[tokio::test]
 async fn unused_account_expires_and_its_address_can_be_released() {
-    let app = TestApp::with(a_month()).await;
+    let app = TestApp::with(monthly_expiry()).await;
     let (ada, phone) = with_totp(&app).await;
     app.advance(MONTH);
     app.portal.admin.release_address(&ADA.parse().expect("an address")).await.done();
-    let anew = app.visitor().await.signs_in(ADA).await;
-    assert!(!is_same(&anew, &ada));
-    assert_eq!((anew.level().await, anew.enrolled().await.len()), (1, 1));
-    assert!(anew.passes_totp(&phone).await.is_err());
+    let recreated = app.visitor().await.sign_in(ADA).await;
+    assert!(!is_same(&recreated, &ada));
+    assert_eq!((recreated.level().await, recreated.enrolled().await.len()), (1, 1));
+    assert!(recreated.pass_totp(&phone).await.is_err());
 }
 
 #[tokio::test]
-async fn until_then_it_is_there() {
-    let app = TestApp::with(a_month()).await;
-    let ada = with_mail(&app).await;
-    app.almost(MONTH);
-    assert!(is_same(&app.visitor().await.signs_in(ADA).await, &ada));
+async fn unused_account_exists_until_expiry() {
+    let app = TestApp::with(monthly_expiry()).await;
+    let ada = email_account(&app).await;
+    app.advance_almost(MONTH);
+    assert!(is_same(&app.visitor().await.sign_in(ADA).await, &ada));
 }
 
 #[tokio::test]
-async fn one_that_is_used_stays() {
-    let app = TestApp::with(a_month()).await;
+async fn sign_in_extends_account_expiry() {
+    let app = TestApp::with(monthly_expiry()).await;
     let (ada, phone) = with_totp(&app).await;
     for _ in 0..6 {
         app.clock.set(app.now() + MONTH - MINUTE);
-        assert!(is_same(&app.visitor().await.signs_in_with_phone(&phone).await, &ada));
+        assert!(is_same(&app.visitor().await.sign_in_with_totp(&phone).await, &ada));
     }
 }
 
 #[tokio::test]
-async fn a_session_that_is_used_uses_it() {
-    let app = TestApp::with(a_month()).await;
-    let ada = with_mail(&app).await;
+async fn session_activity_extends_account_expiry() {
+    let app = TestApp::with(monthly_expiry()).await;
+    let ada = email_account(&app).await;
     for _ in 0..11 {
-        app.almost(HOUR);
+        app.advance_almost(HOUR);
         assert!(ada.is_admitted().await);
     }
-    app.almost(MONTH);
-    assert!(is_same(&app.visitor().await.signs_in(ADA).await, &ada));
+    app.advance_almost(MONTH);
+    assert!(is_same(&app.visitor().await.sign_in(ADA).await, &ada));
 }
 
 #[tokio::test]
-async fn a_sign_in_that_waits_does_not() {
-    let app = TestApp::with(a_month()).await;
+async fn pending_sign_in_does_not_extend_account_expiry() {
+    let app = TestApp::with(monthly_expiry()).await;
     let (ada, phone) = with_totp(&app).await;
     app.clock.set(app.now() + MONTH - MINUTE);
     let visitor = app.visitor().await;
-    let visitor = visitor.waits(ADA).await;
+    let visitor = visitor.begin_sign_in(ADA).await;
     app.advance(MINUTE);
     let right = crate::accounts::setup::totp(&phone.code(app.now()));
-    assert!(visitor.answers_second(&right).await.is_err());
+    assert!(visitor.submit_factor(&right).await.is_err());
     app.portal.admin.release_address(&ADA.parse().expect("an address")).await.done();
-    assert!(!is_same(&app.visitor().await.signs_in(ADA).await, &ada));
+    assert!(!is_same(&app.visitor().await.sign_in(ADA).await, &ada));
 }
 
 #[tokio::test]
-async fn one_that_was_disowned_late_is_still_found_by_its_address() {
-    let app = TestApp::with(a_month()).await;
-    let ada = with_mail(&app).await;
-    let news = app.news().await;
-    let link = news[0].text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
-    app.almost(HOUR * 72);
+async fn report_extends_expiry_of_account_and_address_index() {
+    let app = TestApp::with(monthly_expiry()).await;
+    let ada = email_account(&app).await;
+    let notifications = app.notifications().await;
+    let link = notifications[0].text.expose().lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
+    app.advance_almost(HOUR * 72);
     app.portal.reports.report(&app.visitor().await.visit, link).await.done();
-    app.almost(MONTH);
-    assert!(is_same(&app.visitor().await.signs_in(ADA).await, &ada));
+    app.advance_almost(MONTH);
+    assert!(is_same(&app.visitor().await.sign_in(ADA).await, &ada));
 }
 
 #[tokio::test]
-async fn one_that_was_used_since_the_operator_keeps_them_for_good_stays_for_good() {
-    let month = TestApp::with(a_month()).await;
-    let ada = with_mail(&month).await;
+async fn account_used_after_expiry_is_disabled_never_expires() {
+    let month = TestApp::with(monthly_expiry()).await;
+    let ada = email_account(&month).await;
     let app = month.restarted(Settings::default()).await;
-    with_mail(&app).await;
+    email_account(&app).await;
     app.advance(MONTH * 12);
-    assert!(is_same(&app.visitor().await.signs_in(ADA).await, &ada));
+    assert!(is_same(&app.visitor().await.sign_in(ADA).await, &ada));
 }
 
 #[tokio::test]
-async fn one_that_was_used_since_the_operator_ends_them_ends() {
+async fn newly_enabled_expiry_applies_from_next_use() {
     let app = TestApp::open().await;
-    let ada = with_mail(&app).await;
-    let month = app.restarted(a_month()).await;
+    let ada = email_account(&app).await;
+    let month = app.restarted(monthly_expiry()).await;
     month.advance(MONTH * 12);
-    assert!(is_same(&month.visitor().await.signs_in(ADA).await, &ada), "nobody had said so while it was used last");
+    assert!(is_same(&month.visitor().await.sign_in(ADA).await, &ada), "expiry was off at its last use");
     month.advance(MONTH);
-    assert!(!is_same(&month.visitor().await.signs_in(ADA).await, &ada));
+    assert!(!is_same(&month.visitor().await.sign_in(ADA).await, &ada));
 }
 
 #[tokio::test]
-async fn a_kept_visit_is_an_account_like_any_other() {
-    let app = TestApp::with(a_month()).await;
+async fn account_created_from_visit_expires_when_unused() {
+    let app = TestApp::with(monthly_expiry()).await;
     let visitor = app.visitor().await;
-    visitor.proves(ADA).await;
+    visitor.verify_address(ADA).await;
     app.portal.accounts.create_from_visit(&visitor.visit, &[]).await.done();
-    app.almost(MONTH);
-    assert!(is_same(&app.visitor().await.signs_in(ADA).await, &visitor));
+    app.advance_almost(MONTH);
+    assert!(is_same(&app.visitor().await.sign_in(ADA).await, &visitor));
     app.advance(MONTH);
-    assert!(!is_same(&app.visitor().await.signs_in(ADA).await, &visitor));
+    assert!(!is_same(&app.visitor().await.sign_in(ADA).await, &visitor));
 }

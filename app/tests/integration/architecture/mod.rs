@@ -5,7 +5,7 @@ mod raw_text;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// What opens a socket or a file, or reads a clock.
+/// APIs that perform I/O or read a clock.
 const IO_NAMES: [&str; 14] = [
     "std::fs",
     "std::net::Tcp",
@@ -43,7 +43,7 @@ fn sources(root: &Path) -> Vec<PathBuf> {
 }
 
 fn read(path: &Path) -> String {
-    fs::read_to_string(path).unwrap_or_else(|why| panic!("{}: {why}", path.display()))
+    fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
 /// A file's code without its comments and its own tests.

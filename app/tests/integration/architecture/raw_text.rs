@@ -5,7 +5,7 @@ use super::{code, libraries, read, sources};
 /// Elements whose children the renderer does not escape.
 const RAW_TEXT: [&str; 3] = ["textarea", "style", "script"];
 
-/// What stands between the tags of each raw text element of a source, and calls of the renderer's own functions for them.
+/// Returns the content of each raw text element in the source, and any builder calls that create one.
 fn raw_text_contents(code: &str) -> Vec<String> {
     let mut found = Vec::new();
     for name in RAW_TEXT {
@@ -47,7 +47,7 @@ fn raw_text_elements_hold_only_escaped_text() {
 }
 
 #[test]
-fn the_check_sees_unescaped_text_in_every_form() {
+fn check_sees_unescaped_text_in_every_form() {
     for wrong in [
         "<textarea name=name>{value}</textarea>",
         "<textarea\n rows=a.then(|| b > c)\n>\n {value}\n</textarea>",

@@ -1,4 +1,4 @@
-//! Keys: by mail, activated once.
+//! API keys: delivery by email and one-time activation.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use crate::clients::app::{ADA, ExpectAnswer, MINUTE, TestApp, network};
 const DAY: Duration = Duration::from_hours(24);
 
 #[tokio::test]
-async fn a_key_comes_by_mail_and_gets_its_secret_once() {
+async fn emailed_key_can_be_activated_once() {
     let app = TestApp::open().await;
     let key = app.mailed_key(ADA).await;
     let secret = app.clients.activate(network(1), ADA, &key).await.done();
@@ -20,7 +20,7 @@ async fn a_key_comes_by_mail_and_gets_its_secret_once() {
 }
 
 #[tokio::test]
-async fn of_several_shown_secrets_the_first_one_used_stays() {
+async fn only_first_used_of_several_secrets_stays_valid() {
     let app = TestApp::open().await;
     let (key, owner) = (app.mailed_key(ADA).await, ADA.parse().expect("an address"));
     let mut secrets = Vec::new();
@@ -30,8 +30,8 @@ async fn of_several_shown_secrets_the_first_one_used_stays() {
     let sixth = app.clients.show_secret(network(1), &owner, &key).await;
     assert_eq!(sixth.refusal(), ClientRefusal::AlreadyActivated);
     let texts: Vec<_> = secrets.iter().map(|shown| shown.secret.to_text()).collect();
-    let all = join_all(texts.iter().map(|text| app.clients.authenticate(network(1), &key, text.expose()))).await;
-    let valid: Vec<_> = all.iter().map(Result::is_ok).collect();
+    let results = join_all(texts.iter().map(|text| app.clients.authenticate(network(1), &key, text.expose()))).await;
+    let valid: Vec<_> = results.iter().map(Result::is_ok).collect();
     assert_eq!(valid.iter().filter(|is_valid| **is_valid).count(), 1, "{valid:?}");
     for (shown, is_valid) in secrets.iter().zip(valid) {
         let saved = app.clients.confirm_saved(&owner, &key, &shown.fingerprint).await;
@@ -51,7 +51,7 @@ async fn secret_that_a_program_received_is_not_replaced() {
 }
 
 #[tokio::test]
-async fn a_key_is_activated_with_its_own_address_alone_however_it_is_spelt() {
+async fn activation_requires_matching_address_ignoring_case() {
     let app = TestApp::open().await;
     let key = app.mailed_key(ADA).await;
     for address in ["bob@example.org", "ada@example.net"] {
@@ -67,41 +67,41 @@ async fn a_key_is_activated_with_its_own_address_alone_however_it_is_spelt() {
 }
 
 #[tokio::test]
-async fn a_key_that_nobody_activates_is_gone_after_a_day_and_one_that_somebody_did_stays() {
+async fn only_unactivated_key_expires_after_a_day() {
     let app = TestApp::open().await;
     let (one, other) = (app.mailed_key(ADA).await, app.mailed_key(ADA).await);
     let secret = app.clients.activate(network(1), ADA, &one).await.done();
-    app.later(DAY);
+    app.advance(DAY);
     assert_eq!(app.clients.activate(network(1), ADA, &other).await.refusal(), ClientRefusal::NoApiKey);
     assert!(app.clients.authenticate(network(1), &one, secret.to_text().expose()).await.is_ok());
 }
 
 #[tokio::test]
-async fn of_fifty_activations_at_once_one_gets_the_secret() {
+async fn concurrent_activations_return_one_secret() {
     let app = TestApp::open().await;
     let key = app.mailed_key(ADA).await;
-    let all = join_all((0..50).map(|at| app.clients.activate(network(at), ADA, &key))).await;
-    assert_eq!(all.into_iter().flatten().count(), 1);
+    let results = join_all((0..50).map(|at| app.clients.activate(network(at), ADA, &key))).await;
+    assert_eq!(results.into_iter().flatten().count(), 1);
 }
 
 #[tokio::test]
-async fn letters_with_keys_are_limited_like_letters_with_codes() {
+async fn api_key_emails_are_rate_limited() {
     let app = TestApp::open().await;
     app.clients.request_key(network(1), ADA, None).await.done();
     let soon = app.clients.request_key(network(1), "Ada@EXAMPLE.org", None).await.shared_refusal();
     assert!(matches!(soon, Refusal::SendTooSoon { until } if until == app.now() + Duration::from_secs(30)));
     for _ in 0..4 {
-        app.later(MINUTE);
+        app.advance(MINUTE);
         app.clients.request_key(network(1), ADA, None).await.done();
     }
-    app.later(MINUTE);
+    app.advance(MINUTE);
     assert!(matches!(
         app.clients.request_key(network(1), ADA, None).await.shared_refusal(),
         Refusal::TooManySends { .. }
     ));
     app.clients.request_key(network(2), ADA, None).await.done();
     for at in 0..14 {
-        app.later(MINUTE);
+        app.advance(MINUTE);
         app.clients.request_key(network(100 + at), ADA, None).await.done();
     }
     assert!(matches!(
@@ -111,15 +111,15 @@ async fn letters_with_keys_are_limited_like_letters_with_codes() {
 }
 
 #[tokio::test]
-async fn an_address_has_fifty_keys_at_most_and_one_that_is_gone_makes_room() {
+async fn address_is_limited_to_50_existing_keys() {
     let app = TestApp::open().await;
     let mut first = None;
     for _ in 0..50 {
-        app.later(Duration::from_hours(1));
+        app.advance(Duration::from_hours(1));
         let service = app.service(ADA).await;
         first.get_or_insert(service);
     }
-    app.later(Duration::from_hours(1));
+    app.advance(Duration::from_hours(1));
     let key = app.mailed_key(ADA).await;
     assert_eq!(app.clients.activate(network(1), ADA, &key).await.refusal(), ClientRefusal::TooManyApiKeys);
     app.clients.delete_for_operator(&first.expect("a service").key).await.done();

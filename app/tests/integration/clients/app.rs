@@ -1,4 +1,4 @@
-//! A house with a stopped clock, and services that call it.
+//! Fixtures for the client API.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -33,7 +33,7 @@ pub struct TestApp {
     pub store: Arc<MemoryStore>,
 }
 
-/// A service, with what it keeps.
+/// An API client with its credentials.
 #[derive(Clone)]
 pub struct Service {
     pub app: TestApp,
@@ -55,24 +55,24 @@ impl TestApp {
         Self::over(store.clone(), store).await
     }
 
-    /// Whose calls of the store are interleaved with those of all other tasks.
+    /// Starts an application whose store yields to other tasks before each call.
     pub async fn interleaved(seed: u64) -> Self {
         let store = Arc::new(MemoryStore::default());
         Self::over(Arc::new(Interleaved::new(store.clone(), seed)), store).await
     }
 
-    async fn over(through: Arc<dyn Store>, store: Arc<MemoryStore>) -> Self {
+    async fn over(adapter: Arc<dyn Store>, store: Arc<MemoryStore>) -> Self {
         let clock = Arc::new(StoppedClock::default());
-        let outside = Adapters {
-            store: through,
+        let adapters = Adapters {
+            store: adapter,
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
             heavy: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
-        let portal = Services::open(outside, &[master()], Settings::default(), factors::built_in(1).methods())
+        let portal = Services::open(adapters, &[master()], Settings::default(), factors::built_in(1).methods())
             .await
-            .expect("a house that opens");
+            .expect("startup");
         let portal = Arc::new(portal);
         Self { clients: portal.clients.clone(), portal, clock, store }
     }
@@ -81,27 +81,27 @@ impl TestApp {
         self.portal.backend.now()
     }
 
-    pub fn later(&self, span: Duration) {
-        self.clock.set(self.now() + span);
+    pub fn advance(&self, duration: Duration) {
+        self.clock.set(self.now() + duration);
     }
 
-    /// The text of the letter that went out last.
-    pub async fn letter(&self) -> String {
+    /// The text of the email that went out last.
+    pub async fn email(&self) -> String {
         let mut text = None;
         while let Some(job) = self.store.lease(Lane::Urgent, self.now() + MINUTE, self.now()).await.expect("a store") {
-            let letter = self.portal.emails.open_job(&job).await.expect("a letter").expect("something to say");
-            text = Some(letter.text.expose().clone());
+            let email = self.portal.emails.open_job(&job).await.expect("an email").expect("a non-empty email");
+            text = Some(email.text.expose().clone());
             self.store.finish(job.id).await.expect("a store");
         }
-        text.expect("a letter")
+        text.expect("an email")
     }
 
-    /// Asks for a key and reads it in the letter.
+    /// Requests an API key and extracts it from the email.
     pub async fn mailed_key(&self, address: &str) -> String {
         self.clients.request_key(network(1), address, None).await.done();
-        self.later(MINUTE);
-        let letter = self.letter().await;
-        let key = letter.lines().find(|line| line.len() == 40 && line.bytes().all(|byte| byte.is_ascii_hexdigit()));
+        self.advance(MINUTE);
+        let email = self.email().await;
+        let key = email.lines().find(|line| line.len() == 40 && line.bytes().all(|byte| byte.is_ascii_hexdigit()));
         key.expect("a key on a line of its own").to_owned()
     }
 
@@ -113,7 +113,7 @@ impl TestApp {
 }
 
 impl Service {
-    pub async fn of_a_house() -> Self {
+    pub async fn start() -> Self {
         TestApp::open().await.service(ADA).await
     }
 
@@ -121,70 +121,70 @@ impl Service {
         Pair { key: &self.key, secret: &self.secret }
     }
 
-    pub async fn calls(&self) -> Answer<Caller> {
+    pub async fn authenticate(&self) -> Answer<Caller> {
         self.app.clients.authenticate(network(1), &self.key, &self.secret).await
     }
 
     pub async fn caller(&self) -> Caller {
-        self.calls().await.done()
+        self.authenticate().await.done()
     }
 
-    pub async fn begins_totp(&self) -> TotpEnrolment {
+    pub async fn start_totp(&self) -> TotpEnrolment {
         self.caller().await.begin_totp(Setting::default(), None, Some("Byron")).await.done()
     }
 
     /// A user with a confirmed secret.
     pub async fn totp_user(&self) -> Phone {
-        let begun = self.begins_totp().await;
-        let phone = Phone::of(&begun);
-        self.validates(&phone.id, &phone.code(self.app.now())).await.done();
+        let started = self.start_totp().await;
+        let phone = Phone::scan(&started);
+        self.verify(&phone.id, &phone.code(self.app.now())).await.done();
         phone
     }
 
-    pub async fn validates(&self, id: &SubjectId, code: &str) -> Answer<()> {
+    pub async fn verify(&self, id: &SubjectId, code: &str) -> Answer<()> {
         self.caller().await.verify_totp(id, &code.parse().expect("a code")).await
     }
 
-    pub async fn begins_registration(&self, origin: &str, id: Option<SubjectId>) -> Answer<(SubjectId, Value)> {
-        let begun = self.caller().await.begin_registration(&user(origin), id).await?;
-        Ok((begun.0, serde_json::to_value(begun.1).expect("JSON")))
+    pub async fn start_registration(&self, origin: &str, id: Option<SubjectId>) -> Answer<(SubjectId, Value)> {
+        let started = self.caller().await.begin_registration(&user(origin), id).await?;
+        Ok((started.0, serde_json::to_value(started.1).expect("JSON")))
     }
 
-    pub async fn finishes_registration(&self, origin: &str, id: &SubjectId, answer: &Value) -> Answer<CredentialId> {
+    pub async fn submit_registration(&self, origin: &str, id: &SubjectId, answer: &Value) -> Answer<CredentialId> {
         let answer = RegistrationAnswer::read(&answer.to_string()).map_err(Refusal::BadRegistration)?;
         self.caller().await.finish_registration(&party(origin), id, &answer).await
     }
 
-    pub async fn registers(&self, origin: &str, id: Option<SubjectId>, key: &mut Authenticator) -> Answer<SubjectId> {
-        let (id, options) = self.begins_registration(origin, id).await?;
+    pub async fn register(&self, origin: &str, id: Option<SubjectId>, key: &mut Authenticator) -> Answer<SubjectId> {
+        let (id, options) = self.start_registration(origin, id).await?;
         let answer = key.create(&options, origin, |_| {});
-        self.finishes_registration(origin, &id, &answer).await.map(|_| id)
+        self.submit_registration(origin, &id, &answer).await.map(|_| id)
     }
 
-    pub async fn begins_login(&self, origin: &str, id: &SubjectId) -> Answer<Value> {
+    pub async fn start_login(&self, origin: &str, id: &SubjectId) -> Answer<Value> {
         let options = self.caller().await.begin_login(&user(origin), id).await?;
         Ok(serde_json::to_value(options).expect("JSON"))
     }
 
-    pub async fn finishes_login(&self, origin: &str, id: &SubjectId, answer: &Value) -> Answer<CredentialId> {
+    pub async fn submit_login(&self, origin: &str, id: &SubjectId, answer: &Value) -> Answer<CredentialId> {
         let answer = AssertionAnswer::read(&answer.to_string()).map_err(Refusal::BadAssertion)?;
         self.caller().await.finish_login(&party(origin), id, &answer).await
     }
 
-    pub async fn logs_in(&self, origin: &str, id: &SubjectId, key: &mut Authenticator) -> Answer<CredentialId> {
-        let options = self.begins_login(origin, id).await?;
-        self.finishes_login(origin, id, &key.get(&options, origin, |_| {})).await
+    pub async fn log_in(&self, origin: &str, id: &SubjectId, key: &mut Authenticator) -> Answer<CredentialId> {
+        let options = self.start_login(origin, id).await?;
+        self.submit_login(origin, id, &key.get(&options, origin, |_| {})).await
     }
 
-    pub async fn rotates_to(&self, new: &Self) -> Answer<Rotation> {
+    pub async fn rotate_to(&self, new: &Self) -> Answer<Rotation> {
         self.app.clients.rotate(network(1), self.pair(), new.pair()).await
     }
 
-    /// How the address sees this client.
+    /// Returns the client's counts of TOTP users, security key users and failures.
     pub async fn usage(&self) -> (u64, u64, u64) {
-        let own = self.app.clients.list_owned(&ADA.parse().expect("an address")).await.done();
-        let own = own.into_iter().find(|own| own.client.key.to_string() == self.key).expect("this client");
-        (own.usage.totp, own.usage.keys, own.usage.failures)
+        let owned = self.app.clients.list_owned(&ADA.parse().expect("an address")).await.done();
+        let owned = owned.into_iter().find(|owned| owned.client.key.to_string() == self.key).expect("this client");
+        (owned.usage.totp, owned.usage.keys, owned.usage.failures)
     }
 }
 
@@ -211,9 +211,9 @@ pub struct Phone {
 }
 
 impl Phone {
-    pub fn of(begun: &TotpEnrolment) -> Self {
-        let secret = data_encoding::BASE32_NOPAD.decode(begun.provisioning.key.expose().as_bytes()).expect("base32");
-        Self { id: begun.id, secret }
+    pub fn scan(started: &TotpEnrolment) -> Self {
+        let secret = data_encoding::BASE32_NOPAD.decode(started.provisioning.key.expose().as_bytes()).expect("base32");
+        Self { id: started.id, secret }
     }
 
     pub fn secret(&self) -> &[u8] {
@@ -226,7 +226,7 @@ impl Phone {
         state.code_at(at).expose().clone()
     }
 
-    /// A code that is not right now.
+    /// Returns a code that is invalid at the given time.
     pub fn wrong_code(&self, at: Timestamp) -> String {
         let near: Vec<String> = [-30, 0, 30].map(|secs| self.code(Timestamp::from_secs(secs + secs_of(at)))).into();
         ["000000", "111111", "222222", "333333"]
@@ -255,14 +255,14 @@ impl<T, E: Into<UseCaseError>> ExpectAnswer<T> for Result<T, E> {
         match self.map_err(Into::into) {
             Ok(done) => done,
             Err(UseCaseError::Refused(refusal)) => panic!("refused: {refusal:?}"),
-            Err(UseCaseError::InternalError(fault)) => panic!("fault: {fault}"),
+            Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
         }
     }
 
     fn refusal(self) -> ClientRefusal {
         match self.map_err(Into::into) {
             Err(UseCaseError::Refused(refusal)) => refusal,
-            Err(UseCaseError::InternalError(fault)) => panic!("fault: {fault}"),
+            Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
             Ok(_) => panic!("not refused"),
         }
     }

@@ -1,4 +1,4 @@
-//! Who calls: one refusal for everything that is wrong, and nobody is shut out by others.
+//! Client authentication: uniform errors and rate limits.
 
 use std::time::Duration;
 
@@ -7,7 +7,7 @@ use postern_app::clients::ClientRefusal;
 use crate::clients::app::{ADA, ExpectAnswer, Service, TestApp, network};
 
 #[tokio::test]
-async fn whatever_is_wrong_with_key_or_secret_is_one_and_the_same_refusal() {
+async fn all_invalid_credentials_get_same_refusal() {
     let app = TestApp::open().await;
     let (right, other) = (app.service(ADA).await, app.service(ADA).await);
     let waiting = app.mailed_key(ADA).await;
@@ -28,27 +28,26 @@ async fn whatever_is_wrong_with_key_or_secret_is_one_and_the_same_refusal() {
         let refusal = app.clients.authenticate(network(1), key, secret).await.map(drop).refusal();
         assert_eq!(refusal, ClientRefusal::NoClient, "case {at}");
     }
-    right.calls().await.map(drop).done();
+    right.authenticate().await.map(drop).done();
 }
 
 #[tokio::test]
-async fn a_disabled_client_is_refused_like_any_stranger() {
-    let service = Service::of_a_house().await;
+async fn disabled_client_is_refused_like_unknown_client() {
+    let service = Service::start().await;
     let phone = service.totp_user().await;
     let caller = service.caller().await;
     service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.done();
-    assert_eq!(service.calls().await.map(drop).refusal(), ClientRefusal::NoClient);
+    assert_eq!(service.authenticate().await.map(drop).refusal(), ClientRefusal::NoClient);
     assert_eq!(
         service.app.clients.disable_by_secret(network(1), &service.key, &service.secret).await.refusal(),
         ClientRefusal::NoClient
     );
-    // Who was let in a moment before comes to an end.
     let _ = (caller, phone);
 }
 
 #[tokio::test]
-async fn wrong_secrets_are_throttled_by_key_and_network_and_the_right_one_never_waits() {
-    let service = Service::of_a_house().await;
+async fn only_wrong_secrets_are_throttled_per_key_and_network() {
+    let service = Service::start().await;
     let clients = &service.app.clients;
     let wrong = data_encoding::BASE64.encode(&[9; 32]);
     for _ in 0..20 {
@@ -70,7 +69,7 @@ async fn wrong_secrets_are_throttled_by_key_and_network_and_the_right_one_never_
 }
 
 #[tokio::test]
-async fn a_network_that_makes_keys_up_is_throttled_as_a_whole_and_leaves_little_behind() {
+async fn guessing_keys_is_throttled_per_network_with_bounded_storage() {
     let app = TestApp::open().await;
     let before = app.store.keys(app.now()).len();
     let mut throttled = 0;
@@ -84,19 +83,19 @@ async fn a_network_that_makes_keys_up_is_throttled_as_a_whole_and_leaves_little_
 }
 
 #[tokio::test]
-async fn that_a_client_was_used_is_noted_at_most_once_a_minute() {
-    let service = Service::of_a_house().await;
-    let seen = || async {
-        let own = service.app.clients.list_owned(&ADA.parse().expect("an address")).await.done();
-        own[0].client.last_used_at
+async fn last_used_time_updates_at_most_once_per_minute() {
+    let service = Service::start().await;
+    let last_used = || async {
+        let owned = service.app.clients.list_owned(&ADA.parse().expect("an address")).await.done();
+        owned[0].client.last_used_at
     };
-    assert_eq!(seen().await, None);
+    assert_eq!(last_used().await, None);
     service.caller().await;
-    let first = seen().await.expect("a use");
-    service.app.later(Duration::from_secs(59));
+    let first = last_used().await.expect("a use");
+    service.app.advance(Duration::from_secs(59));
     service.caller().await;
-    assert_eq!(seen().await, Some(first));
-    service.app.later(Duration::from_secs(1));
+    assert_eq!(last_used().await, Some(first));
+    service.app.advance(Duration::from_secs(1));
     service.caller().await;
-    assert_eq!(seen().await, Some(first + Duration::from_mins(1)));
+    assert_eq!(last_used().await, Some(first + Duration::from_mins(1)));
 }

@@ -1,4 +1,4 @@
-//! A thief of the store who has our master key too, but no secret of a client.
+//! What an attacker can read with a store dump and the master key, but no client secret.
 
 use std::collections::BTreeMap;
 
@@ -8,8 +8,8 @@ use postern_core::testing::Authenticator;
 
 use crate::clients::app::{ExpectAnswer, SHOP, Service, TestApp, master};
 
-/// All that can be read: what stands there, where it stands, and what the master key opens of it.
-fn loot(app: &TestApp) -> BTreeMap<Key, Vec<Vec<u8>>> {
+/// Returns each record's key, raw value and plaintext under the master key.
+fn dump(app: &TestApp) -> BTreeMap<Key, Vec<Vec<u8>>> {
     let sealer = Sealer::new(&[master()]).expect("a key");
     let read = |(key, value): (Key, Vec<u8>)| {
         let opened = sealer.open(&key, &value).map(|plain| plain.to_vec()).unwrap_or_default();
@@ -19,22 +19,22 @@ fn loot(app: &TestApp) -> BTreeMap<Key, Vec<Vec<u8>>> {
     app.store.records().into_iter().map(read).collect()
 }
 
-fn holds(loot: &BTreeMap<Key, Vec<Vec<u8>>>, secret: &[u8]) -> bool {
-    loot.values().flatten().any(|text| text.windows(secret.len()).any(|window| window == secret))
+fn holds(dump: &BTreeMap<Key, Vec<Vec<u8>>>, secret: &[u8]) -> bool {
+    dump.values().flatten().any(|text| text.windows(secret.len()).any(|window| window == secret))
 }
 
 #[tokio::test]
-async fn the_master_key_opens_the_client_and_nothing_of_its_users() {
-    let service = Service::of_a_house().await;
+async fn master_key_decrypts_client_but_not_its_users() {
+    let service = Service::start().await;
     let phone = service.totp_user().await;
     let mut key = Authenticator::new(77);
-    let id = service.registers(SHOP, None, &mut key).await.done();
-    service.begins_login(SHOP, &id).await.done();
-    service.begins_registration(SHOP, Some(id)).await.done();
-    let loot = loot(&service.app);
-    assert!(holds(&loot, service.key.as_bytes()), "the client itself is open to us, or this test reads nothing");
+    let id = service.register(SHOP, None, &mut key).await.done();
+    service.start_login(SHOP, &id).await.done();
+    service.start_registration(SHOP, Some(id)).await.done();
+    let dump = dump(&service.app);
+    assert!(holds(&dump, service.key.as_bytes()), "the client record should be readable");
     let secret = data_encoding::BASE64.decode(service.secret.as_bytes()).expect("base64");
-    for (what, hidden) in [
+    for (label, hidden) in [
         ("the API secret", service.secret.as_bytes()),
         ("the API secret's bytes", &secret),
         ("a TOTP secret", phone.secret()),
@@ -47,17 +47,17 @@ async fn the_master_key_opens_the_client_and_nothing_of_its_users() {
         ("a credential id in text", data_encoding::BASE64URL_NOPAD.encode(&key.id).as_bytes()),
         ("a relying party", b"shop.example"),
     ] {
-        assert!(!holds(&loot, hidden), "{what} can be read");
+        assert!(!holds(&dump, hidden), "{label} can be read");
     }
 }
 
 #[tokio::test]
-async fn another_clients_secret_opens_none_of_them_either() {
-    let service = Service::of_a_house().await;
+async fn rotation_from_empty_client_moves_no_users() {
+    let service = Service::start().await;
     service.totp_user().await;
     let before = service.app.store.records().len();
     let other = service.app.service(crate::clients::app::ADA).await;
-    let rotation = other.rotates_to(&service).await.done();
+    let rotation = other.rotate_to(&service).await.done();
     assert_eq!(rotation, postern_app::clients::Rotation::default());
     assert!(service.app.store.records().len() >= before);
 }

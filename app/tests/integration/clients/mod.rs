@@ -1,4 +1,4 @@
-//! Services and their users: keys by mail, records that only a client's secret opens, and one engine behind every door.
+//! The client API: API keys, users' factors, rotation and import.
 
 mod api_keys;
 mod app;

@@ -1,6 +1,5 @@
-//! A model of rotations: random ones over three pairs, broken off by a store that fails at a random call, two at once,
-//! with pairs disabled and codes validated in between. No user is ever unreachable by every pair, and no code is
-//! accepted twice.
+//! Randomised test of rotations among three clients, with store failures, concurrency and disabled clients. Every user
+//! must stay reachable, and no code may be accepted twice.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -15,20 +14,20 @@ use crate::clients::app::{ADA, ExpectAnswer, Phone, Service, TestApp, network};
 const STEP: Duration = Duration::from_secs(30);
 const STEPS: usize = 24;
 const USERS: usize = 3;
-/// Calls of the store after which a call is broken off: some two rotations' worth.
+/// Upper bound on store calls before an injected failure; about two rotations.
 const CALLS: u64 = 90;
 
 struct Model {
     seed: u64,
     step: usize,
-    dice: SeededEntropy,
+    rng: SeededEntropy,
     app: TestApp,
     pairs: Vec<Service>,
-    /// Where the users are, as far as acknowledged rotations say.
+    /// Index of the client that has the users, according to completed rotations.
     holder: usize,
     users: Vec<Phone>,
     accepted: BTreeSet<(String, String)>,
-    /// One at most: whoever disables both ends of a rotation has no users any more, and wants none.
+    /// At most one client is disabled: disabling both ends of a rotation gives up its users.
     disabled: Option<usize>,
 }
 
@@ -44,12 +43,12 @@ impl Model {
         for _ in 0..USERS {
             users.push(pairs[0].totp_user().await);
         }
-        let (dice, accepted) = (SeededEntropy::new(seed + 1_000), BTreeSet::new());
-        Self { seed, step: 0, dice, app, pairs, holder: 0, users, accepted, disabled: None }
+        let (rng, accepted) = (SeededEntropy::new(seed + 1_000), BTreeSet::new());
+        Self { seed, step: 0, rng, app, pairs, holder: 0, users, accepted, disabled: None }
     }
 
-    fn below(&self, most: usize) -> usize {
-        usize::try_from(self.dice.below(most as u64)).expect("a small number")
+    fn below(&self, bound: usize) -> usize {
+        usize::try_from(self.rng.below(bound as u64)).expect("a small number")
     }
 
     async fn state(&self, pair: usize) -> String {
@@ -57,64 +56,64 @@ impl Model {
         list.into_iter().find(|line| line.key == self.pairs[pair].key).expect("a client").state
     }
 
-    /// Follows rotations of the holder that were done before they were broken off.
+    /// Updates `holder` by following rotations that committed before they were interrupted.
     async fn find_holder(&mut self) {
         while self.state(self.holder).await == "rotated" {
             let mut next = None;
             for pair in 0..self.pairs.len() {
-                let called = self.pairs[self.holder].rotates_to(&self.pairs[pair]).await;
-                if is_complete(&called) {
+                let result = self.pairs[self.holder].rotate_to(&self.pairs[pair]).await;
+                if is_complete(&result) {
                     next = Some(pair);
                 }
             }
-            self.holder = next.unwrap_or_else(|| panic!("{} leads nowhere: {}", self.holder, self.place()));
+            self.holder = next.unwrap_or_else(|| panic!("{} leads nowhere: {}", self.holder, self.context()));
         }
     }
 
-    fn place(&self) -> String {
+    fn context(&self) -> String {
         format!("seed {}, step {}", self.seed, self.step)
     }
 
-    async fn rotates(&self, (from, to): (usize, usize)) -> Answer<Rotation> {
-        self.pairs[from].rotates_to(&self.pairs[to]).await
+    async fn rotate(&self, (from, to): (usize, usize)) -> Answer<Rotation> {
+        self.pairs[from].rotate_to(&self.pairs[to]).await
     }
 
-    fn two(&self) -> (usize, usize) {
+    fn random_pair(&self) -> (usize, usize) {
         let from = self.below(self.pairs.len());
         (from, (from + 1 + self.below(self.pairs.len() - 1)) % self.pairs.len())
     }
 
-    /// One code at all pairs at once: one of them takes it at most, and that once.
-    async fn validates_everywhere(&self, user: usize) -> Option<(String, String)> {
+    /// Submits one code to all clients concurrently and asserts that at most one accepts it.
+    async fn verify_on_all_clients(&self, user: usize) -> Option<(String, String)> {
         let (phone, now) = (&self.users[user], self.app.now());
         let code = phone.code(now);
-        let tries = self.pairs.iter().map(|pair| tries(pair, &phone.id, &code));
+        let tries = self.pairs.iter().map(|pair| try_verify(pair, &phone.id, &code));
         let passed = join_all(tries).await.into_iter().flatten().count();
-        assert!(passed <= 1, "a code passed {passed} times: {}", self.place());
+        assert!(passed <= 1, "a code passed {passed} times: {}", self.context());
         (passed == 1).then(|| (phone.id.to_string(), code))
     }
 
     async fn act(&mut self) {
-        let calls = (self.below(3) > 0).then(|| self.dice.below(CALLS));
+        let calls = (self.below(3) > 0).then(|| self.rng.below(CALLS));
         if let Some(calls) = calls {
             self.app.store.fail_after(calls);
         }
         let user = self.below(self.users.len());
-        let (one, other) = (self.two(), self.two());
-        let taken = match self.below(4) {
+        let (one, other) = (self.random_pair(), self.random_pair());
+        let accepted_code = match self.below(4) {
             0 => {
-                let _ = self.rotates(one).await;
+                let _ = self.rotate(one).await;
                 None
             }
             1 => {
-                let _ = tokio::join!(self.rotates(one), self.rotates(other));
+                let _ = tokio::join!(self.rotate(one), self.rotate(other));
                 None
             }
-            2 => tokio::join!(self.rotates(one), self.rotates(other), self.validates_everywhere(user)).2,
-            _ => tokio::join!(self.rotates(one), self.validates_everywhere(user)).1,
+            2 => tokio::join!(self.rotate(one), self.rotate(other), self.verify_on_all_clients(user)).2,
+            _ => tokio::join!(self.rotate(one), self.verify_on_all_clients(user)).1,
         };
         self.app.store.set_down(false);
-        self.note(taken);
+        self.record_accepted(accepted_code);
         self.find_holder().await;
         if self.disabled.is_none() && self.below(6) == 0 {
             let pair = self.below(self.pairs.len());
@@ -123,54 +122,54 @@ impl Model {
                 self.disabled = Some(pair);
             }
         }
-        self.app.later(STEP);
-        let taken = self.validates_everywhere(user).await;
-        self.note(taken);
-        self.app.later(STEP);
+        self.app.advance(STEP);
+        let accepted_code = self.verify_on_all_clients(user).await;
+        self.record_accepted(accepted_code);
+        self.app.advance(STEP);
     }
 
-    fn note(&mut self, taken: Option<(String, String)>) {
-        if let Some(taken) = taken {
-            assert!(self.accepted.insert(taken), "a code was accepted twice: {}", self.place());
+    fn record_accepted(&mut self, accepted_code: Option<(String, String)>) {
+        if let Some(accepted_code) = accepted_code {
+            assert!(self.accepted.insert(accepted_code), "a code was accepted twice: {}", self.context());
         }
     }
 
-    /// Every user answers under some pair, if need be after what is unfinished was called again, or taken to a pair that
-    /// was not there before. Leaves everything as it was.
-    async fn all_are_reached(&self) {
+    /// Asserts that some client reaches each user, if necessary after retrying rotations or rotating to a new client.
+    /// Restores the store and clock afterwards.
+    async fn assert_users_reachable(&self) {
         let before = self.app.store.snapshot();
         let now = self.app.now();
-        if !self.all_answer(&self.pairs).await {
+        if !self.finds_all_users(&self.pairs).await {
             let mut pairs = self.pairs.clone();
             pairs.push(self.app.service(ADA).await);
             for from in &pairs {
                 for to in &pairs {
-                    let _ = from.rotates_to(to).await;
+                    let _ = from.rotate_to(to).await;
                 }
             }
-            assert!(self.all_answer(&pairs).await, "somebody is lost: {}", self.place());
+            assert!(self.finds_all_users(&pairs).await, "a user is unreachable: {}", self.context());
         }
         self.app.store.restore_snapshot(&before);
         self.app.clock.set(now);
     }
 
-    async fn all_answer(&self, pairs: &[Service]) -> bool {
+    async fn finds_all_users(&self, pairs: &[Service]) -> bool {
         for phone in &self.users {
-            let mut is_there = false;
+            let mut is_found = false;
             for pair in pairs {
-                let answer = tries(pair, &phone.id, &phone.code(self.app.now())).await;
-                is_there |= match answer {
+                let answer = try_verify(pair, &phone.id, &phone.code(self.app.now())).await;
+                is_found |= match answer {
                     Err(UseCaseError::Refused(
                         ClientRefusal::NoClient | ClientRefusal::Shared(Refusal::NotEnrolled),
                     )) => false,
                     Ok(()) | Err(UseCaseError::Refused(_)) => true,
-                    Err(UseCaseError::InternalError(fault)) => panic!("{fault}: {}", self.place()),
+                    Err(UseCaseError::InternalError(error)) => panic!("{error}: {}", self.context()),
                 };
-                if is_there {
+                if is_found {
                     break;
                 }
             }
-            if !is_there {
+            if !is_found {
                 return false;
             }
         }
@@ -178,9 +177,9 @@ impl Model {
     }
 }
 
-async fn tries(pair: &Service, id: &SubjectId, code: &str) -> Answer<()> {
+async fn try_verify(pair: &Service, id: &SubjectId, code: &str) -> Answer<()> {
     let clients = &pair.app.clients;
-    // From a network each, so that refusals of pairs that are done with throttle nobody.
+    // Uses a separate network, so that these refusals do not throttle the rotations.
     let caller = clients.authenticate(network(2), &pair.key, &pair.secret).await;
     let caller = match caller {
         Err(UseCaseError::Refused(ClientRefusal::TooManyRefusals { .. })) => return Err(ClientRefusal::NoClient.into()),
@@ -201,10 +200,10 @@ async fn slow_random_rotations_lose_no_user_and_accept_no_code_twice() {
         for step in 0..STEPS {
             model.step = step;
             model.act().await;
-            model.all_are_reached().await;
+            model.assert_users_reachable().await;
         }
         disabled += usize::from(model.disabled.is_some());
         moved += usize::from(model.holder != 0);
     }
-    assert!(runs == 1 || (disabled > 10 && moved > 10), "it tried little: {disabled} disabled, {moved} moved");
+    assert!(runs == 1 || (disabled > 10 && moved > 10), "low coverage: {disabled} disabled, {moved} moved");
 }

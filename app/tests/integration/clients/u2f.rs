@@ -11,105 +11,105 @@ use crate::clients::app::{ADA, ExpectAnswer, SHOP, Service};
 const APP: &str = "https://shop.example/app-id.json";
 
 impl Service {
-    async fn begins_u2f(&self) -> (SubjectId, Value) {
+    async fn start_u2f(&self) -> (SubjectId, Value) {
         let app_id = APP.parse().expect("an app id");
         let (id, ceremony) = self.caller().await.begin_u2f(app_id).await.done();
         (id, json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
     }
 
-    async fn finishes_u2f(&self, id: &SubjectId, answer: &Value) -> Answer<()> {
+    async fn submit_u2f(&self, id: &SubjectId, answer: &Value) -> Answer<()> {
         let answer = RegisterAnswer::read(&answer.to_string()).map_err(Refusal::BadRegistration)?;
         self.caller().await.finish_u2f(id, &answer).await.map(drop)
     }
 
     pub async fn u2f_user(&self, token: &mut U2fToken) -> SubjectId {
-        let (id, challenge) = self.begins_u2f().await;
-        self.finishes_u2f(&id, &token.register(&challenge, SHOP, |_| {})).await.done();
+        let (id, challenge) = self.start_u2f().await;
+        self.submit_u2f(&id, &token.register(&challenge, SHOP, |_| {})).await.done();
         id
     }
 
-    async fn begins_sign(&self, id: &SubjectId) -> Answer<Value> {
+    async fn start_sign(&self, id: &SubjectId) -> Answer<Value> {
         let (_, ceremony) = self.caller().await.begin_u2f_sign(id).await?;
         Ok(json!({ "appId": ceremony.app_id.as_str(), "challenge": ceremony.challenge_text() }))
     }
 
-    async fn finishes_sign(&self, id: &SubjectId, answer: &Value) -> Answer<()> {
+    async fn submit_sign(&self, id: &SubjectId, answer: &Value) -> Answer<()> {
         let answer = SignAnswer::read(&answer.to_string()).map_err(Refusal::BadAssertion)?;
         self.caller().await.finish_u2f_sign(id, &answer).await
     }
 }
 
 #[tokio::test]
-async fn a_key_registers_and_signs_each_challenge_once() {
-    let service = Service::of_a_house().await;
+async fn key_registers_and_signs_each_challenge_once() {
+    let service = Service::start().await;
     let mut token = U2fToken::new(1);
-    let (id, challenge) = service.begins_u2f().await;
+    let (id, challenge) = service.start_u2f().await;
     let answer = token.register(&challenge, SHOP, |_| {});
-    service.finishes_u2f(&id, &answer).await.done();
-    assert_eq!(service.finishes_u2f(&id, &answer).await.flaw(), KeyFlaw::NoCeremony);
-    let signed = token.sign(&service.begins_sign(&id).await.done(), SHOP, |_| {});
-    service.finishes_sign(&id, &signed).await.done();
-    assert_eq!(service.finishes_sign(&id, &signed).await.flaw(), KeyFlaw::NoCeremony);
+    service.submit_u2f(&id, &answer).await.done();
+    assert_eq!(service.submit_u2f(&id, &answer).await.flaw(), KeyFlaw::NoCeremony);
+    let signed = token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {});
+    service.submit_sign(&id, &signed).await.done();
+    assert_eq!(service.submit_sign(&id, &signed).await.flaw(), KeyFlaw::NoCeremony);
 }
 
 #[tokio::test]
-async fn a_challenge_is_for_its_user_and_for_what_it_was_asked_for() {
-    let service = Service::of_a_house().await;
+async fn challenge_is_bound_to_user_and_ceremony_type() {
+    let service = Service::start().await;
     let mut token = U2fToken::new(1);
     let id = service.u2f_user(&mut token).await;
     let other = service.u2f_user(&mut U2fToken::new(2)).await;
-    let signed = token.sign(&service.begins_sign(&id).await.done(), SHOP, |_| {});
-    assert_eq!(service.finishes_sign(&other, &signed).await.flaw(), KeyFlaw::NoCeremony);
-    let registered = U2fToken::new(3).register(&service.begins_sign(&id).await.done(), SHOP, |_| {});
-    assert_eq!(service.finishes_u2f(&id, &registered).await.flaw(), KeyFlaw::NoCeremony);
+    let signed = token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {});
+    assert_eq!(service.submit_sign(&other, &signed).await.flaw(), KeyFlaw::NoCeremony);
+    let registered = U2fToken::new(3).register(&service.start_sign(&id).await.done(), SHOP, |_| {});
+    assert_eq!(service.submit_u2f(&id, &registered).await.flaw(), KeyFlaw::NoCeremony);
 }
 
 #[tokio::test]
-async fn a_count_that_does_not_rise_is_refused() {
-    let service = Service::of_a_house().await;
+async fn non_increasing_sign_count_is_refused() {
+    let service = Service::start().await;
     let mut token = U2fToken::new(1);
     let id = service.u2f_user(&mut token).await;
     let mut copy = token.clone();
-    service.finishes_sign(&id, &token.sign(&service.begins_sign(&id).await.done(), SHOP, |_| {})).await.done();
-    let cloned = copy.sign(&service.begins_sign(&id).await.done(), SHOP, |_| {});
-    assert!(matches!(service.finishes_sign(&id, &cloned).await.shared_refusal(), Refusal::Cloned { .. }));
+    service.submit_sign(&id, &token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {})).await.done();
+    let cloned = copy.sign(&service.start_sign(&id).await.done(), SHOP, |_| {});
+    assert!(matches!(service.submit_sign(&id, &cloned).await.shared_refusal(), Refusal::Cloned { .. }));
 }
 
 #[tokio::test]
-async fn a_u2f_key_logs_in_by_webauthn_with_its_app_id_and_its_count_is_one() {
-    let service = Service::of_a_house().await;
+async fn u2f_key_signs_in_through_both_webauthn_and_u2f() {
+    let service = Service::start().await;
     let mut token = U2fToken::new(1);
     let id = service.u2f_user(&mut token).await;
-    let options = service.begins_login(SHOP, &id).await.done();
+    let options = service.start_login(SHOP, &id).await.done();
     assert_eq!(options["publicKey"]["extensions"]["appid"], APP);
-    service.finishes_login(SHOP, &id, &token.get(&options, SHOP, |_| {})).await.done();
-    service.finishes_sign(&id, &token.sign(&service.begins_sign(&id).await.done(), SHOP, |_| {})).await.done();
+    service.submit_login(SHOP, &id, &token.get(&options, SHOP, |_| {})).await.done();
+    service.submit_sign(&id, &token.sign(&service.start_sign(&id).await.done(), SHOP, |_| {})).await.done();
     assert_eq!(service.usage().await, (0, 1, 0));
 }
 
 #[tokio::test]
-async fn a_user_may_have_keys_of_both_kinds_and_is_removed_with_both() {
-    let service = Service::of_a_house().await;
+async fn user_may_have_keys_of_both_kinds_and_is_removed_with_both() {
+    let service = Service::start().await;
     let (mut token, mut key) = (U2fToken::new(1), Authenticator::new(2));
     let id = service.u2f_user(&mut token).await;
-    service.registers(SHOP, Some(id), &mut key).await.done();
-    service.logs_in(SHOP, &id, &mut key).await.done();
+    service.register(SHOP, Some(id), &mut key).await.done();
+    service.log_in(SHOP, &id, &mut key).await.done();
     service.caller().await.remove_u2f(&id).await.done();
-    assert_eq!(service.begins_sign(&id).await.shared_refusal(), Refusal::NotEnrolled);
-    assert_eq!(service.begins_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
+    assert_eq!(service.start_sign(&id).await.shared_refusal(), Refusal::NotEnrolled);
+    assert_eq!(service.start_login(SHOP, &id).await.shared_refusal(), Refusal::NotEnrolled);
 }
 
 #[tokio::test]
-async fn a_user_without_a_u2f_key_is_nobody_here_and_so_is_another_clients() {
-    let service = Service::of_a_house().await;
+async fn user_without_u2f_key_or_of_other_client_is_not_found() {
+    let service = Service::start().await;
     let other = service.app.service(ADA).await;
     let mut token = U2fToken::new(1);
     let (u2f, webauthn) =
-        (service.u2f_user(&mut token).await, service.registers(SHOP, None, &mut Authenticator::new(2)).await.done());
+        (service.u2f_user(&mut token).await, service.register(SHOP, None, &mut Authenticator::new(2)).await.done());
     for (service, id) in [(&service, &webauthn), (&other, &u2f), (&other, &webauthn)] {
-        assert_eq!(service.begins_sign(id).await.shared_refusal(), Refusal::NotEnrolled);
+        assert_eq!(service.start_sign(id).await.shared_refusal(), Refusal::NotEnrolled);
         let removed = service.caller().await.remove_u2f(id).await;
         assert_eq!(removed.shared_refusal(), Refusal::NotEnrolled);
     }
-    service.begins_sign(&u2f).await.done();
+    service.start_sign(&u2f).await.done();
 }

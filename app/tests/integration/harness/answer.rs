@@ -1,14 +1,11 @@
-//! What a use case answered, as a test expects it.
+//! Unwraps the results of use cases.
 
 use postern_core::engine::{Answer, InternalError, UseCaseError};
 use postern_core::model::Refusal;
 
 pub trait ExpectAnswer<T> {
-    /// It was done.
     fn done(self) -> T;
-    /// It was refused, and why.
     fn refusal(self) -> Refusal;
-    /// It broke.
     fn fault(self) -> InternalError;
 }
 
@@ -17,7 +14,7 @@ impl<T> ExpectAnswer<T> for Answer<T> {
     fn done(self) -> T {
         match self {
             Ok(done) => done,
-            Err(no) => panic!("not done: {no:?}"),
+            Err(error) => panic!("expected success: {error:?}"),
         }
     }
 
@@ -25,17 +22,17 @@ impl<T> ExpectAnswer<T> for Answer<T> {
     fn refusal(self) -> Refusal {
         match self {
             Err(UseCaseError::Refused(refusal)) => refusal,
-            Err(UseCaseError::InternalError(fault)) => panic!("a fault: {fault}"),
-            Ok(_) => panic!("done, not refused"),
+            Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
+            Ok(_) => panic!("expected a refusal, got success"),
         }
     }
 
     #[track_caller]
     fn fault(self) -> InternalError {
         match self {
-            Err(UseCaseError::InternalError(fault)) => fault,
+            Err(UseCaseError::InternalError(error)) => error,
             Err(UseCaseError::Refused(refusal)) => panic!("a refusal: {refusal:?}"),
-            Ok(_) => panic!("done, not broken"),
+            Ok(_) => panic!("expected an internal error, got success"),
         }
     }
 }

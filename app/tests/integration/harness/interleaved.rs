@@ -1,5 +1,5 @@
-//! A store far away: between any two calls of one task all others get a turn or a few. On a test's single thread that
-//! brings out a check followed by a write, and it is the same in every run.
+//! A store that yields to other tasks before each call. On a single-threaded runtime this exposes check-then-write
+//! races deterministically.
 
 use std::sync::Arc;
 
@@ -9,17 +9,17 @@ use tokio::task::yield_now;
 
 pub struct Interleaved {
     store: Arc<MemoryStore>,
-    distances: SeededEntropy,
+    delays: SeededEntropy,
 }
 
 impl Interleaved {
     pub fn new(store: Arc<MemoryStore>, seed: u64) -> Self {
-        Self { store, distances: SeededEntropy::new(seed) }
+        Self { store, delays: SeededEntropy::new(seed) }
     }
 
-    /// One to three turns of everybody else.
-    async fn travel(&self) {
-        for _ in 0..=self.distances.below(3) {
+    /// Yields one to three times.
+    async fn delay(&self) {
+        for _ in 0..=self.delays.below(3) {
             yield_now().await;
         }
     }
@@ -35,7 +35,7 @@ impl StoreDecorator for Interleaved {
         _operation: &'static str,
         call: impl Future<Output = Result<T, StoreFault>> + Send,
     ) -> Result<T, StoreFault> {
-        self.travel().await;
+        self.delay().await;
         call.await
     }
 }

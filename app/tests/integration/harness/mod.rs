@@ -1,10 +1,10 @@
-//! A house with a stopped clock, its letters, and visitors who walk through it.
+//! Shared fixtures: an application with a manual clock and captured emails, and simulated browsers.
 
 mod answer;
 mod interleaved;
 mod phone;
 pub mod restore;
-mod together;
+mod concurrency;
 mod token;
 mod visitor;
 
@@ -25,14 +25,13 @@ use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy, StoppedClock
 pub use answer::ExpectAnswer;
 pub use interleaved::Interleaved;
 pub use phone::Phone;
-pub use together::{after, at_once};
+pub use concurrency::{after, concurrently};
 pub use token::Token;
 pub use visitor::{ADA, Visitor, code};
 
-/// How browsers reach the house.
 pub const ORIGIN: &str = "https://door.example.org";
 
-/// One process over a store. Clones are the same process.
+/// One application instance. Clones share its state.
 #[derive(Clone)]
 pub struct TestApp {
     pub store: Arc<MemoryStore>,
@@ -40,11 +39,11 @@ pub struct TestApp {
     pub portal: Arc<Services>,
     settings: Settings,
     entropy: Arc<SeededEntropy>,
-    letters: Arc<Mutex<Vec<Letter>>>,
+    emails: Arc<Mutex<Vec<Letter>>>,
     networks: Arc<AtomicU32>,
 }
 
-/// Master keys of one byte each, newest first.
+/// Expands each byte into a master key, newest first.
 pub fn masters(keys: &[u8]) -> Vec<MasterBytes> {
     keys.iter().map(|byte| Secret::new([*byte; 32])).collect()
 }
@@ -55,15 +54,15 @@ impl TestApp {
     }
 
     pub async fn with_skew(skew: u64) -> Self {
-        Self::as_chosen(Arc::default(), Arc::default(), &[1], 1, (skew, Settings::default())).await.expect("a portal")
+        Self::start_with(Arc::default(), Arc::default(), &[1], 1, (skew, Settings::default())).await.expect("a portal")
     }
 
-    /// As an operator chose, but for the origin.
+    /// Starts with the given settings; the origin is always [`ORIGIN`].
     pub async fn with(settings: Settings) -> Self {
-        Self::as_chosen(Arc::default(), Arc::default(), &[1], 1, (1, settings)).await.expect("a house that opens")
+        Self::start_with(Arc::default(), Arc::default(), &[1], 1, (1, settings)).await.expect("startup")
     }
 
-    /// Opens over a store that others may be at work on.
+    /// Starts on a store that other instances may share.
     pub async fn over(
         store: Arc<MemoryStore>,
         clock: Arc<StoppedClock>,
@@ -71,15 +70,14 @@ impl TestApp {
         seed: u64,
         totp_skew: u64,
     ) -> Result<Self, OpenError> {
-        Self::as_chosen(store, clock, keys, seed, (totp_skew, Settings::default())).await
+        Self::start_with(store, clock, keys, seed, (totp_skew, Settings::default())).await
     }
 
-    /// A start over a store by an operator's settings, which may be refused.
-    pub async fn with_expectations(store: Arc<MemoryStore>, settings: Settings) -> Result<Self, OpenError> {
-        Self::as_chosen(store, Arc::default(), &[1], 3, (1, settings)).await
+    pub async fn try_start(store: Arc<MemoryStore>, settings: Settings) -> Result<Self, OpenError> {
+        Self::start_with(store, Arc::default(), &[1], 3, (1, settings)).await
     }
 
-    async fn as_chosen(
+    async fn start_with(
         store: Arc<MemoryStore>,
         clock: Arc<StoppedClock>,
         keys: &[u8],
@@ -87,7 +85,7 @@ impl TestApp {
         (totp_skew, settings): (u64, Settings),
     ) -> Result<Self, OpenError> {
         let entropy = Arc::new(SeededEntropy::new(seed));
-        let outside = Adapters {
+        let adapters = Adapters {
             store: Arc::new(Interleaved::new(store.clone(), seed)),
             clock: clock.clone(),
             entropy: entropy.clone(),
@@ -96,31 +94,31 @@ impl TestApp {
         };
         let settings = Settings { origin: ORIGIN.to_owned(), ..settings };
         let methods = factors::built_in(totp_skew).methods();
-        let portal = Arc::new(Services::open(outside, &masters(keys), settings.clone(), methods).await?);
-        Ok(Self { store, clock, portal, settings, entropy, letters: Arc::default(), networks: Arc::default() })
+        let portal = Arc::new(Services::open(adapters, &masters(keys), settings.clone(), methods).await?);
+        Ok(Self { store, clock, portal, settings, entropy, emails: Arc::default(), networks: Arc::default() })
     }
 
-    /// A second process over the same store.
-    pub async fn another_process(&self) -> Self {
+    /// Starts a second instance on the same store.
+    pub async fn second_instance(&self) -> Self {
         self.restarted(self.settings.clone()).await
     }
 
-    /// The next process over the same store, as an operator chose anew.
+    /// Starts an instance with other settings on the same store.
     pub async fn restarted(&self, settings: Settings) -> Self {
         let (store, clock) = (self.store.clone(), self.clock.clone());
-        let other = Self::as_chosen(store, clock, &[1], 2, (1, settings)).await.expect("a house that opens");
-        Self { letters: self.letters.clone(), networks: self.networks.clone(), ..other }
+        let other = Self::start_with(store, clock, &[1], 2, (1, settings)).await.expect("startup");
+        Self { emails: self.emails.clone(), networks: self.networks.clone(), ..other }
     }
 
     pub fn now(&self) -> Timestamp {
         self.clock.now()
     }
 
-    pub fn advance(&self, span: Duration) {
-        self.clock.advance(span);
+    pub fn advance(&self, duration: Duration) {
+        self.clock.advance(duration);
     }
 
-    /// Somebody new, from a network of their own.
+    /// Starts a session from a new IP address.
     pub async fn visitor(&self) -> Visitor {
         let number = self.networks.fetch_add(1, Ordering::Relaxed);
         self.visitor_from(IpAddr::V4(Ipv4Addr::from(0xc633_6401 + number))).await
@@ -132,25 +130,25 @@ impl TestApp {
         Visitor::new(self.clone(), session, network)
     }
 
-    /// Somebody whose session outlasts every wait: a visitor's 60 minutes are too few for 50 wrong codes.
-    pub async fn patient_visitor(&self) -> Visitor {
+    /// Starts a 30-day session: the back-off for 50 wrong codes exceeds the usual 60 minutes.
+    pub async fn long_lived_visitor(&self) -> Visitor {
         let mut visitor = self.visitor().await;
         visitor.visit.session.ends_at = self.now() + Duration::from_hours(30 * 24);
         visitor
     }
 
-    /// All letters so far, oldest first. Those still queued are delivered now.
-    pub async fn letters(&self) -> Vec<Letter> {
+    /// Delivers queued emails and returns all emails so far, oldest first.
+    pub async fn emails(&self) -> Vec<Letter> {
         let (until, now) = (self.now() + Duration::from_mins(1), self.now());
         for lane in Lane::ALL {
             while let Some(job) = self.store.lease(lane, until, now).await.expect("a store") {
-                let letter = self.portal.emails.open_job(&job).await.expect("a letter of this house");
-                // As the worker does: what is late is dropped.
-                self.letters.lock().expect("no panic").extend(letter.filter(|letter| letter.ends > now));
+                let email = self.portal.emails.open_job(&job).await.expect("a readable email");
+                // Drops expired emails, as the worker does.
+                self.emails.lock().expect("no panic").extend(email.filter(|email| email.ends > now));
                 self.store.finish(job.id).await.expect("a store");
             }
         }
-        self.letters.lock().expect("no panic").clone()
+        self.emails.lock().expect("no panic").clone()
     }
 
     pub fn random_bytes(&self) -> [u8; 16] {

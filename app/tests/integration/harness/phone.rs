@@ -1,4 +1,4 @@
-//! An authenticator app that took what the enrolment showed.
+//! A simulated authenticator app.
 
 use std::time::Duration;
 
@@ -15,7 +15,7 @@ pub struct Phone {
 }
 
 impl Phone {
-    pub fn scans(enrolment: &TotpEnrolment) -> Self {
+    pub fn scan(enrolment: &TotpEnrolment) -> Self {
         let provisioning = &enrolment.provisioning;
         let secret = BASE32_NOPAD.decode(provisioning.key.expose().as_bytes()).expect("base32");
         Self { secret, setting: enrolment.setting, uri: provisioning.uri.expose().clone() }
@@ -25,13 +25,12 @@ impl Phone {
         State::new(self.setting, Secret::new(self.secret.clone()), String::new()).code_at(at).expose().clone()
     }
 
-    /// The code of so many steps before or after.
     pub fn code_steps_away(&self, steps: i32, at: Timestamp) -> String {
-        let span = Duration::from_secs(self.setting.period) * steps.unsigned_abs();
-        self.code(if steps < 0 { at - span } else { at + span })
+        let duration = Duration::from_secs(self.setting.period) * steps.unsigned_abs();
+        self.code(if steps < 0 { at - duration } else { at + duration })
     }
 
-    /// A code that no step near this one has.
+    /// Returns a code that matches no time step within three of `at`.
     pub fn wrong_code(&self, at: Timestamp) -> String {
         let near: Vec<_> = (-3..=3).map(|steps| self.code_steps_away(steps, at)).collect();
         let width = usize::from(self.setting.digits);

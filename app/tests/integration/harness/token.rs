@@ -1,4 +1,4 @@
-//! A counter token: presses, and forgets nothing but what was typed.
+//! A simulated HOTP token.
 
 use data_encoding::BASE32_NOPAD;
 use postern_app::factors::hotp::HotpEnrolment;
@@ -14,7 +14,7 @@ pub struct Token {
 }
 
 impl Token {
-    pub fn scans(enrolment: &HotpEnrolment) -> Self {
+    pub fn scan(enrolment: &HotpEnrolment) -> Self {
         let provisioning = &enrolment.provisioning;
         Self {
             secret: BASE32_NOPAD.decode(provisioning.key.expose().as_bytes()).expect("base32"),
@@ -23,7 +23,6 @@ impl Token {
         }
     }
 
-    /// The code of any counter.
     pub fn code(&self, counter: u64) -> String {
         let setting = Setting { initial_count: counter, ..self.setting };
         State::new(setting, Secret::new(self.secret.clone()), String::new()).code().expose().clone()
@@ -34,11 +33,11 @@ impl Token {
         self.code(self.next - 1)
     }
 
-    pub fn presses_in_vain(&mut self, times: u64) {
+    pub fn skip_codes(&mut self, times: u64) {
         self.next += times;
     }
 
-    /// A code that no counter near this one has.
+    /// Returns a code that matches no counter within 200 of the current one.
     pub fn wrong_code(&self) -> String {
         let near: Vec<_> = (self.next.saturating_sub(200)..self.next + 200).map(|at| self.code(at)).collect();
         let width = usize::from(self.setting.digits);

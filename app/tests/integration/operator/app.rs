@@ -1,4 +1,4 @@
-//! A house with accounts: a stopped clock, its letters, and people who sign in.
+//! Fixtures for the operator use cases.
 
 use std::net::IpAddr;
 use std::sync::Arc;
@@ -23,7 +23,7 @@ use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy, StoppedClock
 use crate::harness::Phone;
 
 pub const ADA: &str = "ada@example.org";
-pub const HOME: &str = "192.0.2.7";
+pub const CLIENT_IP: &str = "192.0.2.7";
 
 pub struct TestApp {
     pub store: Arc<MemoryStore>,
@@ -58,11 +58,11 @@ impl TestApp {
     }
 
     pub async fn with(settings: Settings) -> Self {
-        Self::start(Arc::default(), Arc::default(), &[1], settings).await.expect("a portal that opens")
+        Self::start(Arc::default(), Arc::default(), &[1], settings).await.expect("startup")
     }
 
     /// Another instance over the same store, with other master keys.
-    pub async fn again(&self, masters: &[u8]) -> Result<Self, OpenError> {
+    pub async fn restart(&self, masters: &[u8]) -> Result<Self, OpenError> {
         self.over(Arc::clone(&self.store), masters).await
     }
 
@@ -77,7 +77,7 @@ impl TestApp {
         masters: &[u8],
         settings: Settings,
     ) -> Result<Self, OpenError> {
-        let outside = Adapters {
+        let adapters = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(masters.len() as u64 + u64::from(masters[0]))),
@@ -85,7 +85,7 @@ impl TestApp {
             on_email_queued: Arc::new(|| {}),
         };
         let masters: Vec<_> = masters.iter().map(|byte| Secret::new([*byte; 32])).collect();
-        let portal = Services::open(outside, &masters, settings, factors::built_in(1).methods()).await?;
+        let portal = Services::open(adapters, &masters, settings, factors::built_in(1).methods()).await?;
         Ok(Self { store, clock, portal })
     }
 
@@ -93,32 +93,32 @@ impl TestApp {
         self.clock.now()
     }
 
-    pub fn advance(&self, span: Duration) {
-        self.clock.advance(span);
+    pub fn advance(&self, duration: Duration) {
+        self.clock.advance(duration);
     }
 
-    /// The letters that wait, oldest first. They are gone afterwards.
-    pub async fn letters(&self) -> Vec<Letter> {
-        let mut letters = Vec::new();
+    /// Drains the email queue, oldest first.
+    pub async fn emails(&self) -> Vec<Letter> {
+        let mut emails = Vec::new();
         let (until, now) = (self.now() + Duration::from_mins(1), self.now());
         for lane in Lane::ALL {
             while let Some(job) = self.store.lease(lane, until, now).await.expect("a store") {
-                letters.extend(self.portal.emails.open_job(&job).await.expect("a letter of this house"));
+                emails.extend(self.portal.emails.open_job(&job).await.expect("a readable email"));
                 self.store.finish(job.id).await.expect("a store");
             }
         }
-        letters
+        emails
     }
 
-    /// The one letter that waits.
-    pub async fn letter(&self) -> Letter {
-        let mut letters = self.letters().await;
-        assert_eq!(letters.len(), 1, "letters");
-        letters.remove(0)
+    /// Takes the only queued email.
+    pub async fn email(&self) -> Letter {
+        let mut emails = self.emails().await;
+        assert_eq!(emails.len(), 1, "emails");
+        emails.remove(0)
     }
 
     pub async fn person(&self) -> Person<'_> {
-        let network = Network::from(HOME.parse::<IpAddr>().expect("an address"));
+        let network = Network::from(CLIENT_IP.parse::<IpAddr>().expect("an address"));
         let session = self.portal.holders.begin_visit(network).await.expect("a session");
         let browser = Browser {
             name: BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) },
@@ -127,70 +127,68 @@ impl TestApp {
         Person { app: self, visit: Visit::new(session, network, browser) }
     }
 
-    /// Somebody with an account, signed in. What was mailed meanwhile is read.
+    /// Creates an account, signs in and discards the resulting emails.
     pub async fn account(&self, address: &str) -> Person<'_> {
         let mut person = self.person().await;
-        let SignInOutcome::In(signed_in) = person.signs_in(address).await.expect("they get in") else {
+        let SignInOutcome::In(signed_in) = person.sign_in(address).await.expect("sign-in") else {
             panic!("a second factor is asked for")
         };
-        person.is_in(signed_in);
-        self.letters().await;
+        person.set_session(signed_in);
+        self.emails().await;
         person
     }
 
-    pub async fn why(&self, text: &str) -> Vec<Reason> {
+    pub async fn diagnose(&self, text: &str) -> Vec<Reason> {
         self.portal.admin.diagnose(&address(text), None).await.expect("an answer").reasons
     }
 }
 
 impl Person<'_> {
-    pub async fn asks_for_code(&self, address: &str) -> Answer<String> {
+    pub async fn request_code(&self, address: &str) -> Answer<String> {
         self.app.portal.email_codes.send(&self.visit, CodeForm::SignIn, address).await?;
-        let letters = self.app.letters().await;
-        let text = letters.last().expect("a letter").text.expose().clone();
+        let emails = self.app.emails().await;
+        let text = emails.last().expect("an email").text.expose().clone();
         Ok(text.lines().find(|line| line.parse::<Code>().is_ok()).expect("a code").to_owned())
     }
 
-    pub async fn signs_in(&self, address: &str) -> Answer<SignInOutcome> {
-        let digits = self.asks_for_code(address).await?;
+    pub async fn sign_in(&self, address: &str) -> Answer<SignInOutcome> {
+        let digits = self.request_code(address).await?;
         self.app.portal.sign_in.verify_email_code(&self.visit, &code(&digits)).await
     }
 
-    /// Changes the account's address. What was mailed meanwhile is read.
-    pub async fn moves_to(&self, address: &str) {
+    /// Changes the account's address and discards the resulting emails.
+    pub async fn change_address(&self, address: &str) {
         let portal = &self.app.portal;
-        // The pause between two letters that a session asks for.
+        // Waits out the resend interval.
         self.app.advance(Duration::from_secs(30));
-        portal.accounts.begin_address_change(&self.visit, address).await.expect("a letter");
-        let text = self.app.letter().await.text.expose().clone();
+        portal.accounts.begin_address_change(&self.visit, address).await.expect("an email");
+        let text = self.app.email().await.text.expose().clone();
         let digits = text.lines().find(|line| line.parse::<Code>().is_ok()).expect("a code").to_owned();
-        portal.accounts.finish_address_change(&self.visit, &code(&digits)).await.expect("it is right");
-        self.app.letters().await;
+        portal.accounts.finish_address_change(&self.visit, &code(&digits)).await.expect("a correct code");
+        self.app.emails().await;
     }
 
-    pub fn is_in(&mut self, signed_in: SignedIn) {
+    pub fn set_session(&mut self, signed_in: SignedIn) {
         self.visit.session = signed_in.session;
         self.visit.browser.devices = signed_in.devices;
     }
 
-    /// Pairs an authenticator app. What was mailed meanwhile is read.
-    pub async fn pairs_app(&self) -> Phone {
+    /// Enrols an authenticator app and discards the resulting emails.
+    pub async fn enrol_totp(&self) -> Phone {
         let portal = &self.app.portal;
         let enrolment = portal.totp.begin_enrolment(&self.visit, Setting::default(), None).await.expect("an enrolment");
-        let phone = Phone::scans(&enrolment);
+        let phone = Phone::scan(&enrolment);
         let right = phone.code(self.app.now());
-        portal.totp.verify(&self.visit, &code(&right)).await.expect("it is right");
-        self.app.letters().await;
+        portal.totp.verify(&self.visit, &code(&right)).await.expect("a correct code");
+        self.app.emails().await;
         phone
     }
 
-    /// A wrong code for the app; what comes of it.
-    pub async fn mistypes(&self, phone: &Phone) -> Refusal {
+    pub async fn fail_totp(&self, phone: &Phone) -> Refusal {
         let wrong = code(&phone.wrong_code(self.app.now()));
         refusal(self.app.portal.totp.verify(&self.visit, &wrong).await)
     }
 
-    /// Whether the session still opens anything.
     pub async fn is_signed_in(&self) -> bool {
         self.app.portal.holders.admit(&self.visit).await.is_ok()
     }

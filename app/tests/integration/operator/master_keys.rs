@@ -1,4 +1,4 @@
-//! Master keys are changed while the portal runs, and older ones are not needed for ever.
+//! Online rotation and retirement of master keys.
 
 use std::time::Duration;
 
@@ -26,24 +26,24 @@ async fn reseal(app: &TestApp, grace: Duration) -> RotationCounts {
 #[tokio::test]
 async fn after_a_rotation_the_new_key_alone_opens_everything() {
     let app = TestApp::open().await;
-    app.account(ADA).await.pairs_app().await;
-    let both = app.again(&[2, 1]).await.expect("the old key opens the records, and the new one seals");
-    let missing = app.again(&[2]).await.err();
+    app.account(ADA).await.enrol_totp().await;
+    let both = app.restart(&[2, 1]).await.expect("the old key opens the records, and the new one seals");
+    let missing = app.restart(&[2]).await.err();
     assert!(matches!(missing, Some(OpenError::MasterKeyMissing(_))), "{missing:?}");
 
-    let done = reseal(&both, OLD_KEY_GRACE_PERIOD).await;
-    assert!(done.changed >= 3, "an account, its address and its activity: {done:?}");
-    assert_eq!((done.contended, done.unreadable, done.of_clients), (0, 0, 0));
+    let counts = reseal(&both, OLD_KEY_GRACE_PERIOD).await;
+    assert!(counts.changed >= 3, "an account, its address and its activity: {counts:?}");
+    assert_eq!((counts.contended, counts.unreadable, counts.of_clients), (0, 0, 0));
     assert_eq!(
         reseal(&both, OLD_KEY_GRACE_PERIOD).await,
-        RotationCounts { newest: done.changed + done.newest, ..RotationCounts::default() }
+        RotationCounts { newest: counts.changed + counts.newest, ..RotationCounts::default() }
     );
     both.portal.maintenance.retire_older_keys(OLD_KEY_GRACE_PERIOD).await.expect("a store");
 
     app.advance(OLD_KEY_GRACE_PERIOD.saturating_sub(Duration::from_secs(1)));
-    assert!(app.again(&[2]).await.is_err(), "sessions and emails are still sealed with the old key");
+    assert!(app.restart(&[2]).await.is_err(), "sessions and emails are still sealed with the old key");
     app.advance(Duration::from_secs(1));
-    let new = app.again(&[2]).await.expect("nothing needs the old key");
+    let new = app.restart(&[2]).await.expect("nothing needs the old key");
     let account = new.portal.admin.account(&address(ADA)).await.expect("an account");
     assert_eq!((account.factors.len(), account.activity.is_empty()), (1, false));
 }
@@ -52,26 +52,26 @@ async fn after_a_rotation_the_new_key_alone_opens_everything() {
 async fn key_that_another_instance_still_uses_is_not_retired() {
     let app = TestApp::open().await;
     // First every instance accepts the new key, and then they seal with it, one after the other.
-    let old = app.again(&[1, 2]).await.expect("it opens");
-    let new = app.again(&[2, 1]).await.expect("it opens");
+    let old = app.restart(&[1, 2]).await.expect("startup");
+    let new = app.restart(&[2, 1]).await.expect("startup");
     new.portal.maintenance.retire_older_keys(OLD_KEY_GRACE_PERIOD).await.expect("a store");
     old.portal.maintenance.check_store().await.expect("the instance that seals with the old key is well");
     app.advance(OLD_KEY_GRACE_PERIOD);
-    assert!(matches!(app.again(&[2]).await.err(), Some(OpenError::MasterKeyMissing(_))));
+    assert!(matches!(app.restart(&[2]).await.err(), Some(OpenError::MasterKeyMissing(_))));
 }
 
 #[tokio::test]
 async fn key_retired_without_grace_can_be_removed_at_once_and_short_lived_records_stay_readable() {
     let app = TestApp::open().await;
-    app.account(ADA).await.pairs_app().await;
+    app.account(ADA).await.enrol_totp().await;
     app.portal.admin.invite(&address("bob@example.org"), Language::English).await.expect("an invitation");
-    let invited = app.why("bob@example.org").await;
-    let both = app.again(&[2, 1]).await.expect("it opens");
+    let invited = app.diagnose("bob@example.org").await;
+    let both = app.restart(&[2, 1]).await.expect("startup");
     for grace in [OLD_KEY_GRACE_PERIOD, Duration::ZERO] {
         assert_eq!(reseal(&both, grace).await.unreadable, 0);
         both.portal.maintenance.retire_older_keys(grace).await.expect("a store");
     }
-    let new = app.again(&[2]).await.expect("the old key is not needed");
+    let new = app.restart(&[2]).await.expect("the old key is not needed");
     assert_eq!(new.portal.admin.account(&address(ADA)).await.expect("an account").factors.len(), 1);
-    assert_eq!(new.why("bob@example.org").await, invited);
+    assert_eq!(new.diagnose("bob@example.org").await, invited);
 }

@@ -1,4 +1,4 @@
-//! A store that is restored from a backup does not bring back what has ended since.
+//! Restoring a backup must not undo later revocations and deletions.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -28,7 +28,7 @@ const EVE: &str = "eve@example.org";
 async fn restore(app: &TestApp, backup: &Snapshot, store: Arc<MemoryStore>) -> (TestApp, RestoreReport) {
     let report = restore_over(&*store, backup, app.now()).await.expect("a restore");
     // Repeating the key changes the seed, so that new ids differ from those of `app`.
-    let restored = app.over(store, &[1, 1]).await.expect("it opens");
+    let restored = app.over(store, &[1, 1]).await.expect("startup");
     restored.portal.maintenance.complete_restore(&report, backup.as_of).await.expect("a store");
     (restored, report)
 }
@@ -58,7 +58,7 @@ async fn factor_states(app: &TestApp, key: &Key) -> Vec<Vec<u8>> {
 /// first factor, and another one was created.
 async fn changed_after_backup() -> (TestApp, Snapshot) {
     let (app, admins) = (TestApp::open().await, "admins".parse().expect("a group"));
-    app.account(ADA).await.pairs_app().await;
+    app.account(ADA).await.enrol_totp().await;
     app.portal.admin.set_group(&address(ADA), &admins, true).await.expect("done");
     let bob = app.account(BOB).await;
     app.account(EVE).await;
@@ -66,8 +66,8 @@ async fn changed_after_backup() -> (TestApp, Snapshot) {
     app.portal.admin.reset_factors(&address(ADA)).await.expect("done");
     app.portal.admin.set_group(&address(ADA), &admins, false).await.expect("done");
     app.portal.admin.delete_account(&address(EVE)).await.expect("done");
-    bob.pairs_app().await;
-    app.account("new@example.org").await.pairs_app().await;
+    bob.enrol_totp().await;
+    app.account("new@example.org").await.enrol_totp().await;
     (app, backup)
 }
 
@@ -75,7 +75,7 @@ async fn create_app_password(app: &TestApp, visit: &Visit) {
     let wiki = HostPattern::read("wiki.example.org").expect("a host");
     let access = Access::Restricted(Requirement { level: 1, fresh: None, who: Vec::new() });
     let rule = Rule { hosts: vec![wiki], paths: Vec::new(), methods: Vec::new(), access };
-    let portal = Arc::new(app.over(app.store.clone(), &[1]).await.expect("it opens").portal);
+    let portal = Arc::new(app.over(app.store.clone(), &[1]).await.expect("startup").portal);
     let gate =
         Gate::new(portal.holders.clone(), GateSettings { rules: Rules::new(vec![rule]), ..GateSettings::default() });
     let state = app.portal.holders.load_visit_state(visit).await.expect("a session");
@@ -88,7 +88,7 @@ async fn create_app_password(app: &TestApp, visit: &Visit) {
 async fn restored_account_has_its_factors_and_no_sessions() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
-    ada.pairs_app().await;
+    ada.enrol_totp().await;
     let visitor = app.person().await;
     create_app_password(&app, &ada.visit).await;
     let before = app.portal.admin.account(&address(ADA)).await.expect("an account");
@@ -104,7 +104,7 @@ async fn restored_account_has_its_factors_and_no_sessions() {
 #[tokio::test]
 async fn recovery_link_in_a_backup_is_void_because_it_may_have_been_redeemed() {
     let app = TestApp::open().await;
-    app.account(ADA).await.pairs_app().await;
+    app.account(ADA).await.enrol_totp().await;
     let link = app.portal.admin.issue_recovery_link(&address(ADA)).await.expect("a link");
     let (_, ticket) = link.url.expose().split_once("ticket=").expect("a ticket");
     assert!(app.portal.sign_in.read_recovery_link(ticket).await.is_ok());
@@ -131,10 +131,10 @@ async fn restore_keeps_the_accounts_of_the_newer_store_and_notifies_their_owners
     assert_eq!(accounts(&restored).await, expected);
     assert_eq!(restored.portal.admin.account(&address(ADA)).await.expect("an account").activity, activity);
     assert_eq!((report.accounts_from_newer_store, report.accounts_from_backup.len()), (3, 0));
-    let emails = restored.letters().await;
+    let emails = restored.emails().await;
     assert_eq!(emails.iter().filter(|email| email.text.expose().contains("from a backup")).count(), 3);
     for name in [BOB, "new@example.org"] {
-        assert!(matches!(restored.person().await.signs_in(name).await, Ok(SignInOutcome::Second(_))), "{name}");
+        assert!(matches!(restored.person().await.sign_in(name).await, Ok(SignInOutcome::Second(_))), "{name}");
     }
 }
 
@@ -179,7 +179,7 @@ async fn used_invitation_and_expired_account_do_not_return() {
     let ada = app.account(ADA).await;
     app.portal.admin.invite(&address(BOB), Language::English).await.expect("an invitation");
     let backup = backup(&app).await;
-    ada.pairs_app().await;
+    ada.enrol_totp().await;
     app.account(BOB).await;
     restore(&app, &backup, app.store.clone()).await;
     assert!(app.store.keys(app.now()).iter().all(|key| key.name() != "invitation"));
@@ -258,7 +258,7 @@ async fn store_in_a_newer_format_contributes_only_its_deletions() {
 async fn move_keeps_recovery_codes_app_passwords_and_counters_unless_its_file_is_a_day_old() {
     let app = TestApp::open().await;
     let ada = app.account(ADA).await;
-    ada.pairs_app().await;
+    ada.enrol_totp().await;
     app.portal.recovery_codes.generate(&ada.visit).await.expect("codes");
     create_app_password(&app, &ada.visit).await;
     app.portal.hotp.begin_enrolment(&ada.visit, hotp::Setting::default(), None).await.expect("an enrolment");
@@ -266,7 +266,7 @@ async fn move_keeps_recovery_codes_app_passwords_and_counters_unless_its_file_is
     let (moved, _) = restore(&app, &backup, Arc::default()).await;
     assert_eq!(factor_states(&moved, &key).await, factor_states(&app, &key).await);
     assert_eq!(accounts(&moved).await[0].app_passwords, 1);
-    assert!(moved.letters().await.is_empty());
+    assert!(moved.emails().await.is_empty());
 
     app.advance(Duration::from_hours(24));
     let (late, _) = restore(&app, &backup, Arc::default()).await;
@@ -298,22 +298,22 @@ async fn newer_vaults_are_kept_and_one_that_lost_a_page_is_replaced_as_a_whole()
     let vaults = Vaults::new(app.portal.backend.clone());
     let vaults = vault_app::TestApp { vaults, store: app.store.clone(), clock: Arc::default() };
     let long: Vec<_> = (0..100).map(|number| format!("{number:01000}")).collect();
-    vaults.adds("damaged", &long.iter().map(String::as_str).collect::<Vec<_>>()).await;
-    vaults.adds("changed", &["a", "b"]).await;
-    vaults.adds("deleted", &["a"]).await;
+    vaults.add("damaged", &long.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    vaults.add("changed", &["a", "b"]).await;
+    vaults.add("deleted", &["a"]).await;
     let backup = backup(&app).await;
-    vaults.adds("damaged", &["a"]).await;
-    vaults.removes("changed", &["a"]).await;
-    vaults.removes("deleted", &["a"]).await;
-    vaults.adds("new", &["c"]).await;
+    vaults.add("damaged", &["a"]).await;
+    vaults.remove("changed", &["a"]).await;
+    vaults.remove("deleted", &["a"]).await;
+    vaults.add("new", &["c"]).await;
     let page = app.store.keys(app.now()).into_iter().find(|key| key.name().starts_with("vault/")).expect("a page");
     app.store.delete(&page, Expect::Anything, app.now()).await.expect("a store");
     let (_, report) = restore(&app, &backup, app.store.clone()).await;
     assert_eq!((report.vaults_from_newer_store, report.vaults_from_backup), (2, 1));
-    assert_eq!(vaults.lists("damaged").await.expect("a vault"), long);
-    assert_eq!(vaults.lists("changed").await.expect("a vault"), ["b"]);
-    assert_eq!(vaults.lists("new").await.expect("a vault"), ["c"]);
-    assert!(vaults.lists("deleted").await.is_err());
+    assert_eq!(vaults.list("damaged").await.expect("a vault"), long);
+    assert_eq!(vaults.list("changed").await.expect("a vault"), ["b"]);
+    assert_eq!(vaults.list("new").await.expect("a vault"), ["c"]);
+    assert!(vaults.list("deleted").await.is_err());
 }
 
 #[tokio::test]
@@ -322,7 +322,7 @@ async fn emptied_store_is_not_backed_up_until_it_is_restored() {
     app.store.restore_snapshot(&MemoryStore::default().snapshot());
     assert!(app.portal.maintenance.backup().await.is_err());
     app.advance(Duration::from_hours(1));
-    let command = app.over(app.store.clone(), &[1]).await.expect("it opens");
+    let command = app.over(app.store.clone(), &[1]).await.expect("startup");
     assert!(command.portal.maintenance.backup().await.is_err());
     let (restored, _) = restore(&app, &backup, app.store.clone()).await;
     assert!(restored.portal.maintenance.backup().await.is_ok());
@@ -332,7 +332,7 @@ async fn emptied_store_is_not_backed_up_until_it_is_restored() {
 async fn backup_contains_accounts_that_expire_within_a_day_but_no_visitors() {
     let app = TestApp::with(Settings { unused_lasts: Some(Duration::from_hours(24)), ..Settings::default() }).await;
     app.account(ADA).await;
-    app.person().await.pairs_app().await;
+    app.person().await.enrol_totp().await;
     let backup = backup(&app).await;
     let count = |name: &str| backup.values.iter().filter(|value| value.key.name() == name).count();
     assert_eq!((count("holder"), count("account-of-address")), (1, 1));

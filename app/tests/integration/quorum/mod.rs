@@ -1,4 +1,4 @@
-//! A quorum's session, from the first share to the code: what counts, what is refused, and what the store ever has.
+//! Quorum sessions, from the first share to the code.
 
 mod forged;
 mod redeal;
@@ -27,14 +27,14 @@ struct TestApp {
     clock: Arc<StoppedClock>,
     store: Arc<MemoryStore>,
     portal: Arc<Services>,
-    work: Arc<Counting>,
+    work: Arc<CountingPool>,
 }
 
-/// Does work at once, and counts it.
+/// Runs jobs inline and counts them.
 #[derive(Default)]
-struct Counting(AtomicU32);
+struct CountingPool(AtomicU32);
 
-impl BlockingPool for Counting {
+impl BlockingPool for CountingPool {
     fn reserve(&self, order: WorkOrder) -> Result<Box<dyn WorkSlot>, WorkError> {
         self.0.fetch_add(1, Ordering::SeqCst);
         InlinePool.reserve(order)
@@ -44,8 +44,8 @@ impl BlockingPool for Counting {
 impl TestApp {
     async fn open() -> Self {
         let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
-        let work = Arc::<Counting>::default();
-        let outside = Adapters {
+        let work = Arc::<CountingPool>::default();
+        let adapters = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
@@ -53,8 +53,8 @@ impl TestApp {
             on_email_queued: Arc::new(|| {}),
         };
         let portal =
-            Services::open(outside, &[Secret::new([1; 32])], Settings::default(), factors::built_in(1).methods()).await;
-        let portal = Arc::new(portal.expect("a house that opens"));
+            Services::open(adapters, &[Secret::new([1; 32])], Settings::default(), factors::built_in(1).methods()).await;
+        let portal = Arc::new(portal.expect("startup"));
         Self { quorum: Quorum::new(portal.backend.clone()), clock, store, portal, work }
     }
 
@@ -62,122 +62,121 @@ impl TestApp {
         self.portal.backend.now()
     }
 
-    /// Pieces of heavy work so far.
-    fn worked(&self) -> u32 {
+    fn job_count(&self) -> u32 {
         self.work.0.load(Ordering::SeqCst)
     }
 
-    fn later(&self, secs: u64) {
+    fn advance(&self, secs: u64) {
         self.clock.set(self.now() + Duration::from_secs(secs));
     }
 
     async fn deal(&self, (threshold, size): (u64, u64), recipients: &[String]) -> Result<Dealt, QuorumRefusal> {
         let deal = Deal { secret: Secret::new(SECRET.to_owned()), size, threshold, recipients: recipients.to_vec() };
-        refused(self.quorum.deal(network(1), deal).await)
+        or_refusal(self.quorum.deal(network(1), deal).await)
     }
 
-    async fn deals(&self, threshold: u64, size: u64) -> Vec<String> {
+    async fn deal_shares(&self, threshold: u64, size: u64) -> Vec<String> {
         let dealt = self.deal((threshold, size), &[]).await.expect("a deal");
         dealt.shares.iter().map(|share| share.expose().clone()).collect()
     }
 
-    async fn asks(&self, first: &str) -> NewSession {
-        self.tries_to_ask(first, HOUR, (None, None)).await.expect("a session")
+    async fn begin(&self, first: &str) -> NewSession {
+        self.try_begin(first, HOUR, (None, None)).await.expect("a session")
     }
 
-    async fn tries_to_ask(
+    async fn try_begin(
         &self,
         first: &str,
-        lasts: u64,
+        ttl_secs: u64,
         numbers: (Option<u64>, Option<u64>),
     ) -> Result<NewSession, QuorumRefusal> {
-        let request = SessionRequest { share: first, secs: lasts, reason: "the domain expires", numbers };
-        refused(self.quorum.begin_session(network(1), request).await)
+        let request = SessionRequest { share: first, secs: ttl_secs, reason: "the domain expires", numbers };
+        or_refusal(self.quorum.begin_session(network(1), request).await)
     }
 
-    async fn tries_to_ask_from(&self, last: u8, first: &str) -> NewSession {
+    async fn begin_from(&self, host: u8, first: &str) -> NewSession {
         let request = SessionRequest { share: first, secs: HOUR, reason: "", numbers: (None, None) };
-        refused(self.quorum.begin_session(network(last), request).await).expect("a session")
+        or_refusal(self.quorum.begin_session(network(host), request).await).expect("a session")
     }
 
-    async fn joins(&self, id: &SessionId, share: &str) -> Result<ShareStatus, QuorumRefusal> {
-        refused(self.quorum.submit_share(id, network(1), SubmittedShare::Plain(share)).await)
+    async fn submit(&self, id: &SessionId, share: &str) -> Result<ShareStatus, QuorumRefusal> {
+        or_refusal(self.quorum.submit_share(id, network(1), SubmittedShare::Plain(share)).await)
     }
 
     /// A share encrypted to the session, as a custodian with `age` does it.
-    async fn sends(&self, asked: &NewSession, last: u8, text: &str) -> Result<ShareStatus, QuorumRefusal> {
-        let tek: age::x25519::Recipient = asked.tek.parse().expect("a recipient");
+    async fn submit_encrypted(&self, session: &NewSession, host: u8, text: &str) -> Result<ShareStatus, QuorumRefusal> {
+        let tek: age::x25519::Recipient = session.tek.parse().expect("a recipient");
         let file = age::encrypt_and_armor(&tek, text.as_bytes()).expect("an age file");
-        refused(self.quorum.submit_share(&asked.id, network(last), SubmittedShare::Encrypted(&file)).await)
+        or_refusal(self.quorum.submit_share(&session.id, network(host), SubmittedShare::Encrypted(&file)).await)
     }
 
-    async fn code(&self, asked: &NewSession) -> Result<String, QuorumRefusal> {
-        refused(self.quorum.code(&asked.id, network(1), asked.private.expose()).await)
+    async fn code(&self, session: &NewSession) -> Result<String, QuorumRefusal> {
+        or_refusal(self.quorum.code(&session.id, network(1), session.private.expose()).await)
             .map(|code| code.digits.expose().clone())
     }
 
-    fn expected(&self) -> String {
+    fn expected_code(&self) -> String {
         let secret: SharedSecret = SECRET.parse().expect("a secret");
         secret.code(self.now()).0.expose().clone()
     }
 }
 
-fn network(last: u8) -> Network {
-    std::net::IpAddr::from([192, 0, 2, last]).into()
+fn network(host: u8) -> Network {
+    std::net::IpAddr::from([192, 0, 2, host]).into()
 }
 
-fn refused<T>(answer: Result<T, UseCaseError>) -> Result<T, QuorumRefusal> {
-    answer.map_err(|no| match no {
+fn or_refusal<T>(answer: Result<T, UseCaseError>) -> Result<T, QuorumRefusal> {
+    answer.map_err(|error| match error {
         UseCaseError::Refused(refusal) => refusal,
         UseCaseError::InternalError(fault) => panic!("fault: {fault}"),
     })
 }
 
 #[tokio::test]
-async fn enough_custodians_together_make_the_code_and_fewer_make_none() {
+async fn code_requires_threshold_of_shares() {
     let app = TestApp::open().await;
-    let shares = app.deals(3, 5).await;
-    let asked = app.asks(&shares[4]).await;
+    let shares = app.deal_shares(3, 5).await;
+    let session = app.begin(&shares[4]).await;
     let incomplete = |provided| QuorumRefusal::Incomplete { provided, threshold: 3 };
-    assert_eq!(app.code(&asked).await, Err(incomplete(1)));
-    assert_eq!(app.joins(&asked.id, &shares[0]).await, Ok(ShareStatus::Counted));
-    assert_eq!(app.code(&asked).await, Err(incomplete(2)));
-    assert_eq!(app.joins(&asked.id, &shares[2]).await, Ok(ShareStatus::Counted));
-    assert_eq!(app.code(&asked).await, Ok(app.expected()));
-    app.later(60);
-    assert_eq!(app.code(&asked).await, Ok(app.expected()), "a fresh one, with the secret's own settings");
-    let progress = refused(app.quorum.progress(&asked.id).await).expect("progress");
+    assert_eq!(app.code(&session).await, Err(incomplete(1)));
+    assert_eq!(app.submit(&session.id, &shares[0]).await, Ok(ShareStatus::Counted));
+    assert_eq!(app.code(&session).await, Err(incomplete(2)));
+    assert_eq!(app.submit(&session.id, &shares[2]).await, Ok(ShareStatus::Counted));
+    assert_eq!(app.code(&session).await, Ok(app.expected_code()));
+    app.advance(60);
+    assert_eq!(app.code(&session).await, Ok(app.expected_code()), "a fresh one, with the secret's own settings");
+    let progress = or_refusal(app.quorum.progress(&session.id).await).expect("progress");
     assert!(progress.is_complete());
     assert_eq!((progress.provided, progress.waiting, progress.threshold, progress.size), (3, 0, 3, 5));
     assert_eq!(progress.reason, "the domain expires");
 }
 
 #[tokio::test]
-async fn a_share_counts_once_and_only_in_its_own_group() {
+async fn share_counts_once_and_only_in_its_own_group() {
     let app = TestApp::open().await;
-    let (shares, others) = (app.deals(2, 3).await, app.deals(2, 3).await);
-    let asked = app.asks(&shares[0]).await;
-    assert_eq!(app.joins(&asked.id, &shares[0]).await, Err(QuorumRefusal::DuplicateShare(1)));
-    assert_eq!(app.joins(&asked.id, &others[1]).await, Err(QuorumRefusal::OtherGroup));
+    let (shares, others) = (app.deal_shares(2, 3).await, app.deal_shares(2, 3).await);
+    let session = app.begin(&shares[0]).await;
+    assert_eq!(app.submit(&session.id, &shares[0]).await, Err(QuorumRefusal::DuplicateShare(1)));
+    assert_eq!(app.submit(&session.id, &others[1]).await, Err(QuorumRefusal::OtherGroup));
     let damaged = format!("{}{}", &shares[1][..40], &shares[1][41..]);
-    assert!(matches!(app.joins(&asked.id, &damaged).await, Err(QuorumRefusal::InvalidShare(_))));
-    assert_eq!(app.joins(&asked.id, &shares[1]).await, Ok(ShareStatus::Counted));
-    assert_eq!(app.code(&asked).await, Ok(app.expected()));
+    assert!(matches!(app.submit(&session.id, &damaged).await, Err(QuorumRefusal::InvalidShare(_))));
+    assert_eq!(app.submit(&session.id, &shares[1]).await, Ok(ShareStatus::Counted));
+    assert_eq!(app.code(&session).await, Ok(app.expected_code()));
 }
 
 #[tokio::test]
-async fn an_encrypted_share_waits_until_the_private_key_comes_and_junk_is_dropped_by_name() {
+async fn encrypted_shares_are_validated_when_private_key_is_presented() {
     let app = TestApp::open().await;
-    let shares = app.deals(3, 5).await;
-    let asked = app.asks(&shares[0]).await;
-    assert_eq!(app.sends(&asked, 1, &shares[1]).await, Ok(ShareStatus::Waiting));
-    assert_eq!(app.sends(&asked, 2, "junk").await, Ok(ShareStatus::Waiting));
-    assert_eq!(app.sends(&asked, 3, &shares[1]).await, Ok(ShareStatus::Waiting));
-    assert_eq!(app.sends(&asked, 4, &format!("{}\n", shares[2])).await, Ok(ShareStatus::Waiting));
-    let progress = refused(app.quorum.progress(&asked.id).await).expect("progress");
+    let shares = app.deal_shares(3, 5).await;
+    let session = app.begin(&shares[0]).await;
+    assert_eq!(app.submit_encrypted(&session, 1, &shares[1]).await, Ok(ShareStatus::Waiting));
+    assert_eq!(app.submit_encrypted(&session, 2, "junk").await, Ok(ShareStatus::Waiting));
+    assert_eq!(app.submit_encrypted(&session, 3, &shares[1]).await, Ok(ShareStatus::Waiting));
+    assert_eq!(app.submit_encrypted(&session, 4, &format!("{}\n", shares[2])).await, Ok(ShareStatus::Waiting));
+    let progress = or_refusal(app.quorum.progress(&session.id).await).expect("progress");
     assert_eq!((progress.provided, progress.waiting), (1, 4));
-    assert_eq!(app.code(&asked).await, Ok(app.expected()));
-    let progress = refused(app.quorum.progress(&asked.id).await).expect("progress");
+    assert_eq!(app.code(&session).await, Ok(app.expected_code()));
+    let progress = or_refusal(app.quorum.progress(&session.id).await).expect("progress");
     assert!(
         matches!(progress.dropped[..], [QuorumRefusal::InvalidShare(_), QuorumRefusal::DuplicateShare(2)]),
         "{:?}",
@@ -187,89 +186,89 @@ async fn an_encrypted_share_waits_until_the_private_key_comes_and_junk_is_droppe
 }
 
 #[tokio::test]
-async fn what_waits_is_bounded_by_the_group_and_by_network() {
+async fn pending_shares_are_limited_per_session_and_network() {
     let app = TestApp::open().await;
-    let shares = app.deals(2, 5).await;
-    let asked = app.asks(&shares[0]).await;
+    let shares = app.deal_shares(2, 5).await;
+    let session = app.begin(&shares[0]).await;
     for _ in 0..3 {
-        assert_eq!(app.sends(&asked, 1, "junk").await, Ok(ShareStatus::Waiting));
+        assert_eq!(app.submit_encrypted(&session, 1, "junk").await, Ok(ShareStatus::Waiting));
     }
-    assert_eq!(app.sends(&asked, 1, "junk").await, Err(QuorumRefusal::TooManyWaitingOfNetwork));
+    assert_eq!(app.submit_encrypted(&session, 1, "junk").await, Err(QuorumRefusal::TooManyWaitingOfNetwork));
     for _ in 0..2 {
-        assert_eq!(app.sends(&asked, 2, "junk").await, Ok(ShareStatus::Waiting));
+        assert_eq!(app.submit_encrypted(&session, 2, "junk").await, Ok(ShareStatus::Waiting));
     }
-    assert_eq!(app.sends(&asked, 3, "junk").await, Err(QuorumRefusal::TooManyWaiting));
-    // Honest ones still get through, by a plain share or once the junk is read.
-    assert_eq!(app.joins(&asked.id, &shares[1]).await, Ok(ShareStatus::Counted));
-    assert_eq!(app.code(&asked).await, Ok(app.expected()));
+    assert_eq!(app.submit_encrypted(&session, 3, "junk").await, Err(QuorumRefusal::TooManyWaiting));
+    // A plaintext share is still accepted.
+    assert_eq!(app.submit(&session.id, &shares[1]).await, Ok(ShareStatus::Counted));
+    assert_eq!(app.code(&session).await, Ok(app.expected_code()));
     for bad in ["", "junk", "-----BEGIN AGE ENCRYPTED FILE-----", &"x".repeat(5000)] {
         let given = SubmittedShare::Encrypted(bad);
-        let answer = refused(app.quorum.submit_share(&asked.id, network(9), given).await);
+        let answer = or_refusal(app.quorum.submit_share(&session.id, network(9), given).await);
         assert_eq!(answer, Err(QuorumRefusal::NotEncrypted), "{bad:.40}");
     }
 }
 
 #[tokio::test]
-async fn only_the_one_who_asked_gets_codes_or_ends_the_session() {
+async fn getting_code_or_ending_session_requires_private_key() {
     let app = TestApp::open().await;
-    let shares = app.deals(2, 2).await;
-    let (asked, other) = (app.asks(&shares[0]).await, app.asks(&shares[0]).await);
-    app.joins(&asked.id, &shares[1]).await.expect("joined");
-    for private in ["", "AGE-SECRET-KEY-1", other.private.expose(), &asked.tek] {
+    let shares = app.deal_shares(2, 2).await;
+    let (session, other) = (app.begin(&shares[0]).await, app.begin(&shares[0]).await);
+    app.submit(&session.id, &shares[1]).await.expect("joined");
+    for private in ["", "AGE-SECRET-KEY-1", other.private.expose(), &session.tek] {
         assert_eq!(
-            refused(app.quorum.code(&asked.id, network(2), private).await).map(drop),
+            or_refusal(app.quorum.code(&session.id, network(2), private).await).map(drop),
             Err(QuorumRefusal::WrongPrivateKey)
         );
-        assert_eq!(refused(app.quorum.end(&asked.id, network(2), private).await), Err(QuorumRefusal::WrongPrivateKey));
+        assert_eq!(or_refusal(app.quorum.end(&session.id, network(2), private).await), Err(QuorumRefusal::WrongPrivateKey));
     }
-    refused(app.quorum.end(&asked.id, network(1), asked.private.expose()).await).expect("ended");
-    assert_eq!(app.code(&asked).await, Err(QuorumRefusal::SessionEnded));
-    assert_eq!(app.joins(&asked.id, &shares[1]).await, Err(QuorumRefusal::SessionEnded));
+    or_refusal(app.quorum.end(&session.id, network(1), session.private.expose()).await).expect("ended");
+    assert_eq!(app.code(&session).await, Err(QuorumRefusal::SessionEnded));
+    assert_eq!(app.submit(&session.id, &shares[1]).await, Err(QuorumRefusal::SessionEnded));
     let nobody = SessionId::from([7; 16]);
-    assert_eq!(app.joins(&nobody, &shares[1]).await, Err(QuorumRefusal::NoSession));
+    assert_eq!(app.submit(&nobody, &shares[1]).await, Err(QuorumRefusal::NoSession));
 }
 
 #[tokio::test]
-async fn a_session_ends_by_itself_and_is_forgotten_a_day_later() {
+async fn session_ends_by_itself_and_is_forgotten_a_day_later() {
     let app = TestApp::open().await;
-    let shares = app.deals(2, 2).await;
-    let asked = app.asks(&shares[0]).await;
-    app.joins(&asked.id, &shares[1]).await.expect("joined");
-    app.later(HOUR - 1);
-    app.code(&asked).await.expect("a code");
-    app.later(1);
-    assert_eq!(app.code(&asked).await, Err(QuorumRefusal::SessionEnded));
-    app.later(24 * HOUR);
-    assert_eq!(app.code(&asked).await, Err(QuorumRefusal::NoSession));
+    let shares = app.deal_shares(2, 2).await;
+    let session = app.begin(&shares[0]).await;
+    app.submit(&session.id, &shares[1]).await.expect("joined");
+    app.advance(HOUR - 1);
+    app.code(&session).await.expect("a code");
+    app.advance(1);
+    assert_eq!(app.code(&session).await, Err(QuorumRefusal::SessionEnded));
+    app.advance(24 * HOUR);
+    assert_eq!(app.code(&session).await, Err(QuorumRefusal::NoSession));
 }
 
 #[tokio::test]
-async fn a_session_of_a_forged_first_share_gives_no_code_and_a_forged_share_among_enough_does_no_harm() {
+async fn forged_share_gives_no_code_until_enough_genuine_shares_arrive() {
     let app = TestApp::open().await;
-    let (shares, forged) = (app.deals(2, 4).await, app.deals(2, 4).await);
-    let asked = app.asks(&forged[0]).await;
+    let (shares, forged) = (app.deal_shares(2, 4).await, app.deal_shares(2, 4).await);
+    let session = app.begin(&forged[0]).await;
     for share in &shares {
-        assert_eq!(app.joins(&asked.id, share).await, Err(QuorumRefusal::OtherGroup));
+        assert_eq!(app.submit(&session.id, share).await, Err(QuorumRefusal::OtherGroup));
     }
-    // One whose checksum fits, but whose bytes are not what was dealt.
-    let mut liar: postern_app::quorum::Share = shares[1].parse().expect("a share");
-    let mut bytes = liar.bytes.expose().clone();
+    // A share with a valid checksum but altered bytes.
+    let mut forgery: postern_app::quorum::Share = shares[1].parse().expect("a share");
+    let mut bytes = forgery.bytes.expose().clone();
     bytes[20] ^= 1;
-    liar.bytes = Secret::new(bytes);
-    let asked = app.asks(&shares[0]).await;
-    app.joins(&asked.id, liar.line().expose()).await.expect("joined");
-    assert_eq!(app.code(&asked).await, Err(QuorumRefusal::Forged));
-    app.joins(&asked.id, &shares[2]).await.expect("joined");
-    assert_eq!(app.code(&asked).await, Ok(app.expected()));
+    forgery.bytes = Secret::new(bytes);
+    let session = app.begin(&shares[0]).await;
+    app.submit(&session.id, forgery.line().expose()).await.expect("joined");
+    assert_eq!(app.code(&session).await, Err(QuorumRefusal::Forged));
+    app.submit(&session.id, &shares[2]).await.expect("joined");
+    assert_eq!(app.code(&session).await, Ok(app.expected_code()));
 }
 
 #[tokio::test]
-async fn the_store_never_has_the_secret_a_share_or_the_private_key() {
+async fn store_never_has_the_secret_a_share_or_the_private_key() {
     let app = TestApp::open().await;
-    let shares = app.deals(3, 5).await;
+    let shares = app.deal_shares(3, 5).await;
     let key = b"12345678901234567890";
-    let hidden = |asked: &NewSession| {
-        let mut hidden = vec![key.to_vec(), asked.private.expose().clone().into_bytes()];
+    let hidden = |session: &NewSession| {
+        let mut hidden = vec![key.to_vec(), session.private.expose().clone().into_bytes()];
         for share in &shares {
             hidden.push(share.clone().into_bytes());
             let read: postern_app::quorum::Share = share.parse().expect("a share");
@@ -278,23 +277,23 @@ async fn the_store_never_has_the_secret_a_share_or_the_private_key() {
         hidden
     };
     let sealer = postern_core::seal::Sealer::new(&[Secret::new([1; 32])]).expect("a key");
-    let looks = |asked: &NewSession, step: &str| {
-        for (place, value) in app.store.records() {
-            let opened = sealer.open(&place, &value).map(|plain| plain.to_vec()).unwrap_or_default();
-            for secret in hidden(asked) {
+    let assert_no_leak = |session: &NewSession, step: &str| {
+        for (record_key, value) in app.store.records() {
+            let opened = sealer.open(&record_key, &value).map(|plain| plain.to_vec()).unwrap_or_default();
+            for secret in hidden(session) {
                 let found = |text: &[u8]| text.windows(secret.len()).any(|window| window == secret);
-                assert!(!found(&value) && !found(&opened), "after {step}, at {place}");
+                assert!(!found(&value) && !found(&opened), "after {step}, at {record_key}");
             }
         }
     };
-    let asked = app.asks(&shares[0]).await;
-    looks(&asked, "the asking");
-    app.joins(&asked.id, &shares[1]).await.expect("joined");
-    looks(&asked, "a share");
-    app.sends(&asked, 1, &shares[2]).await.expect("waits");
-    looks(&asked, "an encrypted share");
-    assert_eq!(app.code(&asked).await, Ok(app.expected()));
-    looks(&asked, "the code");
+    let session = app.begin(&shares[0]).await;
+    assert_no_leak(&session, "session start");
+    app.submit(&session.id, &shares[1]).await.expect("joined");
+    assert_no_leak(&session, "a share");
+    app.submit_encrypted(&session, 1, &shares[2]).await.expect("pending");
+    assert_no_leak(&session, "an encrypted share");
+    assert_eq!(app.code(&session).await, Ok(app.expected_code()));
+    assert_no_leak(&session, "the code");
 }
 
 /// `public/tests/quorum-shares.test.js` creates these shares.
@@ -305,11 +304,11 @@ async fn shares_that_a_browser_created_give_the_code() {
     let secret: SharedSecret = dealt["secret"].as_str().expect("text").parse().expect("a secret");
     let app = TestApp::open().await;
     for others in [[1, 2], [3, 4], [4, 1]] {
-        let asked = app.asks(shares[0]).await;
+        let session = app.begin(shares[0]).await;
         for at in others {
-            app.joins(&asked.id, shares[at]).await.expect("joined");
+            app.submit(&session.id, shares[at]).await.expect("joined");
         }
-        assert_eq!(app.code(&asked).await, Ok(secret.code(app.now()).0.expose().clone()), "{others:?}");
+        assert_eq!(app.code(&session).await, Ok(secret.code(app.now()).0.expose().clone()), "{others:?}");
     }
 }
 
@@ -325,12 +324,12 @@ async fn numbers_times_and_recipients_out_of_range_are_refused() {
     assert_eq!(alone, Err(QuorumRefusal::RecipientCount));
     let bad = [key, "age1nobody".to_owned()];
     assert_eq!(app.deal((2, 2), &bad).await.map(drop), Err(QuorumRefusal::InvalidRecipient(2)));
-    let shares = app.deals(2, 3).await;
-    for lasts in [0, 59, 86_401] {
-        let answer = app.tries_to_ask(&shares[0], lasts, (None, None)).await;
-        assert_eq!(answer.map(drop), Err(QuorumRefusal::InvalidDuration), "{lasts}");
+    let shares = app.deal_shares(2, 3).await;
+    for ttl_secs in [0, 59, 86_401] {
+        let answer = app.try_begin(&shares[0], ttl_secs, (None, None)).await;
+        assert_eq!(answer.map(drop), Err(QuorumRefusal::InvalidDuration), "{ttl_secs}");
     }
-    let answer = app.tries_to_ask(&shares[0], HOUR, (Some(3), None)).await;
+    let answer = app.try_begin(&shares[0], HOUR, (Some(3), None)).await;
     assert_eq!(answer.map(drop), Err(QuorumRefusal::OtherNumbers { threshold: 2, size: 3 }));
 }
 
@@ -349,45 +348,45 @@ async fn shares_for_recipients_open_with_their_own_identity_alone() {
 }
 
 #[tokio::test]
-async fn wrong_private_keys_are_made_to_wait_and_the_right_one_never_is() {
+async fn only_wrong_private_keys_are_throttled() {
     let app = TestApp::open().await;
-    let shares = app.deals(2, 2).await;
-    let asked = app.asks(&shares[0]).await;
-    app.joins(&asked.id, &shares[1]).await.expect("joined");
-    let wrong = async |last| refused(app.quorum.code(&asked.id, network(last), "guess").await).map(drop);
+    let shares = app.deal_shares(2, 2).await;
+    let session = app.begin(&shares[0]).await;
+    app.submit(&session.id, &shares[1]).await.expect("joined");
+    let wrong = async |host| or_refusal(app.quorum.code(&session.id, network(host), "guess").await).map(drop);
     for _ in 0..20 {
         assert_eq!(wrong(1).await, Err(QuorumRefusal::WrongPrivateKey));
     }
     assert!(matches!(wrong(1).await, Err(QuorumRefusal::TooManyWrongKeys { .. })));
     assert_eq!(wrong(2).await, Err(QuorumRefusal::WrongPrivateKey));
-    assert_eq!(app.code(&asked).await, Ok(app.expected()), "from the network that guessed, too");
-    app.later(600);
+    assert_eq!(app.code(&session).await, Ok(app.expected_code()), "from the network that guessed, too");
+    app.advance(600);
     assert_eq!(wrong(1).await, Err(QuorumRefusal::WrongPrivateKey));
 }
 
 #[tokio::test]
 async fn deals_sessions_and_shares_are_bounded_by_network() {
     let app = TestApp::open().await;
-    let shares = app.deals(2, 2).await;
+    let shares = app.deal_shares(2, 2).await;
     for _ in 1..60 {
-        app.deals(2, 2).await;
+        app.deal_shares(2, 2).await;
     }
     assert!(matches!(app.deal((2, 2), &[]).await, Err(QuorumRefusal::TooManyRequests { .. })));
-    let asked = app.asks(&shares[0]).await;
+    let session = app.begin(&shares[0]).await;
     for _ in 1..60 {
-        app.asks(&shares[0]).await;
+        app.begin(&shares[0]).await;
     }
     assert!(matches!(
-        app.tries_to_ask(&shares[0], HOUR, (None, None)).await,
+        app.try_begin(&shares[0], HOUR, (None, None)).await,
         Err(QuorumRefusal::TooManyRequests { .. })
     ));
-    let other = app.tries_to_ask_from(2, &shares[0]).await;
+    let other = app.begin_from(2, &shares[0]).await;
     for number in 0..120 {
-        let id = if number % 2 == 0 { &asked.id } else { &other.id };
-        assert!(matches!(app.joins(id, "junk").await, Err(QuorumRefusal::InvalidShare(_))));
+        let id = if number % 2 == 0 { &session.id } else { &other.id };
+        assert!(matches!(app.submit(id, "junk").await, Err(QuorumRefusal::InvalidShare(_))));
     }
-    assert!(matches!(app.joins(&asked.id, &shares[1]).await, Err(QuorumRefusal::TooManyRequests { .. })));
-    refused(app.quorum.submit_share(&asked.id, network(2), SubmittedShare::Plain(&shares[1])).await)
+    assert!(matches!(app.submit(&session.id, &shares[1]).await, Err(QuorumRefusal::TooManyRequests { .. })));
+    or_refusal(app.quorum.submit_share(&session.id, network(2), SubmittedShare::Plain(&shares[1])).await)
         .expect("from elsewhere");
-    assert_eq!(app.code(&asked).await, Ok(app.expected()));
+    assert_eq!(app.code(&session).await, Ok(app.expected_code()));
 }

@@ -1,4 +1,4 @@
-//! A clock that was ahead once leaves nothing that outlasts its own length.
+//! State written while the clock was ahead lasts no longer than its normal duration after the clock is corrected.
 
 use std::net::IpAddr;
 use std::time::Duration;
@@ -11,15 +11,15 @@ const YEAR: Duration = Duration::from_hours(24 * 365);
 const STEP: Duration = Duration::from_secs(30);
 
 #[tokio::test]
-async fn wait_for_a_factor_ends_in_its_own_length() {
+async fn back_off_keeps_its_duration_after_clock_moves_back() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let phone = ada.enrols_totp().await;
+    let phone = ada.enrol_totp().await;
     let now = app.now();
-    // Within the visit, which would be over else.
+    // Stays within the 60-minute session.
     app.advance(Duration::from_mins(50));
     for _ in 0..5 {
-        ada.mistypes_totp(&phone).await;
+        ada.fail_totp(&phone).await;
     }
     app.clock.set(now + STEP);
     let until = now + STEP + STEP;
@@ -27,46 +27,46 @@ async fn wait_for_a_factor_ends_in_its_own_length() {
         app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
         NextTry::At(until)
     );
-    assert_eq!(ada.passes_totp(&phone).await.refusal(), Refusal::Throttled { until });
+    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Throttled { until });
     app.advance(STEP);
-    ada.passes_totp(&phone).await.done();
+    ada.pass_totp(&phone).await.done();
 }
 
 #[tokio::test]
-async fn letters_asked_for_by_a_clock_that_was_ahead_pause_mail_no_longer_than_an_hour() {
+async fn email_limit_lasts_at_most_an_hour_after_clock_moves_back() {
     let app = TestApp::open().await;
     let visitor = async || app.visitor_from(IpAddr::from([198, 51, 100, 1])).await;
     let ada = visitor().await;
     let now = app.now();
     app.advance(Duration::from_mins(50));
     for _ in 0..5 {
-        ada.asks_for_mail(ADA).await.done();
+        ada.request_code(ADA).await.done();
         app.advance(STEP);
     }
     app.clock.set(now);
     let eve = visitor().await;
     let (until, limit) = (now + Duration::from_hours(1), SendLimit::AddressAndNetwork);
-    assert_eq!(eve.asks_for_mail(ADA).await.map(drop).refusal(), Refusal::TooManySends { until, limit });
-    assert_eq!(ada.asks_for_mail(ADA).await.map(drop).refusal(), Refusal::SendTooSoon { until: now + STEP });
+    assert_eq!(eve.request_code(ADA).await.map(drop).refusal(), Refusal::TooManySends { until, limit });
+    assert_eq!(ada.request_code(ADA).await.map(drop).refusal(), Refusal::SendTooSoon { until: now + STEP });
     app.advance(Duration::from_mins(59));
     let eve = visitor().await;
-    assert_eq!(eve.asks_for_mail(ADA).await.map(drop).refusal(), Refusal::TooManySends { until, limit });
+    assert_eq!(eve.request_code(ADA).await.map(drop).refusal(), Refusal::TooManySends { until, limit });
     app.advance(Duration::from_mins(1));
-    visitor().await.asks_for_mail(ADA).await.done();
+    visitor().await.request_code(ADA).await.done();
 }
 
 #[tokio::test]
-async fn session_and_email_code_of_a_clock_that_was_ahead_are_none() {
+async fn session_from_the_future_is_invalid_beyond_small_skew() {
     let app = TestApp::open().await;
     let now = app.now();
     app.advance(YEAR);
     let ada = app.visitor().await;
-    ada.asks_for_mail(ADA).await.done();
+    ada.request_code(ADA).await.done();
     let code = ada.mailed_code().await;
     app.clock.set(now);
     assert_eq!(ada.visit.session.check_live(app.now()), Err(Refusal::NoSession));
     // A clock of another instance may be a little ahead.
     app.advance(YEAR.saturating_sub(Duration::from_mins(1)));
     assert_eq!(ada.visit.session.check_live(app.now()), Ok(()));
-    ada.answers_mail(&code).await.done();
+    ada.submit_email_code(&code).await.done();
 }

@@ -1,4 +1,4 @@
-//! Logs tell what happened, and nothing that opens anything.
+//! Logs record authentication events and contain no secrets.
 
 use std::io;
 use std::sync::{Arc, Mutex};
@@ -16,12 +16,12 @@ use tracing_subscriber::fmt::MakeWriter;
 
 use crate::harness::{ADA, ExpectAnswer, TestApp, masters};
 
-/// What this thread logs from now on, at every level.
+/// Captures this thread's log output at every level.
 #[derive(Clone, Default)]
 struct Log(Arc<Mutex<Vec<u8>>>);
 
 impl Log {
-    fn listens() -> (Self, DefaultGuard) {
+    fn capture() -> (Self, DefaultGuard) {
         let log = Self::default();
         let subscriber = tracing_subscriber::fmt()
             .with_max_level(LevelFilter::TRACE)
@@ -65,7 +65,7 @@ impl MakeWriter<'_> for Log {
 
 #[tokio::test]
 async fn each_authentication_event_is_logged_once_and_with_no_code_secret_or_whole_address() {
-    let (log, _guard) = Log::listens();
+    let (log, _guard) = Log::capture();
     let mut seen = 0;
     let mut expect = |result: &str| {
         let events = log.events(&mut seen);
@@ -75,32 +75,32 @@ async fn each_authentication_event_is_logged_once_and_with_no_code_secret_or_who
     let app = TestApp::open().await;
     let ada = app.visitor().await;
 
-    ada.asks_for_mail(ADA).await.done();
+    ada.request_code(ADA).await.done();
     expect("asked");
     let mailed = ada.mailed_code().await;
     let mistyped = ada.wrong_mailed_code().await;
-    ada.answers_mail(&mistyped).await.refusal();
+    ada.submit_email_code(&mistyped).await.refusal();
     expect("problem=wrong");
-    ada.answers_mail(&mailed).await.done();
+    ada.submit_email_code(&mailed).await.done();
     expect("passed");
-    ada.answers_mail(&mailed).await.refusal();
+    ada.submit_email_code(&mailed).await.refusal();
     expect("problem=no-code");
-    ada.answers_totp(&mistyped).await.refusal();
+    ada.submit_totp(&mistyped).await.refusal();
     expect("problem=not-enrolled");
 
-    let phone = ada.begins_totp().await;
+    let phone = ada.start_totp().await;
     let shown = phone.code(app.now());
     ada.hint_for(&phone.code(app.now() + Duration::from_mins(2))).await;
     expect("problem=wrong");
-    ada.answers_totp(&shown).await.done();
+    ada.submit_totp(&shown).await.done();
     expect("passed");
-    ada.answers_totp(&shown).await.refusal();
+    ada.submit_totp(&shown).await.refusal();
     expect("replayed problem=wrong");
     for _ in 0..4 {
-        ada.mistypes_totp(&phone).await;
+        ada.fail_totp(&phone).await;
         expect("problem=wrong");
     }
-    ada.answers_totp(&shown).await.refusal();
+    ada.submit_totp(&shown).await.refusal();
     expect("problem=throttled");
     app.portal.totp.remove(&ada.visit).await.done();
     expect("removed");
@@ -122,50 +122,50 @@ async fn each_authentication_event_is_logged_once_and_with_no_code_secret_or_who
     ] {
         assert!(!lower.contains(&hidden), "{hidden} is in the log:\n{text}");
     }
-    let told = [ada.visit.session.holder.to_string(), ada.visit.network.to_string(), KIND.to_string()];
+    let reported = [ada.visit.session.holder.to_string(), ada.visit.network.to_string(), KIND.to_string()];
     for line in text.lines().filter(|line| line.contains(KIND.as_str())) {
-        assert!(told.iter().all(|part| line.contains(part)), "who, which factor, where from: {line}");
+        assert!(reported.iter().all(|part| line.contains(part)), "who, which factor, where from: {line}");
     }
 }
 
 #[tokio::test]
-async fn a_letter_that_is_refused_is_logged_too() {
-    let (log, _guard) = Log::listens();
+async fn rate_limited_email_is_logged() {
+    let (log, _guard) = Log::capture();
     let mut seen = 0;
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    ada.asks_for_mail(ADA).await.done();
-    ada.asks_for_mail(ADA).await.refusal();
+    ada.request_code(ADA).await.done();
+    ada.request_code(ADA).await.refusal();
     let events = log.events(&mut seen);
     assert_eq!(events.len(), 2, "{events:?}");
     assert!(events[1].starts_with("refused problem=too-many-sends"), "{events:?}");
 }
 
 #[tokio::test]
-async fn a_record_that_cannot_be_read_is_told_without_a_word_of_what_is_in_it() {
+async fn unreadable_record_error_omits_its_content() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let place = Key::new(ada.visit.session.holder, "holder");
+    let key = Key::new(ada.visit.session.holder, "holder");
     let record = rmp_serde::to_vec(&("an older form", ADA)).expect("bytes");
-    let sealed = Sealer::new(&masters(&[1])).expect("a key").seal(&place, &record, &SeededEntropy::new(7));
-    app.store.write(Write::new(place, Expect::Absent, sealed, None), app.now()).await.expect("a store");
-    let told = app.portal.holders.load_visit_state(&ada.visit).await.fault().to_string();
-    assert!(told.contains("holder") && !told.contains("older form") && !told.contains("yron"), "{told}");
+    let sealed = Sealer::new(&masters(&[1])).expect("a key").seal(&key, &record, &SeededEntropy::new(7));
+    app.store.write(Write::new(key, Expect::Absent, sealed, None), app.now()).await.expect("a store");
+    let reported = app.portal.holders.load_visit_state(&ada.visit).await.fault().to_string();
+    assert!(reported.contains("holder") && !reported.contains("older form") && !reported.contains("yron"), "{reported}");
 }
 
 #[tokio::test]
-async fn nothing_that_is_printed_for_debugging_shows_what_it_holds() {
+async fn debug_output_redacts_secrets_and_addresses() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let sent = ada.asks_for_mail(ADA).await.done();
-    let enrolment = ada.tries_to_begin_totp(postern_core::factor::totp::Setting::default()).await.done();
+    let sent = ada.request_code(ADA).await.done();
+    let enrolment = ada.try_start_totp(postern_core::factor::totp::Setting::default()).await.done();
     app.portal.demo.phone_scan(&ada.visit).await.done();
     let waiting = app.portal.email_codes.pending(&ada.visit, Purpose::Prove).await.done();
     let codes = app.portal.demo.phone_codes(&ada.visit).await.done();
-    let look = app.portal.holders.load_visit_state(&ada.visit).await.done();
-    let (letter, code) = (ada.letter().await, ada.mailed_code().await);
-    let typed = crate::harness::code(&code);
-    let printed = format!("{sent:?} {enrolment:?} {waiting:?} {codes:?} {look:?} {letter:?} {typed:?}");
+    let state = app.portal.holders.load_visit_state(&ada.visit).await.done();
+    let (email, code) = (ada.email().await, ada.mailed_code().await);
+    let input = crate::harness::code(&code);
+    let printed = format!("{sent:?} {enrolment:?} {waiting:?} {codes:?} {state:?} {email:?} {input:?}");
     let hidden = [ADA, "yron", &code, enrolment.provisioning.key.expose(), codes[0].code.expose(), "otpauth:"];
     for hidden in hidden {
         assert!(!printed.contains(hidden), "{hidden} in {printed}");

@@ -1,19 +1,19 @@
-//! What must hold, told as journeys through the use cases: one topic a file.
+//! Security rules of the verification engine, tested through the use cases.
 
 mod at_most_once;
-mod blocked;
+mod lockout;
 mod clock_ahead;
 mod dump;
 mod email_code;
-mod forward_only;
+mod totp_replay;
 mod guesses;
 mod hotp;
 mod logs;
-mod mail_sends;
+mod email_limits;
 mod network_windows;
-mod notes;
+mod flash;
 mod oathtool;
-mod opening;
+mod startup;
 mod outage;
 mod throttle;
 mod totp_enrolment;

@@ -1,4 +1,4 @@
-//! What the members of a network do is counted together, and what those of an IPv6 site do as well.
+//! Rate limits per network and per IPv6 site (/48).
 
 use std::net::IpAddr;
 use std::time::Duration;
@@ -16,7 +16,7 @@ fn network(site: u16, number: u16) -> Network {
 }
 
 #[tokio::test]
-async fn site_may_do_ten_times_what_a_network_may() {
+async fn ipv6_site_has_ten_times_the_network_limit() {
     let app = TestApp::open().await;
     let (backend, now) = (app.portal.backend.clone(), app.clock.now());
     let full_until =
@@ -29,10 +29,10 @@ async fn site_may_do_ten_times_what_a_network_may() {
             assert_eq!(full_until(from).await, None);
             assert!(matches!(count(from).await, Count::Within(_)));
         }
-        assert!(full_until(from).await.is_some(), "the network has done what it may");
+        assert!(full_until(from).await.is_some(), "the network limit is reached");
     }
     let end = now + THREE_AN_HOUR.span;
-    assert_eq!(full_until(network(7, 10)).await, Some(end), "the site has done what it may");
+    assert_eq!(full_until(network(7, 10)).await, Some(end), "the site limit is reached");
     assert_eq!(count(network(7, 10)).await, Count::Over(end));
-    assert_eq!(full_until(network(8, 0)).await, None, "nobody else waits");
+    assert_eq!(full_until(network(8, 0)).await, None, "others are not limited");
 }

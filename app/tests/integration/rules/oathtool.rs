@@ -1,4 +1,4 @@
-//! Codes are the ones that `oathtool`, another program, computes.
+//! Interoperability with `oathtool`.
 
 use std::process::Command;
 use std::time::Duration;
@@ -9,10 +9,10 @@ use postern_core::model::Timestamp;
 
 use crate::harness::{ExpectAnswer, Phone, TestApp};
 
-/// What oathtool shows at a moment, for the key as the enrolment page shows it.
+/// Returns oathtool's TOTP code for a base32 key.
 fn oathtool(phone: &Phone, key: &str, at: Timestamp) -> String {
     let Setting { algorithm, digits, period } = phone.setting;
-    shows(&[
+    run_oathtool(&[
         &format!("--totp={}", algorithm.name()),
         &format!("--digits={digits}"),
         &format!("--time-step-size={period}s"),
@@ -21,15 +21,15 @@ fn oathtool(phone: &Phone, key: &str, at: Timestamp) -> String {
     ])
 }
 
-/// What oathtool shows for a counter; it knows HOTP with SHA1 only.
-fn oathtool_counts(digits: u8, key: &str, counter: u64) -> String {
-    shows(&["--hotp", &format!("--digits={digits}"), &format!("--counter={counter}"), key])
+/// Returns oathtool's HOTP code; it supports only SHA-1.
+fn oathtool_hotp(digits: u8, key: &str, counter: u64) -> String {
+    run_oathtool(&["--hotp", &format!("--digits={digits}"), &format!("--counter={counter}"), key])
 }
 
-fn shows(asked: &[&str]) -> String {
+fn run_oathtool(args: &[&str]) -> String {
     let output = Command::new("oathtool")
         .arg("--base32")
-        .args(asked)
+        .args(args)
         .output()
         .expect("this test needs the program oathtool (Debian: apt install oathtool)");
     assert!(output.status.success(), "oathtool: {}", String::from_utf8_lossy(&output.stderr));
@@ -44,13 +44,13 @@ async fn oathtool_confirms_and_passes_every_setting() {
             for period in [30, 60] {
                 let setting = Setting::choose(Some(algorithm), Some(digits), Some(period)).expect("a setting");
                 let ada = app.visitor().await;
-                let enrolment = ada.tries_to_begin_totp(setting).await.done();
-                let (phone, key) = (Phone::scans(&enrolment), enrolment.provisioning.key.expose());
+                let enrolment = ada.try_start_totp(setting).await.done();
+                let (phone, key) = (Phone::scan(&enrolment), enrolment.provisioning.key.expose());
                 for _ in 0..3 {
                     let shown = oathtool(&phone, key, app.now());
                     assert_eq!(shown.len(), usize::from(digits));
                     assert_eq!(shown, phone.code(app.now()), "{setting:?}");
-                    ada.answers_totp(&shown).await.done();
+                    ada.submit_totp(&shown).await.done();
                     app.advance(Duration::from_secs(period));
                 }
             }
@@ -69,9 +69,9 @@ async fn oathtool_confirms_and_passes_every_counter() {
             let key = enrolment.provisioning.key.expose();
             assert!(enrolment.provisioning.uri.expose().ends_with(&format!("&counter={first}")));
             for counter in first..first + 3 {
-                let shown = oathtool_counts(digits, key, counter);
+                let shown = oathtool_hotp(digits, key, counter);
                 assert_eq!(shown.len(), usize::from(digits));
-                ada.answers_hotp(&shown).await.done();
+                ada.submit_hotp(&shown).await.done();
             }
             assert_eq!(app.portal.hotp.counter(&ada.visit).await.done(), first + 3);
         }

@@ -1,4 +1,4 @@
-//! Why a code may be wrong is told while the secret is unconfirmed, and never afterwards.
+//! Hints about wrong codes are given only before confirmation.
 
 use std::time::Duration;
 
@@ -11,16 +11,16 @@ fn sha256_8_60() -> Setting {
     Setting::choose(Some("SHA256"), Some(8), Some(60)).expect("a setting")
 }
 
-/// The same app, had it ignored what was chosen.
-fn ignorant(phone: &Phone) -> Phone {
+/// Returns the same app with the default algorithm, digits and period.
+fn with_defaults(phone: &Phone) -> Phone {
     Phone { setting: Setting { algorithm: Algorithm::SHA1, digits: 6, period: 30 }, ..phone.clone() }
 }
 
 #[tokio::test]
-async fn while_unconfirmed_a_clock_that_is_off_is_named() {
+async fn clock_drift_gives_hint_before_confirmation() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let phone = ada.begins_totp().await;
+    let phone = ada.start_totp().await;
     let ahead = phone.code(app.now() + Duration::from_mins(2));
     assert_eq!(ada.hint_for(&ahead).await, Some(Hint::Clock { ahead_secs: 120 }));
     let behind = phone.code(app.now() - Duration::from_mins(50));
@@ -30,20 +30,20 @@ async fn while_unconfirmed_a_clock_that_is_off_is_named() {
 }
 
 #[tokio::test]
-async fn while_unconfirmed_an_app_that_ignored_the_setting_is_named() {
+async fn ignored_settings_give_hint_before_confirmation() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let phone = ignorant(&ada.begins_totp_with(sha256_8_60()).await);
+    let phone = with_defaults(&ada.start_totp_with(sha256_8_60()).await);
     let hint = Hint::Setting { algorithm: "SHA1".to_owned(), digits: 6, period: Some(30) };
     assert_eq!(ada.hint_for(&phone.code(app.now())).await, Some(hint));
     assert_eq!(ada.hint_for("00000000").await, None);
 }
 
 #[tokio::test]
-async fn a_code_that_earned_a_hint_confirms_nothing() {
+async fn code_that_earned_a_hint_confirms_nothing() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let phone = ada.begins_totp().await;
+    let phone = ada.start_totp().await;
     ada.hint_for(&phone.code(app.now() + Duration::from_mins(2))).await;
     assert!(ada.enrolled().await.is_empty());
 }
@@ -52,10 +52,10 @@ async fn a_code_that_earned_a_hint_confirms_nothing() {
 async fn once_confirmed_there_is_no_hint_whatever_is_typed() {
     let app = TestApp::open().await;
     let ada = app.visitor().await;
-    let phone = ada.begins_totp_with(sha256_8_60()).await;
-    ada.passes_totp(&phone).await.expect("confirmed");
+    let phone = ada.start_totp_with(sha256_8_60()).await;
+    ada.pass_totp(&phone).await.expect("confirmed");
     app.advance(Duration::from_mins(5));
     assert_eq!(ada.hint_for(&phone.code(app.now() + Duration::from_mins(4))).await, None);
     assert_eq!(ada.hint_for(&phone.code(app.now() - Duration::from_mins(4))).await, None);
-    assert_eq!(ada.hint_for(&ignorant(&phone).code(app.now())).await, None);
+    assert_eq!(ada.hint_for(&with_defaults(&phone).code(app.now())).await, None);
 }

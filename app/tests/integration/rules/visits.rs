@@ -1,4 +1,4 @@
-//! A visitor's 60 minutes.
+//! Lifetime and cleanup of visitor sessions.
 
 use std::collections::HashSet;
 use std::net::IpAddr;
@@ -12,22 +12,22 @@ use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
 
 const HOUR: Duration = Duration::from_hours(1);
 
-/// A visitor who has been everywhere.
-async fn settled(app: &TestApp) -> Visitor {
+/// Returns a visitor with factors, a pending code and demo data.
+async fn populated_visitor(app: &TestApp) -> Visitor {
     let ada = app.visitor().await;
-    ada.proves(ADA).await;
-    ada.tries_to_begin_totp(Setting::default()).await.done();
+    ada.verify_address(ADA).await;
+    ada.try_start_totp(Setting::default()).await.done();
     app.portal.demo.phone_scan(&ada.visit).await.done();
     let code = app.portal.demo.phone_codes(&ada.visit).await.done().remove(0).code;
-    ada.answers_totp(code.expose()).await.done();
+    ada.submit_totp(code.expose()).await.done();
     app.advance(Duration::from_secs(30));
-    ada.asks_for_mail(ADA).await.done();
-    app.portal.demo.deliver(&ada.letter().await).await.expect("a store");
+    ada.request_code(ADA).await.done();
+    app.portal.demo.deliver(&ada.email().await).await.expect("a store");
     ada
 }
 
-/// Whether the store still answers with anything of this visit.
-async fn left_over(visitor: &Visitor) -> Vec<String> {
+/// Returns the keys of this visit that are still in the store.
+async fn remaining_keys(visitor: &Visitor) -> Vec<String> {
     let (handle, holder) = (visitor.visit.session.handle, visitor.visit.session.holder);
     let (store, now) = (&visitor.app.store, visitor.app.now());
     let mut found = Vec::new();
@@ -50,60 +50,60 @@ async fn left_over(visitor: &Visitor) -> Vec<String> {
 }
 
 #[tokio::test]
-async fn a_visit_leaves_something_while_it_lasts() {
+async fn active_visit_has_records_in_store() {
     let app = TestApp::open().await;
-    let ada = settled(&app).await;
-    ada.mistypes_mail().await;
-    ada.answers_totp("00000000").await.refusal();
-    assert_eq!(left_over(&ada).await.len(), 7, "or the tests below search for nothing");
+    let ada = populated_visitor(&app).await;
+    ada.fail_email_code().await;
+    ada.submit_totp("00000000").await.refusal();
+    assert_eq!(remaining_keys(&ada).await.len(), 7, "all records should exist");
 }
 
 #[tokio::test]
 async fn after_sixty_minutes_nothing_of_a_visit_is_left() {
     let app = TestApp::open().await;
-    let ada = settled(&app).await;
+    let ada = populated_visitor(&app).await;
     assert_eq!(ada.visit.session.ends_at, ada.visit.session.begun_at + HOUR);
-    ada.answers_totp("00000000").await.refusal();
+    ada.submit_totp("00000000").await.refusal();
     app.clock.set(ada.visit.session.ends_at - Duration::from_millis(1));
     assert_eq!(ada.level().await, 2);
     app.clock.set(ada.visit.session.ends_at);
     assert_eq!(app.portal.holders.load_visit_state(&ada.visit).await.refusal(), Refusal::NoSession);
     app.advance(Duration::from_mins(1));
-    assert_eq!(left_over(&ada).await, Vec::<String>::new());
+    assert_eq!(remaining_keys(&ada).await, Vec::<String>::new());
 }
 
 #[tokio::test]
 async fn once_a_visit_has_ended_nothing_is_enrolled_or_sent_in_it() {
     let app = TestApp::open().await;
-    let ada = settled(&app).await;
-    let letters = app.letters().await.len();
+    let ada = populated_visitor(&app).await;
+    let emails = app.emails().await.len();
     app.advance(HOUR);
-    assert_eq!(ada.asks_for_mail(ADA).await.refusal(), Refusal::NoSession);
-    assert_eq!(ada.tries_to_begin_totp(Setting::default()).await.refusal(), Refusal::NoSession);
-    assert_eq!(app.letters().await.len(), letters);
+    assert_eq!(ada.request_code(ADA).await.refusal(), Refusal::NoSession);
+    assert_eq!(ada.try_start_totp(Setting::default()).await.refusal(), Refusal::NoSession);
+    assert_eq!(app.emails().await.len(), emails);
 }
 
 #[tokio::test]
-async fn a_visit_that_is_ended_leaves_nothing() {
+async fn visit_that_is_ended_leaves_nothing() {
     let app = TestApp::open().await;
-    let ada = settled(&app).await;
-    ada.mistypes_mail().await;
-    ada.answers_totp("00000000").await.refusal();
+    let ada = populated_visitor(&app).await;
+    ada.fail_email_code().await;
+    ada.submit_totp("00000000").await.refusal();
     app.portal.holders.end_visit(&ada.visit).await.done();
-    assert_eq!(left_over(&ada).await, Vec::<String>::new());
+    assert_eq!(remaining_keys(&ada).await, Vec::<String>::new());
     assert_eq!(ada.level().await, 0);
 }
 
 #[tokio::test]
 async fn ending_one_visit_leaves_the_others() {
     let app = TestApp::open().await;
-    let (ada, eve) = (settled(&app).await, settled(&app).await);
+    let (ada, eve) = (populated_visitor(&app).await, populated_visitor(&app).await);
     app.portal.holders.end_visit(&eve.visit).await.done();
     assert_eq!(ada.level().await, 2);
 }
 
 #[tokio::test]
-async fn a_network_begins_at_most_120_sessions_a_minute() {
+async fn network_begins_at_most_120_sessions_a_minute() {
     let app = TestApp::open().await;
     let here: IpAddr = "2001:db8:0:1::1".parse().expect("an address");
     let neighbour: IpAddr = "2001:db8:0:1:ffff::2".parse().expect("an address");

@@ -18,7 +18,7 @@ fn rp() -> RelyingParty {
     RelyingParty::of_origin("Door", ORIGIN)
 }
 
-/// Asks for any of these keys, and what a browser gets.
+/// Starts an authentication ceremony and returns it with the browser's options.
 fn begin(keys: &[State]) -> (AuthenticationCeremony, Value) {
     let (ceremony, options) = AuthenticationCeremony::begin(rp(), keys).expect("options");
     (ceremony, serde_json::to_value(options).expect("JSON"))
@@ -26,11 +26,11 @@ fn begin(keys: &[State]) -> (AuthenticationCeremony, Value) {
 
 /// A U2F key of an app on the same origin.
 fn u2f_key(token: &U2fToken, app: &str) -> State {
-    let asked = u2f::Ceremony { challenge: vec![5; 32], app_id: app.parse().expect("an app id") };
+    let ceremony = u2f::Ceremony { challenge: vec![5; 32], app_id: app.parse().expect("an app id") };
     let answer =
-        token.register(&json!({ "appId": app, "challenge": asked.challenge_text() }), ORIGIN, |_| {}).to_string();
+        token.register(&json!({ "appId": app, "challenge": ceremony.challenge_text() }), ORIGIN, |_| {}).to_string();
     let answer = u2f::RegisterAnswer::read(&answer).expect("an answer");
-    u2f::verify_registration(&asked, b"handle", &answer).expect("registered")
+    u2f::verify_registration(&ceremony, b"handle", &answer).expect("registered")
 }
 
 fn begin_registration(others: &[State]) -> (RegistrationCeremony, Value) {
@@ -49,8 +49,8 @@ fn verify(ceremony: &AuthenticationCeremony, key: &State, answer: &Value) -> Res
     verify_assertion(ceremony, key, &AssertionAnswer::read(&answer.to_string())?).map_err(flaw_of)
 }
 
-/// A U2F key that is asked by its app id answers with one part changed.
-fn passes(change: impl FnOnce(&mut AssertionDraft)) -> Result<Assertion, KeyFlaw> {
+/// Verifies a U2F key's `appid` assertion after applying `change`.
+fn verify_changed(change: impl FnOnce(&mut AssertionDraft)) -> Result<Assertion, KeyFlaw> {
     let mut token = U2fToken::new(1);
     let keys = [u2f_key(&token, APP)];
     let (ceremony, options) = begin(&keys);
@@ -58,7 +58,7 @@ fn passes(change: impl FnOnce(&mut AssertionDraft)) -> Result<Assertion, KeyFlaw
 }
 
 #[test]
-fn a_u2f_key_signs_in_by_its_app_id() {
+fn u2f_key_signs_in_by_its_app_id() {
     let mut token = U2fToken::new(1);
     let keys = [u2f_key(&token, APP)];
     let (ceremony, options) = begin(&keys);
@@ -73,33 +73,33 @@ fn a_u2f_key_signs_in_by_its_app_id() {
 }
 
 #[test]
-fn one_count_is_kept_for_both_ways_of_asking() {
+fn appid_assertion_updates_sign_count_of_u2f_key() {
     let mut token = U2fToken::new(1);
     let key = u2f_key(&token, APP);
     let keys = std::slice::from_ref(&key);
     let (ceremony, options) = begin(keys);
     let passed = verify(&ceremony, &key, &token.get(&options, ORIGIN, |_| {})).expect("passed");
-    let judge = |state: &State| {
+    let verdict = |state: &State| {
         let now = Timestamp::from_secs(1_000_000_000);
         SecurityKey.judge(&state.write(), &Submission::Assertion(&passed), now).expect("a readable state")
     };
-    let Verdict::Right { state } = judge(&key) else { panic!("{KIND} was not accepted") };
-    let kept = State::read(&state).expect("a readable state");
-    assert_eq!(kept, State { count: 1, ..key });
-    assert!(matches!(judge(&kept), Verdict::Cloned));
+    let Verdict::Right { state } = verdict(&key) else { panic!("{KIND} was not accepted") };
+    let stored = State::read(&state).expect("a readable state");
+    assert_eq!(stored, State { count: 1, ..key });
+    assert!(matches!(verdict(&stored), Verdict::Cloned));
 }
 
 #[test]
-fn a_u2f_key_passes_only_if_it_was_asked_by_its_app_id() {
+fn u2f_key_is_refused_unless_ceremony_requested_its_app_id() {
     let mut token = U2fToken::new(1);
     let keys = [u2f_key(&token, APP)];
-    // Of whom no U2F key is known, and of whom one of another app is.
+    // A ceremony without U2F keys, and one with a key of another app.
     for others in [vec![], vec![u2f_key(&U2fToken::new(2), OTHER_APP)]] {
         let (ceremony, mut options) = begin(&others);
         options["publicKey"]["extensions"] = json!({ "appid": APP });
         let answer = token.get(&options, ORIGIN, |_| {});
         assert_eq!(verify(&ceremony, &keys[0], &answer), Err(KeyFlaw::UnknownKey));
-        // Nor as a key of the relying party, which it is not.
+        // The key is also refused under the relying party id.
         options["publicKey"].as_object_mut().expect("options").remove("extensions");
         let as_ours = token.get(&options, ORIGIN, |_| {});
         assert_eq!(verify(&ceremony, &keys[0], &as_ours), Err(KeyFlaw::UnknownKey));
@@ -107,37 +107,37 @@ fn a_u2f_key_passes_only_if_it_was_asked_by_its_app_id() {
 }
 
 #[test]
-fn a_u2f_key_passes_only_if_the_browser_says_that_it_used_the_app_id() {
-    let says = |results: Value| passes(|made| made.outer["clientExtensionResults"] = results);
-    assert_eq!(says(json!({ "appid": false })), Err(KeyFlaw::AppIdUnused));
-    assert_eq!(says(json!({ "appid": null })), Err(KeyFlaw::AppIdUnused));
-    assert_eq!(says(json!({})), Err(KeyFlaw::AppIdUnused));
-    assert_eq!(says(json!([])), Err(KeyFlaw::AppIdUnused), "PHP writes an empty object so");
-    assert_eq!(says(json!(null)), Err(KeyFlaw::AppIdUnused));
-    assert_eq!(says(json!({ "appid": "true" })), Err(KeyFlaw::Malformed));
-    let nothing = passes(|made| drop(made.outer.as_object_mut().expect("an answer").remove("clientExtensionResults")));
+fn u2f_key_passes_only_if_the_browser_says_that_it_used_the_app_id() {
+    let extension_results = |results: Value| verify_changed(|draft| draft.outer["clientExtensionResults"] = results);
+    assert_eq!(extension_results(json!({ "appid": false })), Err(KeyFlaw::AppIdUnused));
+    assert_eq!(extension_results(json!({ "appid": null })), Err(KeyFlaw::AppIdUnused));
+    assert_eq!(extension_results(json!({})), Err(KeyFlaw::AppIdUnused));
+    assert_eq!(extension_results(json!([])), Err(KeyFlaw::AppIdUnused), "PHP writes an empty object so");
+    assert_eq!(extension_results(json!(null)), Err(KeyFlaw::AppIdUnused));
+    assert_eq!(extension_results(json!({ "appid": "true" })), Err(KeyFlaw::Malformed));
+    let nothing = verify_changed(|draft| drop(draft.outer.as_object_mut().expect("an answer").remove("clientExtensionResults")));
     assert_eq!(nothing, Err(KeyFlaw::AppIdUnused));
-    assert!(says(json!({ "appid": true, "credProps": {} })).is_ok());
+    assert!(extension_results(json!({ "appid": true, "credProps": {} })).is_ok());
 }
 
 #[test]
-fn a_u2f_key_passes_only_if_it_signed_for_its_app() {
+fn u2f_key_passes_only_if_it_signed_for_its_app() {
     for signed_for in ["door.example.org", OTHER_APP, "https://door.example.org", ""] {
-        assert_eq!(passes(|made| made.rp_id = signed_for.to_owned()), Err(KeyFlaw::OtherSite), "{signed_for}");
+        assert_eq!(verify_changed(|draft| draft.rp_id = signed_for.to_owned()), Err(KeyFlaw::OtherSite), "{signed_for}");
     }
 }
 
 #[test]
-fn everything_else_about_its_answer_is_checked_as_of_any_key() {
-    assert_eq!(passes(|made| made.client["origin"] = json!("https://evil.example")), Err(KeyFlaw::OtherOrigin));
-    assert_eq!(passes(|made| made.client["type"] = json!("navigator.id.getAssertion")), Err(KeyFlaw::OtherType));
-    assert_eq!(passes(|made| made.client["challenge"] = json!("AAAA")), Err(KeyFlaw::NoCeremony));
-    assert_eq!(passes(|made| made.client["crossOrigin"] = json!(true)), Err(KeyFlaw::Framed));
-    assert_eq!(passes(|made| made.flags = 0), Err(KeyFlaw::Untouched));
-    assert_eq!(passes(|made| made.flags |= 0x02), Err(KeyFlaw::ReservedFlags));
-    assert_eq!(passes(|made| made.behind = vec![0]), Err(KeyFlaw::Trailing));
-    assert_eq!(passes(|made| made.outer["response"]["userHandle"] = json!("AAAA")), Err(KeyFlaw::OtherUser));
-    assert_eq!(passes(|made| made.outer["response"]["signature"] = json!("AAAA")), Err(KeyFlaw::Signature));
+fn appid_assertion_gets_all_standard_checks() {
+    assert_eq!(verify_changed(|draft| draft.client["origin"] = json!("https://evil.example")), Err(KeyFlaw::OtherOrigin));
+    assert_eq!(verify_changed(|draft| draft.client["type"] = json!("navigator.id.getAssertion")), Err(KeyFlaw::OtherType));
+    assert_eq!(verify_changed(|draft| draft.client["challenge"] = json!("AAAA")), Err(KeyFlaw::NoCeremony));
+    assert_eq!(verify_changed(|draft| draft.client["crossOrigin"] = json!(true)), Err(KeyFlaw::Framed));
+    assert_eq!(verify_changed(|draft| draft.flags = 0), Err(KeyFlaw::Untouched));
+    assert_eq!(verify_changed(|draft| draft.flags |= 0x02), Err(KeyFlaw::ReservedFlags));
+    assert_eq!(verify_changed(|draft| draft.behind = vec![0]), Err(KeyFlaw::Trailing));
+    assert_eq!(verify_changed(|draft| draft.outer["response"]["userHandle"] = json!("AAAA")), Err(KeyFlaw::OtherUser));
+    assert_eq!(verify_changed(|draft| draft.outer["response"]["signature"] = json!("AAAA")), Err(KeyFlaw::Signature));
     let mut other = U2fToken::new(2);
     other.key.id = U2fToken::new(1).key.id;
     let keys = [u2f_key(&U2fToken::new(1), APP)];
@@ -147,7 +147,7 @@ fn everything_else_about_its_answer_is_checked_as_of_any_key() {
 }
 
 #[test]
-fn a_key_made_by_webauthn_passes_for_its_relying_party_alone() {
+fn key_made_by_webauthn_passes_for_its_relying_party_alone() {
     let mut key = Authenticator::new(2);
     let keys = [u2f_key(&U2fToken::new(1), APP), webauthn_key(&mut key)];
     let (ceremony, options) = begin(&keys);
@@ -156,22 +156,22 @@ fn a_key_made_by_webauthn_passes_for_its_relying_party_alone() {
         verify(&ceremony, &keys[1], &answer)
     };
     assert!(answers(&|_| {}).is_ok());
-    for says in [json!({ "appid": true }), json!({ "appid": false }), json!({})] {
-        let by_app_id = |made: &mut AssertionDraft| {
-            made.rp_id = APP.to_owned();
-            made.outer["clientExtensionResults"] = says.clone();
+    for extension_results in [json!({ "appid": true }), json!({ "appid": false }), json!({})] {
+        let by_app_id = |draft: &mut AssertionDraft| {
+            draft.rp_id = APP.to_owned();
+            draft.outer["clientExtensionResults"] = extension_results.clone();
         };
-        assert_eq!(answers(&by_app_id), Err(KeyFlaw::OtherSite), "{says}");
+        assert_eq!(answers(&by_app_id), Err(KeyFlaw::OtherSite), "{extension_results}");
     }
-    // Browsers of Level 1 say so of any key, while a U2F key is plugged in (w3c/webauthn issue 1034).
-    assert!(answers(&|made| made.outer["clientExtensionResults"]["appid"] = json!(true)).is_ok());
+    // Level 1 browsers report `appid: true` for any key while a U2F key is plugged in (w3c/webauthn issue 1034).
+    assert!(answers(&|draft| draft.outer["clientExtensionResults"]["appid"] = json!(true)).is_ok());
     let foreign = State { rp_id: "other.example.org".to_owned(), ..keys[1].clone() };
     let answer = key.get(&options, ORIGIN, |_| {});
     assert_eq!(verify(&ceremony, &foreign, &answer), Err(KeyFlaw::UnknownKey));
 }
 
 #[test]
-fn one_app_id_is_asked_for_or_none() {
+fn appid_extension_is_sent_only_when_u2f_keys_share_one_app_id() {
     let (one, same) = (u2f_key(&U2fToken::new(1), APP), u2f_key(&U2fToken::new(2), APP));
     let (other, ours) = (u2f_key(&U2fToken::new(3), OTHER_APP), webauthn_key(&mut Authenticator::new(4)));
     for (keys, app) in [

@@ -1,4 +1,4 @@
-//! Ceremonies: each answers once, for the session that began it, within five minutes.
+//! Ceremonies are single-use, bound to their session, and expire after five minutes.
 
 use std::time::Duration;
 
@@ -8,8 +8,8 @@ use postern_core::testing::Authenticator;
 
 use crate::security_keys::setup::{ORIGIN, TestApp, Visitor, done, flaw, refusal};
 
-/// All at once, on several threads.
-async fn at_once<T: Send + 'static>(futures: Vec<impl Future<Output = T> + Send + 'static>) -> Vec<T> {
+/// Spawns all futures and returns their results in order.
+async fn concurrently<T: Send + 'static>(futures: Vec<impl Future<Output = T> + Send + 'static>) -> Vec<T> {
     let tasks: Vec<_> = futures.into_iter().map(tokio::spawn).collect();
     let mut answers = Vec::new();
     for task in tasks {
@@ -19,133 +19,133 @@ async fn at_once<T: Send + 'static>(futures: Vec<impl Future<Output = T> + Send 
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn of_fifty_copies_of_one_answer_sent_at_once_one_is_accepted() {
-    // A key that never counts: nothing but the ceremony tells the copies apart.
+async fn concurrent_copies_of_assertion_succeed_once() {
+    // Without a sign count, only the single-use ceremony prevents replay.
     for counts in [true, false] {
-        let visitor = Visitor::of_a_house().await;
+        let visitor = Visitor::start().await;
         let mut key = Authenticator { counts, ..Authenticator::new(1) };
-        visitor.registers(&mut key).await;
-        let options = visitor.begins_sign_in().await;
+        visitor.register(&mut key).await;
+        let options = visitor.start_sign_in().await;
         let answer = key.get(&options, ORIGIN, |_| {});
         let sent = (0..50).map(|_| {
             let (visitor, answer) = (visitor.clone(), answer.clone());
-            async move { visitor.finishes_sign_in(&answer).await }
+            async move { visitor.submit_assertion(&answer).await }
         });
-        let answers = at_once(sent.collect()).await;
+        let answers = concurrently(sent.collect()).await;
         assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
         for refused in answers.into_iter().filter(Result::is_err) {
-            let why = refusal(refused);
-            assert!(matches!(why, Refusal::BadAssertion(KeyFlaw::NoCeremony) | Refusal::Throttled { .. }), "{why:?}");
+            let reason = refusal(refused);
+            assert!(matches!(reason, Refusal::BadAssertion(KeyFlaw::NoCeremony) | Refusal::Throttled { .. }), "{reason:?}");
         }
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn of_fifty_copies_of_one_registration_sent_at_once_one_is_accepted() {
-    let visitor = Visitor::of_a_house().await;
-    let options = visitor.begins_registration().await;
+async fn concurrent_copies_of_registration_succeed_once() {
+    let visitor = Visitor::start().await;
+    let options = visitor.start_registration().await;
     let answer = Authenticator::new(1).create(&options, ORIGIN, |_| {});
     let sent = (0..50).map(|_| {
         let (visitor, answer) = (visitor.clone(), answer.clone());
-        async move { visitor.finishes_registration(&answer).await }
+        async move { visitor.submit_registration(&answer).await }
     });
-    let answers = at_once(sent.collect()).await;
+    let answers = concurrently(sent.collect()).await;
     assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
     assert_eq!(visitor.keys().await.len(), 1);
 }
 
 #[tokio::test]
-async fn two_tabs_finish_what_each_began() {
-    let one = Visitor::of_a_house().await;
+async fn overlapping_ceremonies_in_two_tabs_both_succeed() {
+    let one = Visitor::start().await;
     let other = one.clone();
     let (mut first, mut second) = (Authenticator::new(1), Authenticator::new(2));
-    let (here, there) = (one.begins_registration().await, other.begins_registration().await);
-    done(other.finishes_registration(&second.create(&there, ORIGIN, |_| {})).await);
-    done(one.finishes_registration(&first.create(&here, ORIGIN, |_| {})).await);
-    let (here, there) = (one.begins_sign_in().await, other.begins_sign_in().await);
-    done(other.finishes_sign_in(&second.get(&there, ORIGIN, |_| {})).await);
-    done(one.finishes_sign_in(&first.get(&here, ORIGIN, |_| {})).await);
+    let (here, there) = (one.start_registration().await, other.start_registration().await);
+    done(other.submit_registration(&second.create(&there, ORIGIN, |_| {})).await);
+    done(one.submit_registration(&first.create(&here, ORIGIN, |_| {})).await);
+    let (here, there) = (one.start_sign_in().await, other.start_sign_in().await);
+    done(other.submit_assertion(&second.get(&there, ORIGIN, |_| {})).await);
+    done(one.submit_assertion(&first.get(&here, ORIGIN, |_| {})).await);
     let handles: Vec<_> = one.keys().await.into_iter().map(|key| key.state.user_handle).collect();
     assert_eq!(handles[0], handles[1]);
 }
 
 #[tokio::test]
-async fn a_ceremony_answers_once_even_if_it_was_refused() {
-    let visitor = Visitor::of_a_house().await;
+async fn refused_response_consumes_ceremony() {
+    let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
-    visitor.registers(&mut key).await;
-    let options = visitor.begins_sign_in().await;
-    let broken = key.get(&options, ORIGIN, |made| made.flags = 0);
-    assert_eq!(flaw(visitor.finishes_sign_in(&broken).await), KeyFlaw::Untouched);
+    visitor.register(&mut key).await;
+    let options = visitor.start_sign_in().await;
+    let broken = key.get(&options, ORIGIN, |draft| draft.flags = 0);
+    assert_eq!(flaw(visitor.submit_assertion(&broken).await), KeyFlaw::Untouched);
     let right = key.get(&options, ORIGIN, |_| {});
-    assert_eq!(flaw(visitor.finishes_sign_in(&right).await), KeyFlaw::NoCeremony);
+    assert_eq!(flaw(visitor.submit_assertion(&right).await), KeyFlaw::NoCeremony);
 
-    let options = visitor.begins_registration().await;
+    let options = visitor.start_registration().await;
     let mut new = Authenticator::new(2);
-    let broken = new.create(&options, ORIGIN, |made| made.flags &= !1);
-    assert_eq!(flaw(visitor.finishes_registration(&broken).await), KeyFlaw::Untouched);
+    let broken = new.create(&options, ORIGIN, |draft| draft.flags &= !1);
+    assert_eq!(flaw(visitor.submit_registration(&broken).await), KeyFlaw::Untouched);
     let right = new.create(&options, ORIGIN, |_| {});
-    assert_eq!(flaw(visitor.finishes_registration(&right).await), KeyFlaw::NoCeremony);
+    assert_eq!(flaw(visitor.submit_registration(&right).await), KeyFlaw::NoCeremony);
 }
 
 #[tokio::test]
-async fn a_challenge_lives_five_minutes() {
+async fn challenge_lives_five_minutes() {
     for (millis, passes) in [(299_999, true), (300_000, false)] {
-        let waits = Duration::from_millis(millis);
-        let visitor = Visitor::of_a_house().await;
+        let delay = Duration::from_millis(millis);
+        let visitor = Visitor::start().await;
         let mut key = Authenticator::new(1);
-        let options = visitor.begins_registration().await;
-        visitor.app.clock.advance(waits);
-        let answer = visitor.finishes_registration(&key.create(&options, ORIGIN, |_| {})).await;
+        let options = visitor.start_registration().await;
+        visitor.app.clock.advance(delay);
+        let answer = visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await;
         if !passes {
             assert_eq!(flaw(answer), KeyFlaw::NoCeremony);
-            visitor.registers(&mut key).await;
+            visitor.register(&mut key).await;
         }
-        let options = visitor.begins_sign_in().await;
-        visitor.app.clock.advance(waits);
-        let answer = visitor.finishes_sign_in(&key.get(&options, ORIGIN, |_| {})).await;
+        let options = visitor.start_sign_in().await;
+        visitor.app.clock.advance(delay);
+        let answer = visitor.submit_assertion(&key.get(&options, ORIGIN, |_| {})).await;
         assert_eq!(answer.is_ok(), passes);
     }
 }
 
 #[tokio::test]
-async fn a_ceremony_belongs_to_the_session_that_began_it() {
+async fn ceremony_belongs_to_the_session_that_began_it() {
     let app = TestApp::open().await;
     let (ada, eve) = (app.visitor().await, app.visitor().await);
     let mut key = Authenticator::new(1);
-    let options = ada.begins_registration().await;
+    let options = ada.start_registration().await;
     let answer = key.create(&options, ORIGIN, |_| {});
-    assert_eq!(flaw(eve.finishes_registration(&answer).await), KeyFlaw::NoCeremony);
+    assert_eq!(flaw(eve.submit_registration(&answer).await), KeyFlaw::NoCeremony);
     assert!(eve.keys().await.is_empty());
-    done(ada.finishes_registration(&answer).await);
+    done(ada.submit_registration(&answer).await);
 
-    eve.registers(&mut Authenticator::new(2)).await;
-    let options = ada.begins_sign_in().await;
+    eve.register(&mut Authenticator::new(2)).await;
+    let options = ada.start_sign_in().await;
     let answer = key.get(&options, ORIGIN, |_| {});
-    assert_eq!(flaw(eve.finishes_sign_in(&answer).await), KeyFlaw::NoCeremony);
-    done(ada.finishes_sign_in(&answer).await);
+    assert_eq!(flaw(eve.submit_assertion(&answer).await), KeyFlaw::NoCeremony);
+    done(ada.submit_assertion(&answer).await);
 }
 
 #[tokio::test]
-async fn a_ceremony_of_one_kind_is_none_of_the_other() {
-    let visitor = Visitor::of_a_house().await;
+async fn registration_challenge_is_rejected_for_authentication() {
+    let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
-    visitor.registers(&mut key).await;
-    let mut options = visitor.begins_registration().await;
+    visitor.register(&mut key).await;
+    let mut options = visitor.start_registration().await;
     options["publicKey"]["rpId"] = options["publicKey"]["rp"]["id"].clone();
     let answer = key.get(&options, ORIGIN, |_| {});
-    assert_eq!(flaw(visitor.finishes_sign_in(&answer).await), KeyFlaw::NoCeremony);
+    assert_eq!(flaw(visitor.submit_assertion(&answer).await), KeyFlaw::NoCeremony);
 }
 
 #[tokio::test]
-async fn asking_is_no_failure_but_has_an_end() {
-    let visitor = Visitor::of_a_house().await;
+async fn challenges_are_rate_limited_but_not_counted_as_failures() {
+    let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
-    visitor.registers(&mut key).await;
+    visitor.register(&mut key).await;
     for _ in 0..50 {
-        visitor.begins_sign_in().await;
+        visitor.start_sign_in().await;
     }
-    visitor.signs_in(&mut key).await;
+    visitor.sign_in(&mut key).await;
     let until = loop {
         match visitor.app.portal.security_keys.begin_authentication(&visitor.visit).await {
             Ok(_) => {}
@@ -154,20 +154,20 @@ async fn asking_is_no_failure_but_has_an_end() {
         }
     };
     visitor.app.clock.set(until);
-    visitor.signs_in(&mut key).await;
+    visitor.sign_in(&mut key).await;
 }
 
 #[tokio::test]
-async fn wrong_answers_are_counted_and_a_pause_follows_the_fifth() {
-    let visitor = Visitor::of_a_house().await;
+async fn five_invalid_assertions_trigger_back_off() {
+    let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
-    visitor.registers(&mut key).await;
+    visitor.register(&mut key).await;
     for _ in 0..5 {
-        assert_eq!(flaw(visitor.tries_to_sign_in(&mut key, |made| made.flags = 0).await), KeyFlaw::Untouched);
+        assert_eq!(flaw(visitor.try_sign_in(&mut key, |draft| draft.flags = 0).await), KeyFlaw::Untouched);
     }
-    let throttled = refusal(visitor.tries_to_sign_in(&mut key, |_| {}).await);
+    let throttled = refusal(visitor.try_sign_in(&mut key, |_| {}).await);
     let Refusal::Throttled { until } = throttled else { panic!("{throttled:?}") };
     visitor.app.clock.set(until);
-    visitor.signs_in(&mut key).await;
-    visitor.signs_in(&mut key).await;
+    visitor.sign_in(&mut key).await;
+    visitor.sign_in(&mut key).await;
 }

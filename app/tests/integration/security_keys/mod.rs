@@ -1,9 +1,9 @@
-//! Security keys, from the ceremonies down: what is accepted, and each thing for which an answer is refused.
+//! WebAuthn and U2F ceremonies and response validation.
 
 mod appid;
 mod ceremonies;
-mod counts;
-mod faults;
+mod sign_count;
+mod internal_errors;
 mod registration;
 mod setup;
 mod sign_in;

@@ -1,4 +1,4 @@
-//! Registration: the passing control, and one answer for each thing that is refused.
+//! WebAuthn registration: valid responses and each reason for rejection.
 
 use postern_core::model::{KeyFlaw, Refusal};
 use postern_core::testing::{
@@ -9,26 +9,26 @@ use serde_json::json;
 
 use crate::security_keys::setup::{ORIGIN, TestApp, Visitor, done, flaw, refusal};
 
-/// Refused for exactly that, and nothing is enrolled; the same key without the change registers afterwards.
-async fn refused(expected: KeyFlaw, change: impl FnOnce(&mut RegistrationDraft)) {
-    let visitor = Visitor::of_a_house().await;
+/// Asserts that the changed response fails with `expected` and enrols nothing, and that an unchanged one succeeds.
+async fn assert_refused(expected: KeyFlaw, change: impl FnOnce(&mut RegistrationDraft)) {
+    let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
-    assert_eq!(flaw(visitor.tries_to_register(&mut key, change).await), expected);
+    assert_eq!(flaw(visitor.try_register(&mut key, change).await), expected);
     assert!(visitor.keys().await.is_empty());
-    visitor.registers(&mut key).await;
+    visitor.register(&mut key).await;
 }
 
 #[tokio::test]
-async fn a_key_registers_is_kept_whole_and_passes_nothing_by_that() {
-    let visitor = Visitor::of_a_house().await;
+async fn registration_stores_credential_without_raising_level() {
+    let visitor = Visitor::start().await;
     let mut key = Authenticator { transports: vec!["usb", "nfc"], backup: BACKUP_ELIGIBLE, ..Authenticator::new(1) };
-    let options = visitor.begins_registration().await;
-    let added = done(visitor.finishes_registration(&key.create(&options, ORIGIN, |_| {})).await);
+    let options = visitor.start_registration().await;
+    let added = done(visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await);
     assert_eq!(added.name, "Security key 1");
-    let [kept] = <[_; 1]>::try_from(visitor.keys().await).expect("one key");
-    assert_eq!(kept.record.id, added.id);
-    assert!(kept.record.confirmed_at.is_some() && kept.record.last_used_at.is_none());
-    let state = kept.state;
+    let [stored] = <[_; 1]>::try_from(visitor.keys().await).expect("one key");
+    assert_eq!(stored.record.id, added.id);
+    assert!(stored.record.confirmed_at.is_some() && stored.record.last_used_at.is_none());
+    let state = stored.state;
     assert_eq!(state.credential_id, key.id);
     assert_eq!((state.count, state.verified_at_registration), (1, true));
     assert_eq!((state.backup_eligible, state.backed_up), (true, false));
@@ -40,10 +40,10 @@ async fn a_key_registers_is_kept_whole_and_passes_nothing_by_that() {
 }
 
 #[tokio::test]
-async fn the_options_take_every_kind_of_key_and_say_nothing_about_its_holder() {
+async fn creation_options_allow_any_authenticator_and_hold_no_personal_data() {
     let app = TestApp::open().await;
     let visitor = app.visitor().await;
-    let first = visitor.begins_registration().await["publicKey"].take();
+    let first = visitor.start_registration().await["publicKey"].take();
     assert_eq!(first["rp"], json!({ "id": "door.example.org", "name": "Postern" }));
     assert_eq!(first["attestation"], "none");
     let selection = json!({ "residentKey": "preferred", "requireResidentKey": false, "userVerification": "preferred" });
@@ -61,28 +61,28 @@ async fn the_options_take_every_kind_of_key_and_say_nothing_about_its_holder() {
     assert!(bytes(&first["user"]["id"]).expect("bytes").len() >= 16);
     assert!(bytes(&first["challenge"]).expect("bytes").len() >= 16);
 
-    let second = visitor.begins_registration().await["publicKey"].take();
+    let second = visitor.start_registration().await["publicKey"].take();
     assert_eq!(first["user"]["id"], second["user"]["id"], "one for all keys of a holder");
     assert_ne!(first["challenge"], second["challenge"]);
-    let other = app.visitor().await.begins_registration().await["publicKey"].take();
+    let other = app.visitor().await.start_registration().await["publicKey"].take();
     assert_ne!(first["user"]["id"], other["user"]["id"]);
 }
 
 #[tokio::test]
 async fn keys_without_user_verification_and_synced_ones_register() {
-    let visitor = Visitor::of_a_house().await;
-    visitor.registers(&mut Authenticator { verifies: false, ..Authenticator::new(1) }).await;
+    let visitor = Visitor::start().await;
+    visitor.register(&mut Authenticator { verifies: false, ..Authenticator::new(1) }).await;
     visitor
-        .registers(&mut Authenticator { counts: false, backup: BACKUP_ELIGIBLE | BACKED_UP, ..Authenticator::new(2) })
+        .register(&mut Authenticator { counts: false, backup: BACKUP_ELIGIBLE | BACKED_UP, ..Authenticator::new(2) })
         .await;
     let verified: Vec<bool> = visitor.keys().await.iter().map(|key| key.state.verified_at_registration).collect();
     assert_eq!(verified, [false, true]);
 }
 
 #[tokio::test]
-async fn an_answer_made_for_another_page_is_refused() {
-    refused(KeyFlaw::OtherType, |made| made.client["type"] = json!("webauthn.get")).await;
-    refused(KeyFlaw::OtherType, |made| made.outer["type"] = json!("password")).await;
+async fn wrong_type_origin_or_rp_id_is_refused() {
+    assert_refused(KeyFlaw::OtherType, |draft| draft.client["type"] = json!("webauthn.get")).await;
+    assert_refused(KeyFlaw::OtherType, |draft| draft.outer["type"] = json!("password")).await;
     for origin in [
         "https://door.example.org.evil.example",
         "https://evil.example",
@@ -95,40 +95,40 @@ async fn an_answer_made_for_another_page_is_refused() {
         "null",
         "",
     ] {
-        refused(KeyFlaw::OtherOrigin, |made| made.client["origin"] = json!(origin)).await;
+        assert_refused(KeyFlaw::OtherOrigin, |draft| draft.client["origin"] = json!(origin)).await;
     }
-    refused(KeyFlaw::Framed, |made| made.client["crossOrigin"] = json!(true)).await;
-    refused(KeyFlaw::Framed, |made| made.client["topOrigin"] = json!("https://evil.example")).await;
-    refused(KeyFlaw::Framed, |made| made.client["topOrigin"] = json!(ORIGIN)).await;
-    refused(KeyFlaw::OtherSite, |made| made.rp_id = "evil.example".to_owned()).await;
+    assert_refused(KeyFlaw::Framed, |draft| draft.client["crossOrigin"] = json!(true)).await;
+    assert_refused(KeyFlaw::Framed, |draft| draft.client["topOrigin"] = json!("https://evil.example")).await;
+    assert_refused(KeyFlaw::Framed, |draft| draft.client["topOrigin"] = json!(ORIGIN)).await;
+    assert_refused(KeyFlaw::OtherSite, |draft| draft.rp_id = "evil.example".to_owned()).await;
 }
 
 #[tokio::test]
-async fn a_key_nobody_touched_is_refused() {
-    refused(KeyFlaw::Untouched, |made| made.flags &= !PRESENT).await;
+async fn missing_user_presence_is_refused() {
+    assert_refused(KeyFlaw::Untouched, |draft| draft.flags &= !PRESENT).await;
 }
 
 #[tokio::test]
-async fn ids_that_are_not_one_are_refused() {
-    refused(KeyFlaw::OtherId, |made| made.outer["id"] = json!("AAAA")).await;
-    refused(KeyFlaw::OtherId, |made| made.outer["rawId"] = json!("AAAA")).await;
-    refused(KeyFlaw::OtherId, |made| made.id = vec![9; 32]).await;
-    refused(KeyFlaw::OtherId, |made| {
-        made.id = vec![];
-        (made.outer["id"], made.outer["rawId"]) = (json!(""), json!(""));
+async fn mismatched_credential_ids_are_refused() {
+    assert_refused(KeyFlaw::OtherId, |draft| draft.outer["id"] = json!("AAAA")).await;
+    assert_refused(KeyFlaw::OtherId, |draft| draft.outer["rawId"] = json!("AAAA")).await;
+    assert_refused(KeyFlaw::OtherId, |draft| draft.id = vec![9; 32]).await;
+    assert_refused(KeyFlaw::OtherId, |draft| {
+        draft.id = vec![];
+        (draft.outer["id"], draft.outer["rawId"]) = (json!(""), json!(""));
     })
     .await;
 }
 
 #[tokio::test]
-async fn an_id_has_at_most_1023_bytes() {
+async fn credential_id_is_limited_to_1023_bytes() {
     for (length, fits) in [(1023, true), (1024, false)] {
-        let visitor = Visitor::of_a_house().await;
+        let visitor = Visitor::start().await;
         let mut key = Authenticator { id: vec![7; length], ..Authenticator::new(1) };
-        let answer = visitor.tries_to_register(&mut key, |_| {}).await;
+        let answer = visitor.try_register(&mut key, |_| {}).await;
         if fits {
             done(answer);
-            visitor.signs_in(&mut key).await;
+            visitor.sign_in(&mut key).await;
         } else {
             assert_eq!(flaw(answer), KeyFlaw::LongId);
         }
@@ -136,84 +136,84 @@ async fn an_id_has_at_most_1023_bytes() {
 }
 
 #[tokio::test]
-async fn no_statement_is_an_empty_statement_and_any_other_has_to_verify() {
+async fn invalid_attestation_statement_is_refused() {
     let statement = || Cbor::Map([(Cbor::Text("sig".to_owned()), Cbor::Bytes(vec![1]))].into());
-    refused(KeyFlaw::Statement, |made| made.statement = statement()).await;
-    refused(KeyFlaw::Statement, |made| (made.format, made.statement) = ("packed", statement())).await;
-    refused(KeyFlaw::Statement, |made| made.format = "fido-u2f").await;
-    refused(KeyFlaw::Statement, |made| made.format = "made-up").await;
-    refused(KeyFlaw::Malformed, |made| made.statement = Cbor::Text(String::new())).await;
+    assert_refused(KeyFlaw::Statement, |draft| draft.statement = statement()).await;
+    assert_refused(KeyFlaw::Statement, |draft| (draft.format, draft.statement) = ("packed", statement())).await;
+    assert_refused(KeyFlaw::Statement, |draft| draft.format = "fido-u2f").await;
+    assert_refused(KeyFlaw::Statement, |draft| draft.format = "made-up").await;
+    assert_refused(KeyFlaw::Malformed, |draft| draft.statement = Cbor::Text(String::new())).await;
 }
 
 #[tokio::test]
-async fn no_byte_stands_behind_what_is_signed() {
-    refused(KeyFlaw::Trailing, |made| made.behind = vec![0]).await;
-    refused(KeyFlaw::Trailing, |made| made.after = vec![0]).await;
-    refused(KeyFlaw::Trailing, |made| {
-        made.flags |= EXTENSIONS;
-        made.behind = vec![0xa0, 0];
+async fn trailing_bytes_are_refused() {
+    assert_refused(KeyFlaw::Trailing, |draft| draft.behind = vec![0]).await;
+    assert_refused(KeyFlaw::Trailing, |draft| draft.after = vec![0]).await;
+    assert_refused(KeyFlaw::Trailing, |draft| {
+        draft.flags |= EXTENSIONS;
+        draft.behind = vec![0xa0, 0];
     })
     .await;
-    refused(KeyFlaw::Malformed, |made| made.flags |= EXTENSIONS).await;
-    refused(KeyFlaw::Malformed, |made| {
-        made.flags |= EXTENSIONS;
-        made.behind = vec![0x80];
+    assert_refused(KeyFlaw::Malformed, |draft| draft.flags |= EXTENSIONS).await;
+    assert_refused(KeyFlaw::Malformed, |draft| {
+        draft.flags |= EXTENSIONS;
+        draft.behind = vec![0x80];
     })
     .await;
-    refused(KeyFlaw::Malformed, |made| made.flags &= !ATTESTED).await;
+    assert_refused(KeyFlaw::Malformed, |draft| draft.flags &= !ATTESTED).await;
 }
 
 #[tokio::test]
-async fn extensions_that_are_whole_do_not_matter() {
-    let visitor = Visitor::of_a_house().await;
-    let unasked = |made: &mut RegistrationDraft| {
-        made.flags |= EXTENSIONS;
-        made.behind = serde_cbor_2::to_vec(&json!({ "credProtect": 1 })).expect("CBOR");
+async fn well_formed_unrequested_extensions_are_ignored() {
+    let visitor = Visitor::start().await;
+    let add_extension = |draft: &mut RegistrationDraft| {
+        draft.flags |= EXTENSIONS;
+        draft.behind = serde_cbor_2::to_vec(&json!({ "credProtect": 1 })).expect("CBOR");
     };
-    done(visitor.tries_to_register(&mut Authenticator::new(1), unasked).await);
+    done(visitor.try_register(&mut Authenticator::new(1), add_extension).await);
 }
 
 #[tokio::test]
-async fn flags_that_mean_nothing_yet_are_refused() {
-    refused(KeyFlaw::ReservedFlags, |made| made.flags |= 0x02).await;
-    refused(KeyFlaw::ReservedFlags, |made| made.flags |= 0x20).await;
-    refused(KeyFlaw::Backup, |made| made.flags |= BACKED_UP).await;
+async fn reserved_or_inconsistent_flags_are_refused() {
+    assert_refused(KeyFlaw::ReservedFlags, |draft| draft.flags |= 0x02).await;
+    assert_refused(KeyFlaw::ReservedFlags, |draft| draft.flags |= 0x20).await;
+    assert_refused(KeyFlaw::Backup, |draft| draft.flags |= BACKED_UP).await;
 }
 
 #[tokio::test]
-async fn only_what_was_offered_is_taken_and_each_algorithm_on_its_own_curve() {
+async fn unsupported_algorithm_or_curve_is_refused() {
     let int = Cbor::Integer;
-    refused(KeyFlaw::Algorithm, |made| made.set_in_key(3, int(-35))).await; // ES384 on P-256
-    refused(KeyFlaw::Algorithm, |made| made.set_in_key(3, int(-36))).await;
-    refused(KeyFlaw::Algorithm, |made| made.set_in_key(3, int(-257))).await; // RS256, but a point
-    refused(KeyFlaw::Algorithm, |made| made.set_in_key(3, int(-8))).await; // EdDSA
-    refused(KeyFlaw::Algorithm, |made| made.set_in_key(3, int(-65_535))).await; // RSA with SHA-1
-    refused(KeyFlaw::Algorithm, |made| made.set_in_key(-1, int(2))).await; // ES256 on P-384
-    refused(KeyFlaw::Algorithm, |made| made.set_in_key(-2, Cbor::Bytes(vec![1; 32]))).await; // not on the curve
-    refused(KeyFlaw::Algorithm, |made| made.public_key = Cbor::Map([].into())).await;
-    refused(KeyFlaw::Algorithm, |made| made.public_key = int(7)).await;
+    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(3, int(-35))).await; // ES384 on P-256
+    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(3, int(-36))).await;
+    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(3, int(-257))).await; // RS256, but a point
+    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(3, int(-8))).await; // EdDSA
+    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(3, int(-65_535))).await; // RSA with SHA-1
+    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(-1, int(2))).await; // ES256 on P-384
+    assert_refused(KeyFlaw::Algorithm, |draft| draft.set_in_key(-2, Cbor::Bytes(vec![1; 32]))).await; // not on the curve
+    assert_refused(KeyFlaw::Algorithm, |draft| draft.public_key = Cbor::Map([].into())).await;
+    assert_refused(KeyFlaw::Algorithm, |draft| draft.public_key = int(7)).await;
 }
 
 /// The members of a key on P-256 as the CTAP2 canonical form has them: type, algorithm, curve, x, y.
 fn members(key: &Authenticator) -> [Vec<u8>; 5] {
-    let mut made = None;
+    let mut draft = None;
     let options = json!({ "publicKey": { "challenge": "AAAA", "rp": { "id": "x" }, "user": { "id": "AA" } } });
-    key.clone().create(&options, ORIGIN, |registering| made = Some(registering.public_key.clone()));
-    let bytes = serde_cbor_2::to_vec(&made.expect("a key")).expect("CBOR");
+    key.clone().create(&options, ORIGIN, |registering| draft = Some(registering.public_key.clone()));
+    let bytes = serde_cbor_2::to_vec(&draft.expect("a key")).expect("CBOR");
     assert_eq!((bytes[0], bytes.len()), (0xa5, 77));
     [&bytes[1..3], &bytes[3..5], &bytes[5..7], &bytes[7..42], &bytes[42..77]].map(<[u8]>::to_vec)
 }
 
 #[tokio::test]
-async fn public_key_is_kept_as_its_few_members_and_anything_else_in_it_is_refused() {
+async fn public_key_is_stored_canonically_and_extra_members_are_refused() {
     let [kind, algorithm, curve, x, y] = members(&Authenticator::new(1));
     let plain = [&[0xa5][..], &kind, &algorithm, &curve, &x, &y].concat();
-    let with = |member: i128, value: Cbor| move |made: &mut RegistrationDraft| made.set_in_key(member, value);
-    // Private and optional members, up to as much as a body holds.
-    refused(KeyFlaw::PublicKeyForm, with(-70_001, Cbor::Bytes(vec![7; 20_000]))).await;
-    refused(KeyFlaw::PublicKeyForm, with(2, Cbor::Bytes(vec![7; 8]))).await;
-    refused(KeyFlaw::PublicKeyForm, with(4, Cbor::Array(vec![Cbor::Integer(2)]))).await;
-    for (bytes, what) in [
+    let with = |member: i128, value: Cbor| move |draft: &mut RegistrationDraft| draft.set_in_key(member, value);
+    // Private-use and optional COSE members.
+    assert_refused(KeyFlaw::PublicKeyForm, with(-70_001, Cbor::Bytes(vec![7; 20_000]))).await;
+    assert_refused(KeyFlaw::PublicKeyForm, with(2, Cbor::Bytes(vec![7; 8]))).await;
+    assert_refused(KeyFlaw::PublicKeyForm, with(4, Cbor::Array(vec![Cbor::Integer(2)]))).await;
+    for (bytes, label) in [
         ([&[0xa6][..], &kind, &plain[1..]].concat(), "a member twice"),
         ([&[0xbf][..], &plain[1..], &[0xff]].concat(), "a map of indefinite length"),
         (
@@ -223,80 +223,80 @@ async fn public_key_is_kept_as_its_few_members_and_anything_else_in_it_is_refuse
         ([&[0xc0][..], &plain].concat(), "a tag"),
         ([&[0xa5, 0x01, 0x18, 0x02][..], &plain[3..]].concat(), "a number longer than it has to be"),
     ] {
-        let visitor = Visitor::of_a_house().await;
+        let visitor = Visitor::start().await;
         let mut key = Authenticator::new(1);
-        let tried = visitor.tries_to_register(&mut key, |made| made.public_key_bytes = Some(bytes)).await;
-        assert!(matches!(flaw(tried), KeyFlaw::PublicKeyForm | KeyFlaw::Malformed | KeyFlaw::Algorithm), "{what}");
-        assert!(visitor.keys().await.is_empty(), "{what}");
+        let tried = visitor.try_register(&mut key, |draft| draft.public_key_bytes = Some(bytes)).await;
+        assert!(matches!(flaw(tried), KeyFlaw::PublicKeyForm | KeyFlaw::Malformed | KeyFlaw::Algorithm), "{label}");
+        assert!(visitor.keys().await.is_empty(), "{label}");
     }
-    // In another order it is the same key.
-    let visitor = Visitor::of_a_house().await;
-    let turned = [&[0xa5][..], &y, &x, &curve, &algorithm, &kind].concat();
-    done(visitor.tries_to_register(&mut Authenticator::new(1), |made| made.public_key_bytes = Some(turned)).await);
+    // Member order does not matter.
+    let visitor = Visitor::start().await;
+    let reordered = [&[0xa5][..], &y, &x, &curve, &algorithm, &kind].concat();
+    done(visitor.try_register(&mut Authenticator::new(1), |draft| draft.public_key_bytes = Some(reordered)).await);
     assert_eq!(visitor.keys().await[0].state.public_key, plain);
-    visitor.signs_in(&mut Authenticator { count: 5, ..Authenticator::new(1) }).await;
+    visitor.sign_in(&mut Authenticator { count: 5, ..Authenticator::new(1) }).await;
 }
 
-/// Everything that a visitor can send, as long and as often as it is taken.
+/// Uses the maximum number of keys and the maximum size of each field.
 #[tokio::test]
 async fn record_of_a_visitor_stays_below_thirty_two_kibibytes() {
-    let visitor = Visitor::of_a_house().await;
+    let visitor = Visitor::start().await;
     for seed in 1..=10 {
         let mut key = Authenticator { id: vec![seed; 1023], ..Authenticator::new(seed) };
         key.transports = vec!["aaaaaaaaaaaaaaaa", "b", "c", "d", "e", "f", "g", "h", "i", "j"];
-        let options = visitor.begins_registration().await;
+        let options = visitor.start_registration().await;
         let answer = key.create(&options, ORIGIN, |_| {});
         let read =
             postern_core::factor::security_key::RegistrationAnswer::read(&answer.to_string()).expect("an answer");
         let name = "\u{1f511}".repeat(40);
         done(visitor.app.portal.security_keys.finish_registration(&visitor.visit, &read, Some(&name)).await);
     }
-    let place = postern_core::port::Key::new(visitor.visit.session.holder, "holder");
+    let record_key = postern_core::port::Key::new(visitor.visit.session.holder, "holder");
     let now = visitor.app.portal.backend.now();
-    let stored = postern_core::port::Store::load(&*visitor.app.store, &place, now).await.expect("a store");
+    let stored = postern_core::port::Store::load(&*visitor.app.store, &record_key, now).await.expect("a store");
     let bytes = stored.expect("a record").value.len();
     println!("a visitor's record with 10 keys of the greatest size: {bytes} bytes");
     assert!(bytes < 32 * 1024, "{bytes}");
 }
 
 #[tokio::test]
-async fn bytes_are_base64url_and_the_challenge_is_as_it_was_sent() {
+async fn invalid_base64url_or_padded_challenge_is_refused() {
     let padded = |text: &serde_json::Value| json!(format!("{}=", text.as_str().expect("text")));
-    refused(KeyFlaw::Malformed, |made| made.outer["id"] = json!("AAA*")).await;
-    refused(KeyFlaw::Malformed, |made| made.outer["rawId"] = json!("AAA*")).await;
-    refused(KeyFlaw::NoCeremony, |made| made.client["challenge"] = padded(&made.client["challenge"])).await;
+    assert_refused(KeyFlaw::Malformed, |draft| draft.outer["id"] = json!("AAA*")).await;
+    assert_refused(KeyFlaw::Malformed, |draft| draft.outer["rawId"] = json!("AAA*")).await;
+    assert_refused(KeyFlaw::NoCeremony, |draft| draft.client["challenge"] = padded(&draft.client["challenge"])).await;
     for member in ["clientDataJSON", "attestationObject"] {
-        refused(KeyFlaw::Malformed, |made| made.outer["response"][member] = json!("AAA*")).await;
-        refused(KeyFlaw::Malformed, |made| made.outer["response"][member] = json!(null)).await;
-        refused(KeyFlaw::Malformed, |made| made.outer["response"][member] = json!("AAAA")).await;
+        assert_refused(KeyFlaw::Malformed, |draft| draft.outer["response"][member] = json!("AAA*")).await;
+        assert_refused(KeyFlaw::Malformed, |draft| draft.outer["response"][member] = json!(null)).await;
+        assert_refused(KeyFlaw::Malformed, |draft| draft.outer["response"][member] = json!("AAAA")).await;
     }
 }
 
 #[tokio::test]
-async fn a_key_registers_once_and_a_removed_one_can_come_back() {
-    let visitor = Visitor::of_a_house().await;
+async fn key_can_be_registered_again_only_after_removal() {
+    let visitor = Visitor::start().await;
     let mut key = Authenticator::new(1);
-    let first = visitor.registers(&mut key).await;
-    let options = visitor.begins_registration().await;
+    let first = visitor.register(&mut key).await;
+    let options = visitor.start_registration().await;
     let excluded =
         json!([{ "type": "public-key", "id": data_encoding::BASE64URL_NOPAD.encode(&key.id), "transports": ["usb"] }]);
     assert_eq!(options["publicKey"]["excludeCredentials"], excluded);
-    let again = visitor.finishes_registration(&key.create(&options, ORIGIN, |_| {})).await;
+    let again = visitor.submit_registration(&key.create(&options, ORIGIN, |_| {})).await;
     assert_eq!(refusal(again), Refusal::AlreadyEnrolled);
     assert_eq!(visitor.keys().await.len(), 1);
 
-    visitor.signs_in(&mut key).await;
-    visitor.removes(first).await;
-    let second = visitor.registers(&mut key).await;
+    visitor.sign_in(&mut key).await;
+    visitor.remove(first).await;
+    let second = visitor.register(&mut key).await;
     assert_ne!(first, second);
-    visitor.signs_in(&mut key).await;
+    visitor.sign_in(&mut key).await;
 }
 
 #[tokio::test]
-async fn a_holder_has_so_many_keys_and_no_more_and_each_has_a_name() {
-    let visitor = Visitor::of_a_house().await;
+async fn visitor_is_limited_to_ten_keys_with_numbered_names() {
+    let visitor = Visitor::start().await;
     for seed in 1..=10 {
-        visitor.registers(&mut Authenticator::new(seed)).await;
+        visitor.register(&mut Authenticator::new(seed)).await;
     }
     assert_eq!(visitor.keys().await.last().map(|key| key.record.name.clone()).as_deref(), Some("Security key 10"));
     let one_more = visitor.app.portal.security_keys.begin_registration(&visitor.visit, None).await;
@@ -304,8 +304,8 @@ async fn a_holder_has_so_many_keys_and_no_more_and_each_has_a_name() {
 }
 
 #[tokio::test]
-async fn whether_the_holder_was_verified_is_kept_from_the_flags() {
-    let visitor = Visitor::of_a_house().await;
-    done(visitor.tries_to_register(&mut Authenticator::new(1), |made| made.flags &= !VERIFIED).await);
+async fn user_verification_flag_is_stored() {
+    let visitor = Visitor::start().await;
+    done(visitor.try_register(&mut Authenticator::new(1), |draft| draft.flags &= !VERIFIED).await);
     assert!(!visitor.keys().await[0].state.verified_at_registration);
 }

@@ -1,4 +1,4 @@
-//! A house with a stopped clock, and somebody with keys.
+//! Fixtures for the security key tests.
 
 use std::sync::Arc;
 
@@ -35,7 +35,7 @@ pub struct Visitor {
 impl TestApp {
     pub async fn open() -> Self {
         let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
-        let outside = Adapters {
+        let adapters = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
@@ -43,9 +43,9 @@ impl TestApp {
             on_email_queued: Arc::new(|| {}),
         };
         let settings = Settings { origin: ORIGIN.to_owned(), ..Settings::default() };
-        let portal = Services::open(outside, &[Secret::new([1; 32])], settings, factors::built_in(1).methods())
+        let portal = Services::open(adapters, &[Secret::new([1; 32])], settings, factors::built_in(1).methods())
             .await
-            .expect("a house that opens");
+            .expect("startup");
         Self { portal: Arc::new(portal), clock, store }
     }
 
@@ -56,7 +56,7 @@ impl TestApp {
 }
 
 impl Visitor {
-    pub async fn of_a_house() -> Self {
+    pub async fn start() -> Self {
         TestApp::open().await.visitor().await
     }
 
@@ -64,66 +64,66 @@ impl Visitor {
         &self.app.portal
     }
 
-    pub async fn begins_registration(&self) -> Value {
+    pub async fn start_registration(&self) -> Value {
         let options = done(self.portal().security_keys.begin_registration(&self.visit, None).await);
         serde_json::to_value(options).expect("JSON")
     }
 
-    pub async fn begins_sign_in(&self) -> Value {
+    pub async fn start_sign_in(&self) -> Value {
         let options = done(self.portal().security_keys.begin_authentication(&self.visit).await);
         serde_json::to_value(options).expect("JSON")
     }
 
-    pub async fn finishes_registration(&self, answer: &Value) -> Answer<KeyAdded> {
+    pub async fn submit_registration(&self, answer: &Value) -> Answer<KeyAdded> {
         let answer = RegistrationAnswer::read(&answer.to_string()).map_err(Refusal::BadRegistration)?;
         self.portal().security_keys.finish_registration(&self.visit, &answer, None).await
     }
 
-    pub async fn finishes_sign_in(&self, answer: &Value) -> Answer<Passed> {
+    pub async fn submit_assertion(&self, answer: &Value) -> Answer<Passed> {
         let answer = AssertionAnswer::read(&answer.to_string()).map_err(Refusal::BadAssertion)?;
         self.portal().security_keys.finish_authentication(&self.visit, &answer).await
     }
 
     /// Registers with one part of the answer changed.
-    pub async fn tries_to_register(
+    pub async fn try_register(
         &self,
         key: &mut Authenticator,
         change: impl FnOnce(&mut RegistrationDraft),
     ) -> Answer<KeyAdded> {
-        let options = self.begins_registration().await;
-        self.finishes_registration(&key.create(&options, ORIGIN, change)).await
+        let options = self.start_registration().await;
+        self.submit_registration(&key.create(&options, ORIGIN, change)).await
     }
 
-    pub async fn registers(&self, key: &mut Authenticator) -> FactorId {
-        done(self.tries_to_register(key, |_| {}).await).id
+    pub async fn register(&self, key: &mut Authenticator) -> FactorId {
+        done(self.try_register(key, |_| {}).await).id
     }
 
     /// Signs in with one part of the answer changed.
-    pub async fn tries_to_sign_in(
+    pub async fn try_sign_in(
         &self,
         key: &mut Authenticator,
         change: impl FnOnce(&mut AssertionDraft),
     ) -> Answer<Passed> {
-        let options = self.begins_sign_in().await;
-        self.finishes_sign_in(&key.get(&options, ORIGIN, change)).await
+        let options = self.start_sign_in().await;
+        self.submit_assertion(&key.get(&options, ORIGIN, change)).await
     }
 
-    pub async fn signs_in(&self, key: &mut Authenticator) -> Passed {
-        done(self.tries_to_sign_in(key, |_| {}).await)
+    pub async fn sign_in(&self, key: &mut Authenticator) -> Passed {
+        done(self.try_sign_in(key, |_| {}).await)
     }
 
     pub async fn keys(&self) -> Vec<Key> {
-        let look = done(self.portal().holders.load_visit_state(&self.visit).await);
-        done(self.portal().security_keys.list(&look))
+        let state = done(self.portal().holders.load_visit_state(&self.visit).await);
+        done(self.portal().security_keys.list(&state))
     }
 
-    /// How many things have happened to this holder.
+    /// Returns the number of events in the activity log.
     pub async fn events(&self) -> usize {
         let log = postern_core::port::Key::new(self.visit.session.holder, "activity");
         self.app.store.recent(&log, 100, self.portal().backend.now()).await.expect("a store").len()
     }
 
-    pub async fn removes(&self, id: FactorId) {
+    pub async fn remove(&self, id: FactorId) {
         done(self.portal().security_keys.remove(&self.visit, id).await);
     }
 }
@@ -132,19 +132,18 @@ pub fn done<T>(answer: Answer<T>) -> T {
     match answer {
         Ok(done) => done,
         Err(UseCaseError::Refused(refusal)) => panic!("refused: {refusal:?}"),
-        Err(UseCaseError::InternalError(fault)) => panic!("fault: {fault}"),
+        Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
     }
 }
 
 pub fn refusal<T: std::fmt::Debug>(answer: Answer<T>) -> Refusal {
     match answer {
         Err(UseCaseError::Refused(refusal)) => refusal,
-        Err(UseCaseError::InternalError(fault)) => panic!("fault: {fault}"),
+        Err(UseCaseError::InternalError(error)) => panic!("internal error: {error}"),
         Ok(done) => panic!("not refused: {done:?}"),
     }
 }
 
-/// Why an answer was refused.
 pub fn flaw<T: std::fmt::Debug>(answer: Answer<T>) -> KeyFlaw {
     match refusal(answer) {
         Refusal::BadRegistration(flaw) | Refusal::BadAssertion(flaw) => flaw,
@@ -152,7 +151,6 @@ pub fn flaw<T: std::fmt::Debug>(answer: Answer<T>) -> KeyFlaw {
     }
 }
 
-/// The flaw that an answer was refused for.
 pub fn flaw_of(error: AnswerError) -> KeyFlaw {
     match error {
         AnswerError::Flawed(flaw) => flaw,

@@ -1,4 +1,4 @@
-//! Raw U2F: the passing control, and one answer for each thing that is refused.
+//! Raw U2F: valid responses and each reason for rejection.
 
 use data_encoding::{BASE64URL, BASE64URL_NOPAD, HEXLOWER};
 use postern_core::factor::security_key::u2f::{Ceremony, RegisterAnswer, SignAnswer, verify_registration, verify_sign};
@@ -20,54 +20,53 @@ const P384_CERTIFICATE: &str = "308201573081de021439f3f9ff360334c3c75b2a35577311
     082a8648ce3d0403020368003065023100ea8a823352f8740e2c2f15e214683e7d67bd5de2b034fa7d223032e6171d37e285d5a100f5244094d7\
     65c9af27137f16023056f962605122103f91b3b053ca595408d089e9eb3ed692f9bdf8441b611a2dc6703cc148edd59bd064950558d519b8fe";
 
-fn asked() -> Ceremony {
+fn ceremony() -> Ceremony {
     Ceremony { challenge: (0..32).collect(), app_id: APP.parse().expect("an app id") }
 }
 
-/// As a client gets it.
-fn request(asked: &Ceremony) -> Value {
-    json!({ "version": "U2F_V2", "appId": asked.app_id, "challenge": asked.challenge_text() })
+/// Returns the request as the client receives it.
+fn request(ceremony: &Ceremony) -> Value {
+    json!({ "version": "U2F_V2", "appId": ceremony.app_id, "challenge": ceremony.challenge_text() })
 }
 
-fn registers(token: &U2fToken, change: impl FnOnce(&mut U2fRegistrationDraft)) -> Result<State, KeyFlaw> {
-    let answer = token.register(&request(&asked()), APP_ORIGIN, change);
-    verify_registration(&asked(), b"handle", &RegisterAnswer::read(&answer.to_string())?)
+fn register(token: &U2fToken, change: impl FnOnce(&mut U2fRegistrationDraft)) -> Result<State, KeyFlaw> {
+    let answer = token.register(&request(&ceremony()), APP_ORIGIN, change);
+    verify_registration(&ceremony(), b"handle", &RegisterAnswer::read(&answer.to_string())?)
 }
 
 fn registered(token: &U2fToken) -> State {
-    registers(token, |_| {}).expect("registered")
+    register(token, |_| {}).expect("registered")
 }
 
-fn signs(
+fn sign(
     token: &mut U2fToken,
     key: &State,
     change: impl FnOnce(&mut U2fAuthenticationDraft),
 ) -> Result<Assertion, KeyFlaw> {
-    let answer = token.sign(&request(&asked()), APP_ORIGIN, change);
-    verify_sign(&asked(), key, &SignAnswer::read(&answer.to_string())?).map_err(flaw_of)
+    let answer = token.sign(&request(&ceremony()), APP_ORIGIN, change);
+    verify_sign(&ceremony(), key, &SignAnswer::read(&answer.to_string())?).map_err(flaw_of)
 }
 
-/// A registration is refused for exactly that.
-fn not_registered(expected: KeyFlaw, change: impl FnOnce(&mut U2fRegistrationDraft)) {
-    assert_eq!(registers(&U2fToken::new(1), change), Err(expected));
+fn assert_register_fails(expected: KeyFlaw, change: impl FnOnce(&mut U2fRegistrationDraft)) {
+    assert_eq!(register(&U2fToken::new(1), change), Err(expected));
 }
 
-/// A signature is refused for exactly that; the same key without the change passes afterwards.
-fn not_passed(expected: KeyFlaw, change: impl FnOnce(&mut U2fAuthenticationDraft)) {
+/// Asserts that the changed response fails with `expected` and that an unchanged one succeeds.
+fn assert_sign_fails(expected: KeyFlaw, change: impl FnOnce(&mut U2fAuthenticationDraft)) {
     let mut token = U2fToken::new(1);
     let key = registered(&token);
-    assert_eq!(signs(&mut token, &key, change), Err(expected));
-    assert!(signs(&mut token, &key, |_| {}).is_ok());
+    assert_eq!(sign(&mut token, &key, change), Err(expected));
+    assert!(sign(&mut token, &key, |_| {}).is_ok());
 }
 
 #[test]
-fn a_key_registers_and_is_kept_as_any_other_with_its_app() {
+fn registration_stores_cose_key_and_app_id() {
     let token = U2fToken::new(1);
     let State { credential_id, public_key, count, transports, user_handle, rp_id, origin, app_id, .. } =
         registered(&token);
     assert_eq!((credential_id, count), (token.key.id.clone(), 0));
     assert_eq!((transports, user_handle), (vec!["usb".to_owned()], b"handle".to_vec()));
-    assert_eq!((rp_id.as_str(), origin.as_str(), app_id), ("", "", Some(asked().app_id)));
+    assert_eq!((rp_id.as_str(), origin.as_str(), app_id), ("", "", Some(ceremony().app_id)));
     // ES256 on P-256, canonical CTAP2 CBOR.
     let map: serde_cbor_2::Value = serde_cbor_2::from_slice(&public_key).expect("CBOR");
     assert_eq!(serde_cbor_2::to_vec(&map).expect("CBOR"), public_key);
@@ -76,11 +75,11 @@ fn a_key_registers_and_is_kept_as_any_other_with_its_app() {
 }
 
 #[test]
-fn a_key_signs_and_tells_its_count() {
+fn valid_signature_returns_sign_count() {
     let mut token = U2fToken::new(1);
     let key = registered(&token);
     for count in 1..4 {
-        let passed = signs(&mut token, &key, |_| {}).expect("passed");
+        let passed = sign(&mut token, &key, |_| {}).expect("passed");
         let credential_id = key.credential_id.clone();
         let expected = Assertion { credential_id, count, verified: false, backup_eligible: false, backed_up: false };
         assert_eq!(passed, expected);
@@ -88,28 +87,28 @@ fn a_key_signs_and_tells_its_count() {
 }
 
 #[test]
-fn an_answer_names_the_ceremony_that_it_answers() {
-    let (asked, mut token) = (asked(), U2fToken::new(1));
-    let registered = token.register(&request(&asked), APP_ORIGIN, |_| {}).to_string();
-    let signed = token.sign(&request(&asked), APP_ORIGIN, |_| {}).to_string();
+fn response_has_challenge_hash_of_its_ceremony() {
+    let (ceremony, mut token) = (ceremony(), U2fToken::new(1));
+    let registered = token.register(&request(&ceremony), APP_ORIGIN, |_| {}).to_string();
+    let signed = token.sign(&request(&ceremony), APP_ORIGIN, |_| {}).to_string();
     let named = RegisterAnswer::read(&registered).expect("an answer").challenge_hash();
-    assert_eq!(named, Ok(asked.challenge_hash()));
+    assert_eq!(named, Ok(ceremony.challenge_hash()));
     assert_eq!(SignAnswer::read(&signed).expect("an answer").challenge_hash(), named);
-    let other = Ceremony { challenge: vec![7; 32], ..asked };
+    let other = Ceremony { challenge: vec![7; 32], ..ceremony };
     assert_ne!(Ok(other.challenge_hash()), named);
 }
 
 #[test]
-fn client_data_is_of_this_ceremony_for_this_app() {
-    not_registered(KeyFlaw::OtherType, |made| made.client["typ"] = json!("navigator.id.getAssertion"));
-    not_registered(KeyFlaw::OtherType, |made| made.client["typ"] = json!("webauthn.create"));
-    not_registered(KeyFlaw::NoCeremony, |made| made.client["challenge"] = json!("AAAA"));
-    not_registered(KeyFlaw::Malformed, |made| made.client["typ"] = json!(null));
-    not_registered(KeyFlaw::Malformed, |made| made.client = json!("navigator.id.finishEnrollment"));
-    not_passed(KeyFlaw::OtherType, |made| made.client["typ"] = json!("navigator.id.finishEnrollment"));
-    not_passed(KeyFlaw::OtherType, |made| made.client["typ"] = json!("webauthn.get"));
-    not_passed(KeyFlaw::NoCeremony, |made| made.client["challenge"] = json!(format!("{}=", asked().challenge_text())));
-    not_passed(KeyFlaw::Malformed, |made| drop(made.client.as_object_mut().expect("client data").remove("origin")));
+fn wrong_type_challenge_or_origin_is_refused() {
+    assert_register_fails(KeyFlaw::OtherType, |draft| draft.client["typ"] = json!("navigator.id.getAssertion"));
+    assert_register_fails(KeyFlaw::OtherType, |draft| draft.client["typ"] = json!("webauthn.create"));
+    assert_register_fails(KeyFlaw::NoCeremony, |draft| draft.client["challenge"] = json!("AAAA"));
+    assert_register_fails(KeyFlaw::Malformed, |draft| draft.client["typ"] = json!(null));
+    assert_register_fails(KeyFlaw::Malformed, |draft| draft.client = json!("navigator.id.finishEnrollment"));
+    assert_sign_fails(KeyFlaw::OtherType, |draft| draft.client["typ"] = json!("navigator.id.finishEnrollment"));
+    assert_sign_fails(KeyFlaw::OtherType, |draft| draft.client["typ"] = json!("webauthn.get"));
+    assert_sign_fails(KeyFlaw::NoCeremony, |draft| draft.client["challenge"] = json!(format!("{}=", ceremony().challenge_text())));
+    assert_sign_fails(KeyFlaw::Malformed, |draft| drop(draft.client.as_object_mut().expect("client data").remove("origin")));
     for origin in [
         "https://evil.example",
         "http://app.example.org",
@@ -119,126 +118,126 @@ fn client_data_is_of_this_ceremony_for_this_app() {
         "https://example.org",
         APP,
     ] {
-        not_registered(KeyFlaw::OtherOrigin, |made| made.client["origin"] = json!(origin));
-        not_passed(KeyFlaw::OtherOrigin, |made| made.client["origin"] = json!(origin));
+        assert_register_fails(KeyFlaw::OtherOrigin, |draft| draft.client["origin"] = json!(origin));
+        assert_sign_fails(KeyFlaw::OtherOrigin, |draft| draft.client["origin"] = json!(origin));
     }
 }
 
 #[test]
-fn what_is_signed_is_for_this_app() {
-    not_registered(KeyFlaw::Statement, |made| made.app_id = APP_ORIGIN.to_owned());
-    not_passed(KeyFlaw::Signature, |made| made.app_id = APP_ORIGIN.to_owned());
+fn signature_for_other_app_id_is_refused() {
+    assert_register_fails(KeyFlaw::Statement, |draft| draft.app_id = APP_ORIGIN.to_owned());
+    assert_sign_fails(KeyFlaw::Signature, |draft| draft.app_id = APP_ORIGIN.to_owned());
 }
 
 #[test]
-fn a_key_of_another_app_or_of_no_app_is_not_this_one() {
+fn key_with_other_or_no_app_id_is_unknown() {
     let mut token = U2fToken::new(1);
     let key = registered(&token);
     let other = State { app_id: Some("https://app.example.org".parse().expect("an app id")), ..key.clone() };
-    assert_eq!(signs(&mut token, &other, |_| {}), Err(KeyFlaw::UnknownKey));
-    let of_webauthn = State { app_id: None, rp_id: "app.example.org".to_owned(), ..key };
-    assert_eq!(signs(&mut token, &of_webauthn, |_| {}), Err(KeyFlaw::UnknownKey));
+    assert_eq!(sign(&mut token, &other, |_| {}), Err(KeyFlaw::UnknownKey));
+    let webauthn_key = State { app_id: None, rp_id: "app.example.org".to_owned(), ..key };
+    assert_eq!(sign(&mut token, &webauthn_key, |_| {}), Err(KeyFlaw::UnknownKey));
 }
 
 #[test]
-fn a_registration_begins_with_its_reserved_byte() {
+fn registration_begins_with_its_reserved_byte() {
     for byte in [0, 4, 6, 0x85] {
-        not_registered(KeyFlaw::Malformed, |made| made.reserved = byte);
+        assert_register_fails(KeyFlaw::Malformed, |draft| draft.reserved = byte);
     }
 }
 
 #[test]
-fn a_public_key_is_an_uncompressed_point_of_the_curve() {
-    not_registered(KeyFlaw::Point, |made| made.public_key[64] ^= 1);
-    not_registered(KeyFlaw::Point, |made| made.public_key[1..].fill(0));
+fn public_key_is_an_uncompressed_point_of_the_curve() {
+    assert_register_fails(KeyFlaw::Point, |draft| draft.public_key[64] ^= 1);
+    assert_register_fails(KeyFlaw::Point, |draft| draft.public_key[1..].fill(0));
     for form in [0, 2, 3, 5, 6, 7] {
-        not_registered(KeyFlaw::Point, |made| made.public_key[0] = form);
+        assert_register_fails(KeyFlaw::Point, |draft| draft.public_key[0] = form);
     }
 }
 
 #[test]
-fn a_key_handle_may_be_of_any_length_but_none() {
-    not_registered(KeyFlaw::Malformed, |made| made.key_handle.clear());
+fn key_handle_must_not_be_empty() {
+    assert_register_fails(KeyFlaw::Malformed, |draft| draft.key_handle.clear());
     for length in [1, 64, 255] {
-        let key = registers(&U2fToken::new(1), |made| made.key_handle = vec![7; length]).expect("registered");
+        let key = register(&U2fToken::new(1), |draft| draft.key_handle = vec![7; length]).expect("registered");
         assert_eq!(key.credential_id, vec![7; length]);
     }
 }
 
 #[test]
-fn a_certificate_has_a_key_on_p_256_that_signed_this() {
-    not_registered(KeyFlaw::Certificate, |made| made.certificate.clear());
-    not_registered(KeyFlaw::Certificate, |made| made.certificate[0] = 0x31);
-    not_registered(KeyFlaw::Certificate, |made| {
-        made.certificate = HEXLOWER.decode(P384_CERTIFICATE.as_bytes()).expect("hex");
+fn attestation_needs_p256_certificate_and_matching_signature() {
+    assert_register_fails(KeyFlaw::Certificate, |draft| draft.certificate.clear());
+    assert_register_fails(KeyFlaw::Certificate, |draft| draft.certificate[0] = 0x31);
+    assert_register_fails(KeyFlaw::Certificate, |draft| {
+        draft.certificate = HEXLOWER.decode(P384_CERTIFICATE.as_bytes()).expect("hex");
     });
-    // The same point, said to be on another curve, and in a key of another kind.
-    for (whole, changed) in
+    // Changes the OID of the curve, then that of the key type.
+    for (well_formed, changed) in
         [("06082a8648ce3d030107", "06082a8648ce3d030106"), ("06072a8648ce3d0201", "06072a8648ce3d0202")]
     {
-        not_registered(KeyFlaw::Certificate, |made| {
-            let odd = HEXLOWER.encode(&made.certificate).replacen(whole, changed, 1);
-            assert_ne!(odd, HEXLOWER.encode(&made.certificate));
-            made.certificate = HEXLOWER.decode(odd.as_bytes()).expect("hex");
+        assert_register_fails(KeyFlaw::Certificate, |draft| {
+            let odd = HEXLOWER.encode(&draft.certificate).replacen(well_formed, changed, 1);
+            assert_ne!(odd, HEXLOWER.encode(&draft.certificate));
+            draft.certificate = HEXLOWER.decode(odd.as_bytes()).expect("hex");
         });
     }
-    not_registered(KeyFlaw::Statement, |made| made.attester = vec![9; 32]);
+    assert_register_fails(KeyFlaw::Statement, |draft| draft.attester = vec![9; 32]);
 }
 
 #[test]
-fn a_registration_is_signed_by_the_attester_and_not_by_the_key_itself() {
+fn registration_is_signed_by_the_attester_and_not_by_the_key_itself() {
     let token = U2fToken::new(1);
     let own = token.key.secret.to_vec();
-    assert_eq!(registers(&token, |made| made.attester = own), Err(KeyFlaw::Statement));
+    assert_eq!(register(&token, |draft| draft.attester = own), Err(KeyFlaw::Statement));
 }
 
 #[test]
-fn no_byte_stands_behind_a_signature() {
+fn bytes_after_signature_are_refused() {
     for behind in [vec![0], vec![0x30, 0], vec![1; 400]] {
-        not_registered(KeyFlaw::Trailing, |made| made.behind.clone_from(&behind));
-        not_passed(KeyFlaw::Trailing, |made| made.behind.clone_from(&behind));
+        assert_register_fails(KeyFlaw::Trailing, |draft| draft.behind.clone_from(&behind));
+        assert_sign_fails(KeyFlaw::Trailing, |draft| draft.behind.clone_from(&behind));
     }
 }
 
 #[test]
-fn the_presence_byte_says_that_somebody_was_there_and_nothing_else() {
-    not_passed(KeyFlaw::Untouched, |made| made.presence = 0);
+fn presence_byte_must_have_only_user_presence_bit() {
+    assert_sign_fails(KeyFlaw::Untouched, |draft| draft.presence = 0);
     for bit in 1..8 {
-        not_passed(KeyFlaw::ReservedFlags, |made| made.presence |= 1 << bit);
-        not_passed(KeyFlaw::ReservedFlags, |made| made.presence = 1 << bit);
+        assert_sign_fails(KeyFlaw::ReservedFlags, |draft| draft.presence |= 1 << bit);
+        assert_sign_fails(KeyFlaw::ReservedFlags, |draft| draft.presence = 1 << bit);
     }
 }
 
 #[test]
-fn a_signature_is_this_keys_own_over_exactly_this() {
+fn wrong_key_or_altered_data_fails_signature_check() {
     let (mut token, mut other) = (U2fToken::new(1), U2fToken::new(2));
     let key = registered(&token);
     other.key.id.clone_from(&token.key.id);
-    assert_eq!(signs(&mut other, &key, |_| {}), Err(KeyFlaw::Signature));
+    assert_eq!(sign(&mut other, &key, |_| {}), Err(KeyFlaw::Signature));
     // The count is raised after signing.
-    let mut answer = token.sign(&request(&asked()), APP_ORIGIN, |_| {});
+    let mut answer = token.sign(&request(&ceremony()), APP_ORIGIN, |_| {});
     let mut data = BASE64URL_NOPAD.decode(answer["signatureData"].as_str().expect("text").as_bytes()).expect("bytes");
     data[4] += 1;
     answer["signatureData"] = json!(BASE64URL_NOPAD.encode(&data));
     let answer = SignAnswer::read(&answer.to_string()).expect("an answer");
-    assert_eq!(verify_sign(&asked(), &key, &answer).map_err(flaw_of), Err(KeyFlaw::Signature));
-    not_passed(KeyFlaw::Signature, |made| made.outer["signatureData"] = json!("AQAAAAE"));
-    not_passed(KeyFlaw::Malformed, |made| made.outer["signatureData"] = json!("AQAAAA"));
-    not_passed(KeyFlaw::Malformed, |made| made.outer["signatureData"] = json!(""));
+    assert_eq!(verify_sign(&ceremony(), &key, &answer).map_err(flaw_of), Err(KeyFlaw::Signature));
+    assert_sign_fails(KeyFlaw::Signature, |draft| draft.outer["signatureData"] = json!("AQAAAAE"));
+    assert_sign_fails(KeyFlaw::Malformed, |draft| draft.outer["signatureData"] = json!("AQAAAA"));
+    assert_sign_fails(KeyFlaw::Malformed, |draft| draft.outer["signatureData"] = json!(""));
 }
 
 #[test]
-fn a_key_handle_is_this_keys_or_not_there() {
-    not_passed(KeyFlaw::UnknownKey, |made| made.outer["keyHandle"] = json!("AAAA"));
-    not_passed(KeyFlaw::UnknownKey, |made| made.outer["keyHandle"] = json!(""));
+fn key_handle_must_match_or_be_absent() {
+    assert_sign_fails(KeyFlaw::UnknownKey, |draft| draft.outer["keyHandle"] = json!("AAAA"));
+    assert_sign_fails(KeyFlaw::UnknownKey, |draft| draft.outer["keyHandle"] = json!(""));
     let mut token = U2fToken::new(1);
     let key = registered(&token);
-    assert!(signs(&mut token, &key, |made| made.outer = json!({})).is_ok());
+    assert!(sign(&mut token, &key, |draft| draft.outer = json!({})).is_ok());
 }
 
 #[test]
 fn padded_answers_pass_as_unpadded_ones_do() {
-    let (mut token, asked) = (U2fToken::new(1), asked());
+    let (mut token, ceremony) = (U2fToken::new(1), ceremony());
     let padded = |answer: Value| {
         let members = answer.as_object().expect("an answer").iter().filter(|(name, _)| *name != "version");
         let pad = |text: &Value| {
@@ -247,9 +246,9 @@ fn padded_answers_pass_as_unpadded_ones_do() {
         members.map(|(name, text)| (name.clone(), pad(text))).collect::<Value>().to_string()
     };
     let answer =
-        RegisterAnswer::read(&padded(token.register(&request(&asked), APP_ORIGIN, |_| {}))).expect("an answer");
-    let key = verify_registration(&asked, b"handle", &answer).expect("registered");
-    let answer = padded(token.sign(&request(&asked), APP_ORIGIN, |_| {}));
+        RegisterAnswer::read(&padded(token.register(&request(&ceremony), APP_ORIGIN, |_| {}))).expect("an answer");
+    let key = verify_registration(&ceremony, b"handle", &answer).expect("registered");
+    let answer = padded(token.sign(&request(&ceremony), APP_ORIGIN, |_| {}));
     assert!(answer.contains('='));
-    assert!(verify_sign(&asked, &key, &SignAnswer::read(&answer).expect("an answer")).is_ok());
+    assert!(verify_sign(&ceremony, &key, &SignAnswer::read(&answer).expect("an answer")).is_ok());
 }

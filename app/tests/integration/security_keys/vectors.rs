@@ -41,39 +41,39 @@ fn with_challenge<T: Serialize + DeserializeOwned>(ceremony: &T, hex: &Value) ->
 }
 
 fn register(vector: &Value) -> Result<State, KeyFlaw> {
-    let made = &vector["registration"];
+    let data = &vector["registration"];
     let person = UserEntity { handle: b"handle".to_vec(), name: "ada".to_owned(), display_name: "Ada".to_owned() };
     let (ceremony, _) = RegistrationCeremony::begin(rp(), person, &[]).expect("options");
-    let id = base64url(&made["credentialId"]);
+    let id = base64url(&data["credentialId"]);
     let answer = json!({
         "id": id, "rawId": id, "type": "public-key",
         "response": {
-            "clientDataJSON": base64url(&made["clientDataJSON"]),
-            "attestationObject": base64url(&made["attestationObject"]),
+            "clientDataJSON": base64url(&data["clientDataJSON"]),
+            "attestationObject": base64url(&data["attestationObject"]),
         },
     });
     let answer = RegistrationAnswer::read(&answer.to_string())?;
-    verify_registration(&with_challenge(&ceremony, &made["challenge"]), &answer).map_err(flaw_of)
+    verify_registration(&with_challenge(&ceremony, &data["challenge"]), &answer).map_err(flaw_of)
 }
 
 fn authenticate(vector: &Value, key: &State) -> Result<Assertion, KeyFlaw> {
-    let made = &vector["authentication"];
+    let data = &vector["authentication"];
     let (ceremony, _) = AuthenticationCeremony::begin(rp(), std::slice::from_ref(key)).expect("options");
     let id = BASE64URL_NOPAD.encode(&key.credential_id);
     let answer = json!({
         "id": id, "rawId": id, "type": "public-key",
         "response": {
-            "clientDataJSON": base64url(&made["clientDataJSON"]),
-            "authenticatorData": base64url(&made["authenticatorData"]),
-            "signature": base64url(&made["signature"]),
+            "clientDataJSON": base64url(&data["clientDataJSON"]),
+            "authenticatorData": base64url(&data["authenticatorData"]),
+            "signature": base64url(&data["signature"]),
         },
     });
     let answer = AssertionAnswer::read(&answer.to_string())?;
-    verify_assertion(&with_challenge(&ceremony, &made["challenge"]), key, &answer).map_err(flaw_of)
+    verify_assertion(&with_challenge(&ceremony, &data["challenge"]), key, &answer).map_err(flaw_of)
 }
 
 #[test]
-fn vectors_of_what_is_offered_register_and_authenticate() {
+fn vectors_of_supported_algorithms_register_and_authenticate() {
     for name in
         ["none-es256", "packed-self-es256", "packed-es256", "none-es256-long-credential-id", "own-none-rs256-2048"]
     {

@@ -1,4 +1,4 @@
-//! A house with a stopped clock, and vaults in it.
+//! Fixtures for the vault tests.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,8 +12,8 @@ use postern_core::port::Clock as _;
 use postern_core::seal::MasterBytes;
 use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy, StoppedClock};
 
-/// What an entry of a short text weighs.
-pub const LIGHT: u64 = 512;
+/// Quota in bytes that a short entry uses.
+pub const ENTRY_BYTES: u64 = 512;
 
 pub struct TestApp {
     pub vaults: Vaults,
@@ -45,8 +45,8 @@ pub fn entries(texts: &[&str]) -> Vec<Entry> {
     texts.iter().map(|text| entry(text, None)).collect()
 }
 
-/// `blob`, or `blob=name`, of each.
-pub fn shown(entries: &[Entry]) -> Vec<String> {
+/// Formats each entry as `blob` or `blob=name`.
+pub fn describe(entries: &[Entry]) -> Vec<String> {
     let one = |entry: &Entry| match &entry.name {
         Some(name) => format!("{}={}", entry.enc_secret.expose(), name.expose()),
         None => entry.enc_secret.expose().to_owned(),
@@ -54,9 +54,9 @@ pub fn shown(entries: &[Entry]) -> Vec<String> {
     entries.iter().map(one).collect()
 }
 
-/// What came of it, where nothing may break.
-pub fn told<T>(answer: Result<T, UseCaseError>) -> Result<T, VaultRefusal> {
-    answer.map_err(|no| match no {
+/// Narrows the error to a refusal; panics on an internal error.
+pub fn or_refusal<T>(answer: Result<T, UseCaseError>) -> Result<T, VaultRefusal> {
+    answer.map_err(|error| match error {
         UseCaseError::Refused(refusal) => refusal,
         UseCaseError::InternalError(fault) => panic!("{fault}"),
     })
@@ -65,54 +65,54 @@ pub fn told<T>(answer: Result<T, UseCaseError>) -> Result<T, VaultRefusal> {
 impl TestApp {
     pub async fn open() -> Self {
         let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
-        let outside = Adapters {
+        let adapters = Adapters {
             store: store.clone(),
             clock: clock.clone(),
             entropy: Arc::new(SeededEntropy::new(1)),
             heavy: Arc::new(InlinePool),
             on_email_queued: Arc::new(|| {}),
         };
-        let portal = Services::open(outside, &[master()], Settings::default(), factors::built_in(1).methods())
+        let portal = Services::open(adapters, &[master()], Settings::default(), factors::built_in(1).methods())
             .await
-            .expect("a house that opens");
+            .expect("startup");
         Self { vaults: Vaults::new(portal.backend.clone()), store, clock }
     }
 
-    /// All vaults together weigh no more than so much.
-    pub async fn within(most: u64) -> Self {
+    /// Starts with a total quota in bytes for all vaults.
+    pub async fn within(max_bytes: u64) -> Self {
         let app = Self::open().await;
-        Self { vaults: app.vaults.clone().within(most), ..app }
+        Self { vaults: app.vaults.clone().within(max_bytes), ..app }
     }
 
     pub fn now(&self) -> Timestamp {
         self.clock.now()
     }
 
-    pub fn later(&self, span: Duration) {
-        self.clock.advance(span);
+    pub fn advance(&self, duration: Duration) {
+        self.clock.advance(duration);
     }
 
-    pub async fn tries_to_add(&self, hash: &str, from: u8, entries: Vec<Entry>) -> Result<Added, VaultRefusal> {
-        told(self.vaults.add(&user(hash), network(from), entries).await)
+    pub async fn try_add(&self, hash: &str, host: u8, entries: Vec<Entry>) -> Result<Added, VaultRefusal> {
+        or_refusal(self.vaults.add(&user(hash), network(host), entries).await)
     }
 
-    /// Adds entries without names; whether that made the vault.
-    pub async fn adds(&self, hash: &str, texts: &[&str]) -> bool {
-        self.tries_to_add(hash, 1, entries(texts)).await.expect("it is added").user_created
+    /// Adds unnamed entries and returns whether the vault was created.
+    pub async fn add(&self, hash: &str, texts: &[&str]) -> bool {
+        self.try_add(hash, 1, entries(texts)).await.expect("it is added").user_created
     }
 
-    pub async fn lists(&self, hash: &str) -> Result<Vec<String>, VaultRefusal> {
-        Ok(shown(&told(self.vaults.list(&user(hash), network(1)).await)?))
+    pub async fn list(&self, hash: &str) -> Result<Vec<String>, VaultRefusal> {
+        Ok(describe(&or_refusal(self.vaults.list(&user(hash), network(1)).await)?))
     }
 
-    pub async fn replaces(&self, hash: &str, old: &str, new: &str, name: Option<&str>) -> Result<String, VaultRefusal> {
+    pub async fn replace(&self, hash: &str, old: &str, new: &str, name: Option<&str>) -> Result<String, VaultRefusal> {
         let Entry { enc_secret, name } = entry(new, name);
         let replacement = Replacement { replaces: blob(old), enc_secret, name };
-        Ok(shown(&[told(self.vaults.replace(&user(hash), network(1), &replacement).await)?]).concat())
+        Ok(describe(&[or_refusal(self.vaults.replace(&user(hash), network(1), &replacement).await)?]).concat())
     }
 
-    pub async fn removes(&self, hash: &str, texts: &[&str]) -> usize {
+    pub async fn remove(&self, hash: &str, texts: &[&str]) -> usize {
         let secrets: Vec<_> = texts.iter().map(|text| blob(text)).collect();
-        told(self.vaults.remove(&user(hash), &secrets).await).expect("an answer")
+        or_refusal(self.vaults.remove(&user(hash), &secrets).await).expect("an answer")
     }
 }

@@ -1,4 +1,4 @@
-//! A thief of the store: without the master key there is nothing, and even with it no hash that opens a vault.
+//! A store dump reveals nothing without the master key, and no user hash even with it.
 
 use postern_core::seal::Sealer;
 
@@ -7,8 +7,8 @@ use crate::vault::app::{TestApp, entry, master};
 const HASH: &str = "2NEpo7TZRRrLZSi2U0vQ8k";
 const BLOB: &str = "8rBiAZ5WvqVUtaDQnN9mJn";
 
-/// All that stands there, and what the master key opens of it.
-fn loot(app: &TestApp) -> (Vec<Vec<u8>>, Vec<Vec<u8>>) {
+/// Returns the raw keys and values, and the plaintexts under the master key.
+fn dump(app: &TestApp) -> (Vec<Vec<u8>>, Vec<Vec<u8>>) {
     let sealer = Sealer::new(&[master()]).expect("a key");
     let records = app.store.records();
     let opened = records.iter().filter_map(|(key, value)| Some(sealer.open(key, value).ok()?.to_vec())).collect();
@@ -18,29 +18,29 @@ fn loot(app: &TestApp) -> (Vec<Vec<u8>>, Vec<Vec<u8>>) {
     (records.into_iter().flat_map(names).collect(), opened)
 }
 
-fn holds(loot: &[Vec<u8>], text: &str) -> bool {
-    loot.iter().any(|bytes| bytes.windows(text.len()).any(|window| window == text.as_bytes()))
+fn holds(dump: &[Vec<u8>], text: &str) -> bool {
+    dump.iter().any(|bytes| bytes.windows(text.len()).any(|window| window == text.as_bytes()))
 }
 
 #[tokio::test]
-async fn a_dump_names_nobody_and_shows_nothing() {
+async fn dump_reveals_no_user_hash_or_entry() {
     let app = TestApp::open().await;
-    app.tries_to_add(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("it is added");
-    app.replaces(HASH, BLOB, "5fXrK1w4kD2mYdB3aPzQ7c", None).await.expect("it is replaced");
-    app.tries_to_add(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("it is added");
-    let (raw, opened) = loot(&app);
+    app.try_add(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("it is added");
+    app.replace(HASH, BLOB, "5fXrK1w4kD2mYdB3aPzQ7c", None).await.expect("it is replaced");
+    app.try_add(HASH, 1, vec![entry(BLOB, Some("Shop of Ada"))]).await.expect("it is added");
+    let (raw, opened) = dump(&app);
     for text in [HASH, BLOB, "Shop of Ada", "5fXrK1w4kD2mYdB3aPzQ7c", "192.0.2"] {
         assert!(!holds(&raw, text) && !app.store.holds(text.as_bytes()), "{text}");
     }
-    assert!(holds(&opened, BLOB) && holds(&opened, "Shop of Ada"), "the key opens them, or this test reads nothing");
+    assert!(holds(&opened, BLOB) && holds(&opened, "Shop of Ada"), "the master key should decrypt entries");
     assert!(!holds(&opened, HASH), "the hash is nowhere, even with the key");
 }
 
 #[tokio::test]
-async fn equal_entries_of_two_users_look_alike_nowhere() {
+async fn equal_entries_of_two_users_have_different_ciphertexts() {
     let app = TestApp::open().await;
     for hash in ["ada", "bob"] {
-        app.tries_to_add(hash, 1, vec![entry(BLOB, None)]).await.expect("it is added");
+        app.try_add(hash, 1, vec![entry(BLOB, None)]).await.expect("it is added");
     }
     let mut vaults = app.store.records();
     vaults.retain(|(key, _)| key.name() == "vault");
@@ -50,16 +50,16 @@ async fn equal_entries_of_two_users_look_alike_nowhere() {
 }
 
 #[tokio::test]
-async fn what_was_removed_or_replaced_is_not_there_any_more() {
+async fn removed_and_replaced_entries_are_erased() {
     let app = TestApp::open().await;
     let large = |text: &str| text.repeat(4_000);
     // More than fits into one record.
     let texts: Vec<String> = (10..60).map(|number| large(&number.to_string()[..1]) + &number.to_string()).collect();
-    app.adds(HASH, &texts.iter().map(String::as_str).collect::<Vec<_>>()).await;
-    let standing = app.store.records().len();
-    app.replaces(HASH, &texts[0], &large("z"), None).await.expect("it is replaced");
-    assert_eq!(app.store.records().len(), standing);
-    app.removes(HASH, &[&texts[49]]).await;
-    let (_, opened) = loot(&app);
+    app.add(HASH, &texts.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    let record_count = app.store.records().len();
+    app.replace(HASH, &texts[0], &large("z"), None).await.expect("it is replaced");
+    assert_eq!(app.store.records().len(), record_count);
+    app.remove(HASH, &[&texts[49]]).await;
+    let (_, opened) = dump(&app);
     assert!(holds(&opened, &texts[1]) && !holds(&opened, &texts[0]) && !holds(&opened, &texts[49]));
 }

@@ -1,31 +1,31 @@
-//! Vaults of one network grow by so much a day, counted in bytes.
+//! The daily limit on vault growth per network.
 
 use std::time::Duration;
 
 use postern_app::vault::VaultRefusal;
 
-use crate::vault::app::{TestApp, entries, network, told, user};
+use crate::vault::app::{TestApp, entries, network, or_refusal, user};
 
 const DAY: Duration = Duration::from_hours(24);
 
-/// So many entries of 4,352 bytes, as they are weighed.
-async fn adds(app: &TestApp, hash: &str, last: u8, count: usize) -> Result<(), VaultRefusal> {
+/// Adds `count` entries that each use 4,352 bytes of quota.
+async fn add(app: &TestApp, hash: &str, last: u8, count: usize) -> Result<(), VaultRefusal> {
     let blobs = blobs(count);
     let texts: Vec<&str> = blobs.iter().map(String::as_str).collect();
-    told(app.vaults.add(&user(hash), network(last), entries(&texts)).await).map(drop)
+    or_refusal(app.vaults.add(&user(hash), network(last), entries(&texts)).await).map(drop)
 }
 
 fn blobs(count: usize) -> Vec<String> {
     (0..count).map(|number| format!("{number:04}{}", "x".repeat(4_092))).collect()
 }
 
-/// Adds full vaults of 4.15 MiB until no more are taken in: three are, and no five.
-async fn fills(app: &TestApp) -> VaultRefusal {
+/// Adds vaults of 4.15 MiB until one is refused, which must be the fourth or fifth.
+async fn exhaust_limit(app: &TestApp) -> VaultRefusal {
     for hash in ["a", "b", "c"] {
-        adds(app, hash, 1, 1_000).await.expect("within the budget");
+        add(app, hash, 1, 1_000).await.expect("within the budget");
     }
     for hash in ["d", "e"] {
-        if let Err(refusal) = adds(app, hash, 1, 1_000).await {
+        if let Err(refusal) = add(app, hash, 1, 1_000).await {
             return refusal;
         }
     }
@@ -36,23 +36,23 @@ async fn fills(app: &TestApp) -> VaultRefusal {
 async fn slow_network_is_limited_to_16_mib_of_vault_growth_per_day() {
     let app = TestApp::open().await;
     let refusal = VaultRefusal::TooMuchGrowth { until: app.now() + DAY };
-    assert_eq!(fills(&app).await, refusal);
-    assert_eq!(adds(&app, "small", 1, 1).await, Err(refusal.clone()), "however little it is");
-    assert_eq!(adds(&app, "a", 1, 1_000).await, Ok(()), "what is there already does not grow");
+    assert_eq!(exhaust_limit(&app).await, refusal);
+    assert_eq!(add(&app, "small", 1, 1).await, Err(refusal.clone()), "however little it is");
+    assert_eq!(add(&app, "a", 1, 1_000).await, Ok(()), "existing entries are not growth");
     let all = blobs(1_000);
-    app.removes("a", &all.iter().map(String::as_str).collect::<Vec<_>>()).await;
-    assert_eq!(adds(&app, "b", 1, 1_000).await, Ok(()));
-    assert_eq!(adds(&app, "small", 1, 1).await, Err(refusal), "what is removed is not given back");
-    assert_eq!(adds(&app, "elsewhere", 2, 1_000).await, Ok(()), "nobody else waits");
-    app.later(DAY);
-    assert_eq!(adds(&app, "small", 1, 1_000).await, Ok(()));
+    app.remove("a", &all.iter().map(String::as_str).collect::<Vec<_>>()).await;
+    assert_eq!(add(&app, "b", 1, 1_000).await, Ok(()));
+    assert_eq!(add(&app, "small", 1, 1).await, Err(refusal), "removal does not refund growth");
+    assert_eq!(add(&app, "elsewhere", 2, 1_000).await, Ok(()), "others are not limited");
+    app.advance(DAY);
+    assert_eq!(add(&app, "small", 1, 1_000).await, Ok(()));
 }
 
 #[tokio::test]
-async fn replacing_with_what_is_heavier_is_growth_and_with_what_is_as_light_is_none() {
+async fn only_larger_replacement_counts_as_growth() {
     let app = TestApp::open().await;
-    app.adds("small", &["0", "1"]).await;
-    let refusal = fills(&app).await;
-    assert_eq!(app.replaces("small", "0", &"y".repeat(4_096), None).await, Err(refusal));
-    assert_eq!(app.replaces("small", "0", "zero", None).await, Ok("zero".to_owned()));
+    app.add("small", &["0", "1"]).await;
+    let refusal = exhaust_limit(&app).await;
+    assert_eq!(app.replace("small", "0", &"y".repeat(4_096), None).await, Err(refusal));
+    assert_eq!(app.replace("small", "0", "zero", None).await, Ok("zero".to_owned()));
 }

@@ -1,8 +1,8 @@
-//! Vaults of people who encrypt at home: what is kept, what counts, what is refused, and what a thief of the store has.
+//! Vaults of client-side encrypted entries.
 
 pub mod app;
 mod dump;
-mod faults;
+mod store_failures;
 mod growth;
 mod limits;
 mod lists;

@@ -38,8 +38,8 @@ pub async fn backup(config: &Config, target: &Path, is_move: bool) -> Result<()>
     Ok(())
 }
 
-/// Returns the number of values. The file gets its name only afterwards, so it never exists beside a store that can
-/// still change.
+/// Returns the number of values. The file gets its final name only afterwards, so it never exists beside a store that
+/// can still change.
 async fn write_and_mark_moved(config: &Config, file: &mut BackupFile) -> Result<usize> {
     check_stopped(config).await?;
     let services = app::portal(config).await?;

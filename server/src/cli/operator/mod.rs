@@ -1,7 +1,8 @@
 //! Commands for operators: `accounts`, `clients`, `backup` and `rotate-keys`.
 //!
-//! Only one process can open the embedded store, so `client` sends a request through the `socket` of the running portal.
-//! If there is none, it opens the store itself. A new command is a variant in `protocol` and an arm in `execute`.
+//! Only one process can open the embedded store, so `client` sends a request through the `socket` of the running
+//! portal. If there is none, it opens the store itself. A new command is a variant in `protocol` and an arm in
+//! `execute`.
 
 mod backup;
 mod client;
@@ -170,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn json_goes_with_all_and_yes_with_what_is_final() {
+    fn json_flag_is_global_and_only_irreversible_commands_take_yes() {
         for family in ["accounts", "clients"] {
             for (args, as_json) in [("--json list", true), ("list --json", true), ("list", false)] {
                 assert_eq!(parse(&format!("{family} {args}")).expect("a command").1, as_json);

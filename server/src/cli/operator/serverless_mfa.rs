@@ -22,11 +22,11 @@ const DECRYPTION_FAILED: &str = "it cannot be decrypted with this API secret";
 const RP_ID_MISSING: &str =
     "these users have security keys: pass --rp-id with the domain that the service sends as x-mfa-RPID";
 
-/// What an item contains.
+/// A decoded DynamoDB item.
 pub enum Record {
     Client(PortableClient),
     User(PortableUser),
-    OfOtherKey,
+    OtherApiKey,
     WithoutFactor,
 }
 
@@ -53,7 +53,7 @@ impl<'a> ServerlessMfa<'a> {
                 errors.push("it is not a record of serverless-mfa-api".to_owned());
                 Ok(Record::WithoutFactor)
             }
-            _ => Ok(Record::OfOtherKey),
+            _ => Ok(Record::OtherApiKey),
         }
     }
 
@@ -64,7 +64,7 @@ impl<'a> ServerlessMfa<'a> {
         ensure!(is_valid, "the API secret is not that of the API key");
         let email = text(item, "email").and_then(|email| email.parse().ok());
         let email = email.context("the record of the API key has no valid email address")?;
-        // Its services know no other status.
+        // Callers of serverless-mfa-api expect 401 for a failed verification.
         let options = ClientOptions { refuses_with_401: true, ..ClientOptions::default() };
         Ok(PortableClient { key: self.key.clone(), email, verifier: None, options })
     }
@@ -91,7 +91,7 @@ impl<'a> ServerlessMfa<'a> {
         }
         for credential in self.credentials(item, errors) {
             let rp_id = self.rp_id.context(RP_ID_MISSING)?;
-            match credential.portable(rp_id, id) {
+            match credential.into_portable(rp_id, id) {
                 Ok(key) => keys.push(key),
                 Err(reason) => errors.push(format!("security key: {reason}")),
             }
@@ -133,7 +133,7 @@ impl<'a> ServerlessMfa<'a> {
         let plaintext = BASE64.decode(encrypted.as_bytes()).ok().and_then(|encrypted| {
             let (iv, data) = encrypted.split_at_checked(IV_BYTES)?;
             let json = self.decrypt(iv, data)?;
-            // Reads one value, because early versions stored zeros behind it.
+            // Reads one value, because early versions appended zero bytes.
             serde_json::Deserializer::from_slice(json.expose()).into_iter().next()?.ok()
         });
         plaintext.unwrap_or_else(|| {
@@ -149,7 +149,7 @@ impl<'a> ServerlessMfa<'a> {
         std::str::from_utf8(plaintext.expose()).ok().map(|text| Secret::new(text.to_owned()))
     }
 
-    /// Decrypts bytes. The key is what the secret is the base64 of. A secret that is not base64 is itself the key; one
+    /// Decrypts bytes. The key is the base64-decoded secret. A secret that is not base64 is itself the key; one
     /// of 32 characters that happens to be base64 has 24 bytes, and the Go service uses AES-192 then.
     fn decrypt(&self, iv: &[u8], data: &[u8]) -> Option<Secret<Vec<u8>>> {
         let secret = self.secret.expose().as_bytes();
@@ -217,7 +217,7 @@ struct ClientData {
 
 impl Credential {
     /// Returns the key of the user with this id, whose bytes are the WebAuthn `user.id`.
-    fn portable(self, rp_id: &str, id: &str) -> Result<PortableKey, String> {
+    fn into_portable(self, rp_id: &str, id: &str) -> Result<PortableKey, String> {
         let bytes = |text: &str| BASE64.decode(text.as_bytes()).map(Bytes).map_err(|_| "it is not base64".to_owned());
         if let Some(origin) = self.origin()
             && RelyingParty::new("", rp_id, &origin).is_err()
@@ -255,10 +255,10 @@ mod tests {
     const KEY: &str = "347a15dc60f014bdd93e4fc59aab607b022c8e19";
     const SECRET: &str = "za3c5Op8XgQcWNK16Rg6Th3ndmJ2ZTGL4uEldAJxDes=";
     const UUID: &str = "1b4e28ba-2fa1-41d2-883f-0016d3cca427";
-    const PLAIN: &str = "JBSWY3DPEHPK3PXPGEZDGNBVGY3TQOJQ";
-    /// PLAIN as Node's `aes-256-ctr` encrypts it, from the last counter but one.
-    const SEALED: &str = "/////////////////////g==:n1TQffYALimjJ9f0Gtm0sPeLWyYT5GSlVm5sTTUwoTY=";
-    /// A credential that was registered at https://bank.example, with two zeros behind it.
+    const PLAINTEXT: &str = "JBSWY3DPEHPK3PXPGEZDGNBVGY3TQOJQ";
+    /// `PLAINTEXT` encrypted by Node's `aes-256-ctr`, with the IV 2^128 - 2.
+    const CIPHERTEXT: &str = "/////////////////////g==:n1TQffYALimjJ9f0Gtm0sPeLWyYT5GSlVm5sTTUwoTY=";
+    /// A credential that was registered at https://bank.example, with two trailing zero bytes.
     const CREDENTIALS: &str = "/////////////////////o5toUPLEVBbpz7OggulzpDFrG0LN+FDijMNfVg1NtZFyCE6N+fVlGNAecyN\
         oiRdzkgqP52ALZ4SzuS8/bOiQYdNrTteTHHsnaGsxSlpvFwfgLcRz2CTbNQIXam68J/m8KhEkwUkBsBV6FuiBaJukIBGNgsa\
         ";
@@ -277,7 +277,7 @@ mod tests {
     #[test]
     fn fields_are_decrypted_with_every_kind_of_secret() {
         for (secret, encrypted) in [
-            (SECRET, SEALED),
+            (SECRET, CIPHERTEXT),
             (
                 "1ED18444-7238-410B-A536-D6C15A3C",
                 "/////////////////////g==:hMqSooKSVUi17fkn+gNR2jfPzMFuZ+WSa0cNqQFXqEQ=",
@@ -289,31 +289,31 @@ mod tests {
         ] {
             let (record, errors) = read(secret, None, &totp(encrypted));
             let Ok(Record::User(PortableUser::Totp(totp))) = record else { panic!("{secret}: {errors:?}") };
-            assert_eq!((totp.secret.expose().as_str(), totp.uuid.to_string().as_str()), (PLAIN, UUID));
+            assert_eq!((totp.secret.expose().as_str(), totp.uuid.to_string().as_str()), (PLAINTEXT, UUID));
         }
     }
 
     #[test]
-    fn record_that_cannot_be_read_is_named_with_its_reason() {
-        let mut other = totp(SEALED);
+    fn unreadable_record_is_reported_with_reason() {
+        let mut other = totp(CIPHERTEXT);
         other["apiKey"]["S"] = "f".repeat(40).into();
-        assert!(matches!(read(SECRET, None, &other), (Ok(Record::OfOtherKey), errors) if errors.is_empty()));
-        let mut nameless = totp(SEALED);
-        nameless["uuid"]["S"] = "byron".into();
+        assert!(matches!(read(SECRET, None, &other), (Ok(Record::OtherApiKey), errors) if errors.is_empty()));
+        let mut invalid_uuid = totp(CIPHERTEXT);
+        invalid_uuid["uuid"]["S"] = "byron".into();
         let keys =
             json!({ "uuid": { "S": UUID }, "apiKey": { "S": KEY }, "EncryptedCredentials": { "B": CREDENTIALS } });
-        let mut damaged = keys.clone();
-        damaged["EncryptedCredentials"]["B"] = "AAAA".into();
+        let mut corrupt = keys.clone();
+        corrupt["EncryptedCredentials"]["B"] = "AAAA".into();
         let mut u2f = totp("");
         for field in ["encryptedAppId", "encryptedKeyHandle", "encryptedPublicKey"] {
-            u2f[field] = json!({ "S": SEALED });
+            u2f[field] = json!({ "S": CIPHERTEXT });
         }
         for (item, reason) in [
             (json!({ "id": { "N": "1" } }), "it is not a record of serverless-mfa-api"),
-            (nameless, "the user's id is not a UUID"),
+            (invalid_uuid, "the user's id is not a UUID"),
             (totp("AAAA:AAAA"), "TOTP: it cannot be decrypted"),
             (totp("AAAA"), "TOTP: it cannot be decrypted"),
-            (damaged, "security keys: it cannot be decrypted"),
+            (corrupt, "security keys: it cannot be decrypted"),
             (
                 keys.clone(),
                 "security key: it was registered at https://bank.example, which does not belong to shop.example",
@@ -329,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn api_key_needs_its_secret() {
+    fn api_key_with_wrong_secret_or_without_hash_is_rejected() {
         // Made with crypt(3) and cost 4.
         let hash = "$2a$04$abcdefghijklmnopqrstuuAGAJqrxIxtvjX21qzCsqjwRYG73KdZq";
         let (key, email) = (json!({ "S": KEY }), json!({ "S": "ops@shop.example" }));

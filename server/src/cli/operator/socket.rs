@@ -26,7 +26,7 @@ use crate::{process, store};
 /// The maximum length of a request, in bytes. The longest ones are batches of an import.
 const MAX_REQUEST_BYTES: u64 = 1 << 20;
 
-/// The time limit for receiving a request, and the one for sending the reply.
+/// The timeout for reading a request and for writing each reply.
 const IO_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// How long commands in progress may delay the end of the process.
@@ -43,8 +43,8 @@ pub fn socket_path(folder: &Path) -> PathBuf {
 
 /// Fails if all users can write to the folder, since they could replace the socket.
 pub fn check_folder(folder: &Path) -> io::Result<()> {
-    let found = fs::metadata(folder)?;
-    if found.permissions().mode() & 0o002 != 0 {
+    let metadata = fs::metadata(folder)?;
+    if metadata.permissions().mode() & 0o002 != 0 {
         let message = format!("{} can be written by everybody", folder.display());
         return Err(io::Error::new(io::ErrorKind::PermissionDenied, message));
     }
@@ -87,10 +87,10 @@ impl OperatorSocket {
             fs::remove_dir_all(&private_folder)?;
         }
         DirBuilder::new().mode(0o700).create(&private_folder)?;
-        let bound = bind_and_move(&private_folder.join("sock"), &path);
-        let cleared = fs::remove_dir_all(&private_folder);
-        let listener = bound?;
-        cleared?;
+        let bind_result = bind_and_move(&private_folder.join("sock"), &path);
+        let cleanup_result = fs::remove_dir_all(&private_folder);
+        let listener = bind_result?;
+        cleanup_result?;
         Ok(Self { listener, path })
     }
 
@@ -114,8 +114,8 @@ impl OperatorSocket {
         // Removes the socket first, so that new commands do not connect to a portal that is stopping.
         drop(self);
         // Ends commands that take longer, such as a rotation of the master keys. They can be repeated.
-        let draining = async { while commands.join_next().await.is_some() {} };
-        if timeout(SHUTDOWN_GRACE, draining).await.is_err() {
+        let drain = async { while commands.join_next().await.is_some() {} };
+        if timeout(SHUTDOWN_GRACE, drain).await.is_err() {
             tracing::warn!("stopping while an operator's command runs");
         }
     }
@@ -143,20 +143,20 @@ async fn handle_connection(stream: UnixStream, services: Arc<Services>) {
     // The client has disconnected or sent no request in time.
     let (Ok(Ok(1..)), line) = (read, Secret::new(line)) else { return };
     let (sender, mut replies) = mpsc::channel(1);
-    let executing = async move {
+    let run_request = async move {
         match serde_json::from_str(line.expose()) {
             Ok(request) => Box::pin(execute(&services, request, &user, sender)).await,
             Err(error) => _ = sender.send(Reply::Failed(Failure(format!("invalid request: {error}")))).await,
         }
     };
-    let sending = async move {
+    let send_replies = async move {
         while let Some(reply) = replies.recv().await {
             if !matches!(timeout(IO_TIMEOUT, stream.write_all(json_line(&reply).as_bytes())).await, Ok(Ok(()))) {
                 return tracing::warn!("operator command disconnected before it received its reply");
             }
         }
     };
-    tokio::join!(executing, sending);
+    tokio::join!(run_request, send_replies);
 }
 
 #[cfg(test)]
@@ -168,20 +168,20 @@ mod tests {
         let folder = tempfile::tempdir().expect("a folder");
         fs::create_dir(folder.path().join("operator.new")).expect("a folder");
         fs::write(folder.path().join("operator.new/sock"), "").expect("a file");
-        drop(std::os::unix::net::UnixListener::bind(socket_path(folder.path())).expect("a socket nobody listens at"));
+        drop(std::os::unix::net::UnixListener::bind(socket_path(folder.path())).expect("stale socket is created"));
         let socket = OperatorSocket::open(folder.path()).expect("a socket");
-        UnixStream::connect(socket_path(folder.path())).await.expect("somebody listens");
+        UnixStream::connect(socket_path(folder.path())).await.expect("socket accepts connections");
         assert_eq!(fs::read_dir(folder.path()).expect("a folder").count(), 1);
         drop(socket);
         assert_eq!(fs::read_dir(folder.path()).expect("a folder").count(), 0);
     }
 
     #[tokio::test]
-    async fn a_folder_whose_path_is_too_long_for_a_socket_is_an_error_and_left_as_it_was() {
+    async fn overlong_socket_path_fails_and_leaves_no_files() {
         let folder = tempfile::tempdir().expect("a folder");
-        let deep = folder.path().join("d".repeat(120));
-        fs::create_dir(&deep).expect("a folder");
-        OperatorSocket::open(&deep).expect_err("sockets have paths of about 100 bytes");
-        assert_eq!(fs::read_dir(&deep).expect("a folder").count(), 0);
+        let long_path = folder.path().join("d".repeat(120));
+        fs::create_dir(&long_path).expect("a folder");
+        OperatorSocket::open(&long_path).expect_err("sockets have paths of about 100 bytes");
+        assert_eq!(fs::read_dir(&long_path).expect("a folder").count(), 0);
     }
 }

@@ -14,8 +14,8 @@ pub fn json_line(value: &impl Serialize) -> String {
     serde_json::to_string(value).unwrap_or_default() + "\n"
 }
 
-pub fn invitation(invited: &Invitation) -> String {
-    format!("{} is invited until {}.\n", address(&invited.address), invited.until)
+pub fn invitation(invitation: &Invitation) -> String {
+    format!("{} is invited until {}.\n", address(&invitation.address), invitation.until)
 }
 
 pub fn recovery_link(link: &IssuedRecoveryLink) -> String {
@@ -23,22 +23,22 @@ pub fn recovery_link(link: &IssuedRecoveryLink) -> String {
     format!("{}\nThis link works once, until {}. {warning}\n", link.url.expose(), link.expires_at)
 }
 
-pub fn rotation(done: &RotationCounts, are_dropped: bool) -> String {
-    let RotationCounts { changed, newest, of_clients, contended: _, unreadable } = done;
+pub fn rotation(counts: &RotationCounts, drop_old: bool) -> String {
+    let RotationCounts { changed, newest, of_clients, contended: _, unreadable } = counts;
     let days = OLD_KEY_GRACE_PERIOD.as_secs() / 86_400;
     let lines = [
         (true, format!("{changed} records were sealed with the newest master key, {newest} had been already.")),
         (*of_clients > 0, format!("{of_clients} belong to users of clients, and are sealed with API secrets.")),
         (*unreadable > 0, format!("{unreadable} cannot be read with any master key.")),
-        (*unreadable > 0 && !are_dropped, "The older keys stay in use.".to_owned()),
+        (*unreadable > 0 && !drop_old, "The older keys stay in use.".to_owned()),
         (
-            are_dropped,
+            drop_old,
             "Remove the older keys from master_key now, restart all instances, and make a new backup. The restart voids \
              the sessions, queued emails and links that these keys sealed."
                 .to_owned(),
         ),
         (
-            *unreadable == 0 && !are_dropped,
+            *unreadable == 0 && !drop_old,
             format!("Keep the older keys for {days} more days: sessions, emails and their links still need them."),
         ),
     ];
@@ -153,9 +153,9 @@ fn factor(factor: &FactorView) -> String {
 }
 
 /// Converts the name of an event to words: `SessionsEnded` to `sessions ended`.
-fn split_camel_case(what: &str) -> String {
+fn split_camel_case(name: &str) -> String {
     let mut words = String::new();
-    for c in what.chars() {
+    for c in name.chars() {
         if c.is_uppercase() && !words.is_empty() {
             words.push(' ');
         }
@@ -164,14 +164,14 @@ fn split_camel_case(what: &str) -> String {
     words
 }
 
-pub fn diagnosis(why: &Diagnosis) -> String {
-    let address = address(&why.address);
-    if why.reasons.is_empty() {
+pub fn diagnosis(diagnosis: &Diagnosis) -> String {
+    let address = address(&diagnosis.address);
+    if diagnosis.reasons.is_empty() {
         return format!(
             "{address}: nothing prevents sign-in. If no code arrives, check /readyz and the mail server.\n"
         );
     }
-    let lines = why.reasons.iter().map(|reason| format!("{address}: {}", reason_text(reason)));
+    let lines = diagnosis.reasons.iter().map(|reason| format!("{address}: {}", reason_text(reason)));
     lines.collect::<Vec<_>>().join("\n") + "\n"
 }
 
@@ -232,13 +232,13 @@ mod tests {
 
     use super::*;
 
-    fn shown(address: &str) -> ShownAddress {
+    fn shown_address(address: &str) -> ShownAddress {
         (&address.parse::<MailAddress>().expect("an address")).into()
     }
 
-    fn line(address: &str, factors: &[&str]) -> AccountSummary {
+    fn summary(address: &str, factors: &[&str]) -> AccountSummary {
         AccountSummary {
-            address: shown(address),
+            address: shown_address(address),
             created_at: "2027-01-15T08:00:00Z".to_owned(),
             last_used_at: "2027-01-16T08:00:00Z".to_owned(),
             factors: factors.iter().map(ToString::to_string).collect(),
@@ -249,8 +249,8 @@ mod tests {
     }
 
     #[test]
-    fn a_list_is_a_table() {
-        let accounts = vec![line("ada@example.org", &["totp", "recovery"]), line("bob@example.org", &[])];
+    fn accounts_are_formatted_as_table() {
+        let accounts = vec![summary("ada@example.org", &["totp", "recovery"]), summary("bob@example.org", &[])];
         assert_eq!(
             super::accounts(&accounts),
             "ADDRESS          CREATED               LAST USED             FACTORS         SESSIONS  APP PASSWORDS\n\
@@ -260,10 +260,10 @@ mod tests {
     }
 
     #[test]
-    fn clients_are_a_table_too() {
+    fn clients_are_formatted_as_table() {
         let client = ClientLine {
             key: "ab".repeat(20),
-            address: shown("ada@example.org"),
+            address: shown_address("ada@example.org"),
             state: "waiting".to_owned(),
             asked_at: "2027-01-15T08:00:00Z".to_owned(),
             activated_at: None,
@@ -281,12 +281,12 @@ mod tests {
 
     #[test]
     fn look_alike_domain_is_shown_with_its_a_labels() {
-        assert_eq!(address(&shown("ada@ex\u{430}mple.org")), "ada@ex\u{430}mple.org (xn--exmple-4nf.org)");
-        assert_eq!(address(&shown("Ada@Example.org")), "Ada@Example.org");
+        assert_eq!(address(&shown_address("ada@ex\u{430}mple.org")), "ada@ex\u{430}mple.org (xn--exmple-4nf.org)");
+        assert_eq!(address(&shown_address("Ada@Example.org")), "Ada@Example.org");
     }
 
     #[test]
-    fn what_somebody_typed_does_not_steer_the_terminal() {
+    fn control_characters_in_factor_names_are_replaced() {
         let factor = FactorView {
             kind: "totp".to_owned(),
             name: "\u{1b}[2Jphone\n".to_owned(),
@@ -299,7 +299,7 @@ mod tests {
             suspended: false,
         };
         let account = AccountView {
-            address: shown("ada@example.org"),
+            address: shown_address("ada@example.org"),
             created_at: String::new(),
             last_used_at: String::new(),
             factors: vec![factor],
@@ -307,13 +307,13 @@ mod tests {
             app_passwords: 0,
             activity: Vec::new(),
         };
-        let shown = super::account(&account);
-        assert!(!shown.contains('\u{1b}') && shown.contains("[2Jphone"), "{shown:?}");
-        assert!(shown.contains("  totp: ") && shown.contains("never used"), "{shown}");
+        let output = super::account(&account);
+        assert!(!output.contains('\u{1b}') && output.contains("[2Jphone"), "{output:?}");
+        assert!(output.contains("  totp: ") && output.contains("never used"), "{output}");
     }
 
     #[test]
-    fn every_reason_says_what_is_and_most_say_what_helps() {
+    fn diagnosis_explains_each_reason() {
         let until = || "2027-01-15T08:00:00Z".to_owned();
         let factor = || "totp".to_owned();
         for (reason, part) in [
@@ -328,16 +328,16 @@ mod tests {
             (Reason::SecondFactorNeeded, "add one"),
             (Reason::NoRecoveryCodeLeft, "all its recovery codes"),
         ] {
-            let why = Diagnosis { address: shown("ada@example.org"), reasons: vec![reason] };
-            let shown = diagnosis(&why);
-            assert!(shown.starts_with("ada@example.org: ") && shown.contains(part), "{shown}");
+            let report = Diagnosis { address: shown_address("ada@example.org"), reasons: vec![reason] };
+            let output = diagnosis(&report);
+            assert!(output.starts_with("ada@example.org: ") && output.contains(part), "{output}");
         }
-        let nothing = Diagnosis { address: shown("ada@example.org"), reasons: Vec::new() };
-        assert!(diagnosis(&nothing).contains("nothing prevents sign-in"));
+        let no_reasons = Diagnosis { address: shown_address("ada@example.org"), reasons: Vec::new() };
+        assert!(diagnosis(&no_reasons).contains("nothing prevents sign-in"));
     }
 
     #[test]
-    fn events_read_as_words() {
+    fn event_names_are_split_into_lowercase_words() {
         assert_eq!(split_camel_case("SessionsEnded"), "sessions ended");
         assert_eq!(split_camel_case("Passed"), "passed");
     }

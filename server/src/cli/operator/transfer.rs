@@ -120,15 +120,15 @@ impl Source {
         let (mut source, format) = (Self::default(), ServerlessMfa::new(key, secret, rp_id));
         for file in files {
             let name = file.display();
-            let unreadable = |error: &dyn std::fmt::Display| anyhow!("{name}: {error}");
-            let reader = open(file).map_err(|error| unreadable(&error))?;
+            let file_error = |error: &dyn std::fmt::Display| anyhow!("{name}: {error}");
+            let reader = open(file).map_err(|error| file_error(&error))?;
             let mut number = 0;
             let mut next_record = || {
                 number += 1;
                 format!("{name}, record {number}")
             };
             for document in Deserializer::from_reader(reader).into_iter::<Value>() {
-                let mut document = document.map_err(|error| unreadable(&error))?;
+                let mut document = document.map_err(|error| file_error(&error))?;
                 if let Some(Value::Array(items)) = document.get_mut("Items").map(Value::take) {
                     for item in &items {
                         source.add_item(&format, item, &next_record())?;
@@ -149,12 +149,12 @@ impl Source {
         match format.read(item, &mut left_out)? {
             Record::Client(client) => self.client = Some(client),
             Record::User(user) => self.users.push(user),
-            Record::OfOtherKey => self.report.of_other_keys += 1,
+            Record::OtherApiKey => self.report.of_other_keys += 1,
             Record::WithoutFactor if left_out.is_empty() => self.report.without_factor += 1,
             Record::WithoutFactor => {}
         }
-        for why in left_out {
-            self.report.add_unreadable(record, uuid, why);
+        for reason in left_out {
+            self.report.add_unreadable(record, uuid, reason);
         }
         Ok(())
     }
@@ -176,7 +176,7 @@ impl Source {
     }
 }
 
-/// Opens a file, and decompresses it if it begins as gzip does (RFC 1952 2.3.1).
+/// Opens a file, and decompresses it if it has the gzip magic number (RFC 1952 2.3.1).
 fn open(path: &Path) -> io::Result<Box<dyn Read>> {
     let mut file = BufReader::new(File::open(path)?);
     let is_compressed = file.fill_buf()?.starts_with(&[0x1f, 0x8b]);
@@ -191,7 +191,7 @@ struct Report {
     imported: Imported,
     /// Records of other API keys.
     of_other_keys: u64,
-    /// Users who had no factor any more, or not yet.
+    /// The number of users without an enrolled factor.
     without_factor: u64,
     unread: Vec<UnreadableRecord>,
 }
@@ -214,15 +214,15 @@ impl Report {
         let Self { dry_run, of_other_keys, without_factor, unread, .. } = self;
         let Imported { totp, webauthn, existing, left_out } = &self.imported;
         let (users, failed) = (totp + webauthn, unread.len() + left_out.len());
-        let done = if *dry_run { "Dry run, nothing was written. Can be imported" } else { "Imported" };
-        let mut lines = vec![format!("{done}: {users} users, {totp} with TOTP, {webauthn} with security keys")];
+        let heading = if *dry_run { "Dry run, nothing was written. Can be imported" } else { "Imported" };
+        let mut lines = vec![format!("{heading}: {users} users, {totp} with TOTP, {webauthn} with security keys")];
         let others = [
             ("Existed already and are unchanged", *existing),
             ("Without a factor", *without_factor),
             ("Records of other API keys", *of_other_keys),
             ("Could not be imported", failed as u64),
         ];
-        lines.extend(others.iter().filter(|(_, count)| *count > 0).map(|(what, count)| format!("{what}: {count}")));
+        lines.extend(others.iter().filter(|(_, count)| *count > 0).map(|(label, count)| format!("{label}: {count}")));
         lines.extend(unread.iter().map(|UnreadableRecord { record, uuid, why }| {
             let uuid = uuid.as_ref().map_or(String::new(), |uuid| format!(", {uuid}"));
             sanitize(&format!("  {record}{uuid}: {why}"))

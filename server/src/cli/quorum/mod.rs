@@ -1,7 +1,8 @@
-//! `postern quorum …`: splits secrets and creates codes on a custodian's machine, which has no configuration. The commands
-//! use the JSON routes of a portal. `deal --offline` needs no portal.
+//! `postern quorum …`: splits secrets and creates codes on a custodian's machine, which has no configuration. The
+//! commands use the JSON routes of a portal. `deal --offline` needs no portal.
 //!
-//! Secrets are read from files, standard input or a prompt, never from arguments, which other users of a machine can see.
+//! Secrets are read from files, standard input or a prompt, never from arguments, which other users of a machine can
+//! see.
 
 mod args;
 mod client;
@@ -64,10 +65,10 @@ fn dispatch(command: &QuorumCommand, portal: impl Fn() -> Result<PortalClient>) 
     }
 }
 
-/// Returns the portal to ask: that of `--portal`, or of a URL in `--address`, else the public origin of the settings.
-fn origin(named: Option<&str>, sources: &ConfigSources) -> Result<PublicOrigin> {
+/// Returns the portal's origin: `--portal`, a URL in `--address`, or the configured public origin, in this order.
+fn origin(portal_url: Option<&str>, sources: &ConfigSources) -> Result<PublicOrigin> {
     let address = sources.flags.iter().find(|(name, value)| *name == "address" && value.contains("://"));
-    match named.or(address.map(|(_, url)| url.as_str())) {
+    match portal_url.or(address.map(|(_, url)| url.as_str())) {
         Some(url) => PublicOrigin::parse(url).map_err(|error| anyhow!("--portal: {error}")),
         None => Ok(Config::public_origin(sources)?),
     }
@@ -136,8 +137,8 @@ fn ask(args: &AskArgs, portal: &PortalClient) -> Result<Report> {
         json.as_object_mut().and_then(|members| members.remove("private"));
         format!("Then create codes: postern quorum code {} --private-file {}", session.id, file.display())
     } else {
-        let how = "Then create codes with this private key, which must stay secret: postern quorum code";
-        format!("{how} {}\n  {}", session.id, session.private.expose())
+        let instruction = "Then create codes with this private key, which must stay secret: postern quorum code";
+        format!("{instruction} {}\n  {}", session.id, session.private.expose())
     };
     let QuorumSession { id, prefix, threshold, expires_at, .. } = &session;
     let (others, link) = (threshold.saturating_sub(1), portal.page_url(&format!("/{id}")));
@@ -218,25 +219,25 @@ fn drill(command: &DrillCommand, portal: &PortalClient) -> Result<Report> {
     }
 }
 
-fn drill_report(done: &str, drill: &QuorumDrill) -> Report {
+fn drill_report(intro: &str, drill: &QuorumDrill) -> Report {
     let QuorumDrill { prefix, started_at, custodians, .. } = drill;
     let answered = custodians.iter().filter(|custodian| custodian.answered).count();
     let mut lines = vec![format!(
-        "{done}Group {prefix}: {answered} of {} custodians have answered the drill of {started_at}.",
+        "{intro}Group {prefix}: {answered} of {} custodians have answered the drill of {started_at}.",
         custodians.len()
     )];
-    for (at, QuorumDrillCustodian { name, answered, answered_at, .. }) in custodians.iter().enumerate() {
+    for (index, QuorumDrillCustodian { name, answered, answered_at, .. }) in custodians.iter().enumerate() {
         let last = answered_at.as_deref().unwrap_or("never");
         lines.push(format!(
             "  {} {name}: {}",
-            at + 1,
+            index + 1,
             if *answered { last.to_owned() } else { format!("not yet (last: {last})") }
         ));
     }
     Report { json: json!(drill), text: lines.join("\n") }
 }
 
-/// Reads a secret from a file or from standard input. On a terminal it asks for it, and does not show what is typed.
+/// Reads a secret from a file or from standard input. On a terminal, prompts without echo.
 fn read_secret(file: Option<&Path>, prompt: &str) -> Result<Secret<String>> {
     Ok(Secret::new(match file {
         Some(path) => read(path)?,

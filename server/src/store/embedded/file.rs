@@ -72,8 +72,8 @@ impl DataFile {
         };
         match file.read(|transaction| read_number(&transaction, "layout"))? {
             Some(LAYOUT_VERSION) => {}
-            Some(found) => {
-                let message = format!("it has layout version {found}, and this Postern needs {LAYOUT_VERSION}");
+            Some(version) => {
+                let message = format!("it has layout version {version}, and this Postern needs {LAYOUT_VERSION}");
                 return Err(io::Error::other(message).into());
             }
             None => file.write(|tables| {
@@ -260,7 +260,7 @@ mod tests {
     }
 
     #[test]
-    fn a_disk_that_was_full_is_written_to_again_once_it_has_room() {
+    fn writes_resume_after_full_disk_is_freed() {
         let folder = tempfile::tempdir().expect("a folder");
         let (disk, file) = open(&folder.path().join("postern.redb"));
         let set = |number| file.write(|tables| tables.set_number("test", number));

@@ -64,13 +64,13 @@ impl EmbeddedStore {
     /// Keeps other processes from opening the store, even a corrupt one, until the returned file is dropped.
     pub(crate) fn lock(folder: &Path) -> Result<std::fs::File, OpenError> {
         let path = Self::path_in(folder);
-        let failed =
+        let open_error =
             |cause: &dyn Display| OpenError(format!("{} (data_dir) cannot be locked: {cause}", path.display()));
-        let file = std::fs::File::options().read(true).write(true).open(&path).map_err(|error| failed(&error))?;
+        let file = std::fs::File::options().read(true).write(true).open(&path).map_err(|error| open_error(&error))?;
         match file.try_lock() {
             Ok(()) => Ok(file),
-            Err(std::fs::TryLockError::WouldBlock) => Err(failed(&IN_USE)),
-            Err(error) => Err(failed(&error)),
+            Err(std::fs::TryLockError::WouldBlock) => Err(open_error(&IN_USE)),
+            Err(error) => Err(open_error(&error)),
         }
     }
 
@@ -88,11 +88,11 @@ impl EmbeddedStore {
     /// Fails if the file is inaccessible, in use, corrupt or of another layout version.
     pub fn open(folder: &Path) -> Result<Self, OpenError> {
         let path = folder.join(FILE_NAME);
-        let failed =
+        let open_error =
             |cause: &dyn Display| OpenError(format!("{} (data_dir) cannot be opened: {cause}", path.display()));
-        let file = DataFile::open(&path).map_err(|error| failed(&error))?;
+        let file = DataFile::open(&path).map_err(|error| open_error(&error))?;
         let file = Arc::new(file);
-        let writer = Writer::start(file.clone()).map_err(|error| failed(&error))?;
+        let writer = Writer::start(file.clone()).map_err(|error| open_error(&error))?;
         Ok(Self { writer, file, was_written: AtomicBool::new(false) })
     }
 
@@ -112,12 +112,12 @@ impl EmbeddedStore {
     ///
     /// Fails if the file cannot be written.
     pub async fn sweep(&self, now: Timestamp) -> Result<usize> {
-        let mut swept = 0;
+        let mut removed_rows = 0;
         loop {
             let batch = self.writer.run(move |tables| tables.sweep(now, SWEEP_BATCH)).await?;
-            swept += batch;
+            removed_rows += batch;
             if batch < SWEEP_BATCH {
-                return Ok(swept);
+                return Ok(removed_rows);
             }
         }
     }
@@ -157,7 +157,7 @@ impl EmbeddedStore {
         self.read(move |transaction| transaction.open_table(ROWS)?.live(&key, now)).await
     }
 
-    /// Runs a write that ends the idle time of the store.
+    /// Runs a write and marks the store as not idle.
     async fn update<T: Send + 'static>(
         &self,
         operation: impl FnOnce(&mut Tables<'_>) -> tables::Result<T> + Send + 'static,
@@ -166,7 +166,7 @@ impl EmbeddedStore {
         self.writer.run(operation).await
     }
 
-    /// Ends the idle time, unless the process writes on its own behalf, as readiness checks do.
+    /// Marks the store as not idle, except for internal writes such as readiness checks.
     fn mark_written(&self, key: &Key) {
         self.was_written.fetch_or(key.slot() != PORTAL_SLOT, Ordering::Relaxed);
     }
@@ -270,12 +270,12 @@ impl Store for EmbeddedStore {
         self.update(move |tables| tables.replace_entries(&log, &before, &after)).await
     }
 
-    async fn recent_each(&self, logs: &[Key], most: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
+    async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
         let logs = logs.to_vec();
         self.read(move |transaction| {
             let (rows, entries) = (transaction.open_table(ROWS)?, transaction.open_table(ENTRIES)?);
             let newest = |log| match rows.live::<LogRange>(log, now)? {
-                Some(_) => tables::read_entries(&entries, log, most),
+                Some(_) => tables::read_entries(&entries, log, limit),
                 None => Ok(Vec::new()),
             };
             logs.iter().map(newest).collect()
@@ -327,7 +327,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn store_on_a_disk_without_room_is_not_ready_and_says_so() {
+    fn low_disk_space_is_reported() {
         assert_eq!(low_space_message(MIN_FREE_BYTES), None);
         assert_eq!(
             low_space_message(1 << 20).as_deref(),

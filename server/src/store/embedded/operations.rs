@@ -85,8 +85,8 @@ impl Tables<'_> {
             }
             Content::Attempts(state, expires_at) => self.put(&key, &state, Some(expires_at)),
             Content::Sum(sum) => self.put(&key, &sum, None),
-            Content::Log(entries, ends) => {
-                let entry = |value| LogEntry { log: key.clone(), value, most: usize::MAX, ends };
+            Content::Log(entries, expires_at) => {
+                let entry = |value| LogEntry { log: key.clone(), value, most: usize::MAX, ends: expires_at };
                 entries.into_iter().rev().try_for_each(|value| self.append(entry(value), now))
             }
         }
@@ -171,9 +171,9 @@ impl Tables<'_> {
     }
 
     /// Journals all entries of a log with the capacities 1, 2, 3, …, so that replaying them drops any older entries.
-    fn journal_entire_log(&mut self, log: &Key, ends: Option<Timestamp>) -> Result<()> {
-        for (most, value) in (1..).zip(read_entries(&self.entries, log, usize::MAX)?.into_iter().rev()) {
-            self.changes.push(Change::Appended(LogEntry { log: log.clone(), value, most, ends }));
+    fn journal_entire_log(&mut self, log: &Key, expires_at: Option<Timestamp>) -> Result<()> {
+        for (capacity, value) in (1..).zip(read_entries(&self.entries, log, usize::MAX)?.into_iter().rev()) {
+            self.changes.push(Change::Appended(LogEntry { log: log.clone(), value, most: capacity, ends: expires_at }));
         }
         Ok(())
     }
@@ -203,10 +203,10 @@ impl Tables<'_> {
             self.unschedule(schedule)?;
             let Some(bytes) = self.remove(&row_key::<Job>(&key))? else { continue };
             match Row::<Job>::decode(&bytes) {
-                Ok(Row { value: job, expires_at: Some(ends) }) if ends > now => {
+                Ok(Row { value: job, expires_at: Some(expires_at) }) if expires_at > now => {
                     let (lease, value) = (job.leases.saturating_add(1), job.value.to_vec());
-                    self.reschedule(id, Job { leases: lease, ..job }, until, Some(ends))?;
-                    return Ok((Some(LeasedJob { id, value, lease, ends }), quarantined));
+                    self.reschedule(id, Job { leases: lease, ..job }, until, Some(expires_at))?;
+                    return Ok((Some(LeasedJob { id, value, lease, ends: expires_at }), quarantined));
                 }
                 Ok(_) => {}
                 Err(_) => {

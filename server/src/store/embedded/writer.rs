@@ -120,12 +120,12 @@ mod tests {
     use super::*;
 
     #[tokio::test]
-    async fn operation_that_panics_is_a_fault_of_its_batch_alone() {
+    async fn panicking_operation_fails_only_its_batch() {
         let folder = tempfile::tempdir().expect("a folder");
         let file = DataFile::open(&folder.path().join("postern.redb")).expect("a file");
         let writer = Writer::start(Arc::new(file)).expect("a thread");
-        let lost = writer.run::<()>(|_| panic!("a bug in an operation")).await;
-        assert!(lost.is_err(), "whoever waits is answered");
+        let result = writer.run::<()>(|_| panic!("a bug in an operation")).await;
+        assert!(result.is_err(), "caller receives an error");
         writer.run(|tables| tables.set_number("test", 1)).await.expect("the file is opened again");
         assert!(!writer.has_exited());
     }

@@ -123,6 +123,6 @@ pub(super) fn decode_log(mut entries: Vec<Vec<u8>>, now: Timestamp) -> Result<(V
 
 pub(super) fn decode_job(lane: Lane, name: &[u8], mut value: Vec<u8>) -> Result<LeasedJob> {
     let number = String::from_utf8_lossy(name).parse().map_err(|_| corrupt("job"))?;
-    let (lease, ends) = (u32::from_be_bytes(take(&mut value, "job")?), take_time(&mut value, "job")?);
-    Ok(LeasedJob { id: JobId { lane, number }, value, lease, ends })
+    let (lease, expires_at) = (u32::from_be_bytes(take(&mut value, "job")?), take_time(&mut value, "job")?);
+    Ok(LeasedJob { id: JobId { lane, number }, value, lease, ends: expires_at })
 }

@@ -29,9 +29,9 @@ pub(super) enum ConnectError {
 
 impl From<Error> for ConnectError {
     fn from(error: Error) -> Self {
-        let refused = ["WRONGPASS", "NOAUTH", "NOPERM", "ERR AUTH", "ERR invalid password", "ERR DB index"];
+        let fatal_prefixes = ["WRONGPASS", "NOAUTH", "NOPERM", "ERR AUTH", "ERR invalid password", "ERR DB index"];
         let is_refused = matches!(error.kind(), ErrorKind::Auth | ErrorKind::Config | ErrorKind::Url)
-            || refused.iter().any(|prefix| error.details().starts_with(prefix));
+            || fatal_prefixes.iter().any(|prefix| error.details().starts_with(prefix));
         if is_refused { Self::Refused(error.to_string()) } else { Self::Unavailable(error_message(&error)) }
     }
 }
@@ -85,16 +85,16 @@ impl Connector {
     }
 
     /// Waits until a connection closes or the primary moves, according to Sentinel or else to DNS. Returns the reason.
-    pub(super) async fn disconnected(&self, connected: &mut ConnectedPool) -> String {
-        let moved = async {
+    pub(super) async fn wait_for_disconnect(&self, connected: &mut ConnectedPool) -> String {
+        let wait_for_move = async {
             match &self.sentinels {
-                Some(sentinels) => sentinels.moved(&connected.server).await,
-                None => dns::moved(&connected.addresses, DNS_POLL_INTERVAL, || dns::resolve(&connected.server)).await,
+                Some(sentinels) => sentinels.wait_for_move(&connected.server).await,
+                None => dns::wait_for_move(&connected.addresses, DNS_POLL_INTERVAL, || dns::resolve(&connected.server)).await,
             }
         };
         tokio::select! {
-            reason = moved => reason,
-            error = closed(&mut connected.tasks) => error.to_string(),
+            reason = wait_for_move => reason,
+            error = wait_for_close(&mut connected.tasks) => error.to_string(),
         }
     }
 }
@@ -129,13 +129,13 @@ impl ConnectedPool {
         let connected = try_join_all(self.pool.clients().iter().map(await_connected));
         tokio::select! {
             connected = connected => connected.map(drop),
-            error = closed(&mut self.tasks) => Err(error),
+            error = wait_for_close(&mut self.tasks) => Err(error),
         }
     }
 }
 
 /// Waits until one of the connections closes.
-async fn closed(tasks: &mut [ConnectHandle]) -> Error {
+async fn wait_for_close(tasks: &mut [ConnectHandle]) -> Error {
     match select_all(tasks).await.0 {
         Ok(Err(error)) => error,
         _ => Error::new(ErrorKind::IO, "connection closed"),
@@ -157,7 +157,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn errors_of_the_operating_system_are_told_in_words() {
+    fn io_errors_are_formatted_without_debug_syntax() {
         for (error, message) in [
             (io::Error::from_raw_os_error(111), "Connection refused"),
             (io::Error::other("failed to lookup address information"), "failed to lookup address information"),
@@ -171,13 +171,13 @@ mod tests {
     }
 
     #[tokio::test]
-    async fn connection_that_failed_before_anybody_waited_is_told_at_once() {
+    async fn wait_returns_error_if_connection_already_failed() {
         let config = Config::from_url("redis://127.0.0.1:1").expect("a URL");
         let mut connected = ConnectedPool::start(&config).await.expect("a pool");
         while !connected.tasks.iter().all(ConnectHandle::is_finished) {
             tokio::time::sleep(Duration::from_millis(1)).await;
         }
-        let waited = tokio::time::timeout(Duration::from_mins(1), connected.wait()).await;
-        assert!(waited.expect("an end").is_err());
+        let result = tokio::time::timeout(Duration::from_mins(1), connected.wait()).await;
+        assert!(result.expect("no timeout").is_err());
     }
 }

@@ -14,20 +14,20 @@ const LOOKUP_TIMEOUT: Duration = Duration::from_secs(2);
 /// Returns the addresses of a server, or none if its name cannot be resolved.
 pub(super) async fn resolve(server: &Server) -> Vec<IpAddr> {
     let lookup = tokio::net::lookup_host((&*server.host, server.port));
-    let Ok(Ok(found)) = tokio::time::timeout(LOOKUP_TIMEOUT, lookup).await else { return Vec::new() };
-    found.map(|address| address.ip()).collect()
+    let Ok(Ok(addresses)) = tokio::time::timeout(LOOKUP_TIMEOUT, lookup).await else { return Vec::new() };
+    addresses.map(|address| address.ip()).collect()
 }
 
-/// Waits until the name resolves to none of the addresses in `before`, and returns the reason.
-pub(super) async fn moved<F>(before: &[IpAddr], interval: Duration, resolve: impl Fn() -> F) -> String
+/// Waits until the name resolves to none of the addresses in `original`, and returns the reason.
+pub(super) async fn wait_for_move<F>(original: &[IpAddr], interval: Duration, resolve: impl Fn() -> F) -> String
 where
     F: Future<Output = Vec<IpAddr>>,
 {
     let mut lookups = 0;
     while lookups < CONFIRMATIONS {
         tokio::time::sleep(interval).await;
-        let now = resolve().await;
-        let has_moved = !before.is_empty() && !now.is_empty() && now.iter().all(|address| !before.contains(address));
+        let current = resolve().await;
+        let has_moved = !original.is_empty() && !current.is_empty() && current.iter().all(|address| !original.contains(address));
         lookups = if has_moved { lookups + 1 } else { 0 };
     }
     "the host name resolves to a different address".to_owned()
@@ -42,32 +42,32 @@ mod tests {
     use super::*;
 
     /// Returns the number of look-ups until the change was reported, or `None` if it was not.
-    async fn lookups(before: &[&str], answers: &[&[&str]]) -> Option<usize> {
-        let read = |texts: &[&str]| texts.iter().map(|text| text.parse().expect("an address")).collect::<Vec<IpAddr>>();
+    async fn lookups(original: &[&str], answers: &[&[&str]]) -> Option<usize> {
+        let parse_all = |texts: &[&str]| texts.iter().map(|text| text.parse().expect("an address")).collect::<Vec<IpAddr>>();
         let (calls, exhausted) = (Cell::new(0), Notify::new());
         let resolve = || async {
             let Some(answer) = answers.get(calls.replace(calls.get() + 1)) else {
                 exhausted.notify_one();
                 return std::future::pending().await;
             };
-            read(answer)
+            parse_all(answer)
         };
-        let before = read(before);
+        let original = parse_all(original);
         tokio::select! {
-            _ = moved(&before, Duration::ZERO, resolve) => Some(calls.get()),
+            _ = wait_for_move(&original, Duration::ZERO, resolve) => Some(calls.get()),
             () = exhausted.notified() => None,
         }
     }
 
     #[tokio::test]
-    async fn name_that_leads_elsewhere_for_good_has_moved() {
-        let (here, there): (&[&str], &[&str]) = (&["192.0.2.1"], &["192.0.2.2"]);
-        assert_eq!(lookups(here, &[here, there, there, there]).await, Some(4));
-        assert_eq!(lookups(here, &[there, there, here, there, there, there]).await, Some(6), "not while it comes back");
+    async fn address_change_is_reported_after_three_consecutive_lookups() {
+        let (old, changed): (&[&str], &[&str]) = (&["192.0.2.1"], &["192.0.2.2"]);
+        assert_eq!(lookups(old, &[old, changed, changed, changed]).await, Some(4));
+        assert_eq!(lookups(old, &[changed, changed, old, changed, changed, changed]).await, Some(6), "the old address resets the count");
         let both: &[&str] = &["192.0.2.1", "192.0.2.2"];
-        assert_eq!(lookups(here, &[both, both, both, both]).await, None, "one of several is enough");
-        assert_eq!(lookups(here, &[&[], &[], &[], &[]]).await, None, "a resolver that is away moves nobody");
-        assert_eq!(lookups(&[], &[there, there, there, there]).await, None);
+        assert_eq!(lookups(old, &[both, both, both, both]).await, None, "the old address is still listed");
+        assert_eq!(lookups(old, &[&[], &[], &[], &[]]).await, None, "failed lookups are ignored");
+        assert_eq!(lookups(&[], &[changed, changed, changed, changed]).await, None);
     }
 
     #[tokio::test]

@@ -32,7 +32,7 @@ impl KeyNames {
         format!("{}{{{}}}:{}:{}", self.0, hash_tag(key.slot()), char::from(kind as u8), key.name())
     }
 
-    /// Reads the name of a key. Returns `None` for keys of the job queue and those of others.
+    /// Parses a key name. Returns `None` for keys of the job queue and of other applications.
     pub(super) fn parse(&self, name: &[u8]) -> Option<(Kind, Key)> {
         let name = std::str::from_utf8(name).ok()?.strip_prefix(&*self.0)?;
         let (hash_tag, rest) = name.strip_prefix('{')?.split_once('}')?;
@@ -65,7 +65,7 @@ impl KeyNames {
     }
 }
 
-/// Escapes a text for a pattern of Redis.
+/// Escapes the special characters of Redis glob patterns.
 fn escape_glob(text: &str) -> String {
     let mut pattern = String::with_capacity(text.len());
     for character in text.chars() {
@@ -80,8 +80,8 @@ fn escape_glob(text: &str) -> String {
 /// Escapes a slot as a hash tag. A brace would end the tag early, so that two slots could collide. With an empty tag
 /// Redis would hash the whole key, so that keys of one slot would end up on different nodes.
 fn hash_tag(slot: &str) -> Cow<'_, str> {
-    const RESERVED_DESCRIPTORS: &AsciiSet = &CONTROLS.add(b'{').add(b'}').add(b'%');
-    if slot.is_empty() { "%".into() } else { utf8_percent_encode(slot, RESERVED_DESCRIPTORS).into() }
+    const RESERVED: &AsciiSet = &CONTROLS.add(b'{').add(b'}').add(b'%');
+    if slot.is_empty() { "%".into() } else { utf8_percent_encode(slot, RESERVED).into() }
 }
 
 /// Returns the slot of a hash tag.
@@ -97,7 +97,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_slot_is_one_hash_tag_whatever_it_holds() {
+    fn slot_with_special_characters_round_trips_as_one_hash_tag() {
         let keys = KeyNames::new("postern:");
         let names = ["", "a", "}", "{", "a}b", "%", "%7D"].map(|slot| keys.name(Kind::Record, &Key::new(slot, "x")));
         assert_eq!(

@@ -138,20 +138,20 @@ impl RedisStore {
     }
 
     async fn import_one(&self, StoredValue { key, content }: StoredValue, now: Timestamp) -> Result<()> {
-        let (kind, bytes, ends) = match content {
-            Content::Record(record, ends) => {
-                (Kind::Record, codec::record(Revision(random()?), ends, &record.value), ends)
+        let (kind, bytes, expires_at) = match content {
+            Content::Record(record, expires_at) => {
+                (Kind::Record, codec::record(Revision(random()?), expires_at, &record.value), expires_at)
             }
             Content::Attempts(state, expires_at) => (Kind::Count, codec::attempts(state, expires_at), Some(expires_at)),
             Content::Sum(sum) => (Kind::Tally, text(sum), None),
-            Content::Log(entries, ends) => {
+            Content::Log(entries, expires_at) => {
                 for value in entries.into_iter().rev() {
-                    self.append(LogEntry { log: key.clone(), value, most: usize::MAX, ends }, now).await?;
+                    self.append(LogEntry { log: key.clone(), value, most: usize::MAX, ends: expires_at }, now).await?;
                 }
                 return Ok(());
             }
         };
-        let expiration = ends.map(|ends| Expiration::PX(codec::ttl(ends, now)));
+        let expiration = expires_at.map(|expires_at| Expiration::PX(codec::ttl(expires_at, now)));
         let name = self.names.name(kind, &key);
         let set = self.pool.client()?.set(name, bytes, expiration, None, false).await;
         self.pool.check(set)
@@ -177,8 +177,7 @@ fn entry_args(entry: &LogEntry, now: Timestamp) -> [Value; 3] {
     [codec::entry(entry.ends, &entry.value), text(last), codec::ttl_arg(entry.ends, now)]
 }
 
-/// Returns the waits after `free_attempts` failures, after one more and so on, up to the wait that applies to all
-/// further ones.
+/// Returns the back-off delay for each failure count, from `free_attempts` until the delay reaches its maximum.
 fn backoff_args(policy: &Policy) -> Vec<Value> {
     (policy.free_attempts..=policy.max_wait_reached_at())
         .map(|failures| text(span_millis(policy.wait_after(failures))))
@@ -197,8 +196,8 @@ impl Store for RedisStore {
             return Ok(Vec::new());
         }
         let names: Vec<String> = keys.iter().map(|key| self.names.name(Kind::Record, key)).collect();
-        let found: Vec<Option<Vec<u8>>> = self.pool.check(self.pool.client()?.mget(names).await)?;
-        found.into_iter().map(|found| codec::decode_record(found, now)).collect()
+        let replies: Vec<Option<Vec<u8>>> = self.pool.check(self.pool.client()?.mget(names).await)?;
+        replies.into_iter().map(|reply| codec::decode_record(reply, now)).collect()
     }
 
     async fn write(&self, write: Write, now: Timestamp) -> Result<WriteOutcome> {
@@ -235,11 +234,11 @@ impl Store for RedisStore {
 
     async fn take(&self, key: &Key, now: Timestamp) -> Result<Option<Vec<u8>>> {
         let (client, key) = (self.pool.client()?, self.names.name(Kind::Record, key));
-        let taken: Option<Vec<u8>> = self.pool.check(client.getdel(&key).await)?;
-        if taken.is_some() {
+        let removed: Option<Vec<u8>> = self.pool.check(client.getdel(&key).await)?;
+        if removed.is_some() {
             self.await_replicas(&client, &key).await?;
         }
-        Ok(codec::decode_record(taken, now)?.map(|record| record.value))
+        Ok(codec::decode_record(removed, now)?.map(|record| record.value))
     }
 
     async fn attempt(
@@ -268,7 +267,7 @@ impl Store for RedisStore {
 
     async fn take_back(&self, count: &Key, attempt: u32, now: Timestamp) -> Result<()> {
         let (keys, args) = (vec![self.names.name(Kind::Count, count)], vec![millis(now), text(attempt)]);
-        self.run::<i64>(&scripts::TAKE_BACK, keys, args).await.map(drop)
+        self.run::<i64>(&scripts::REFUND_ATTEMPT, keys, args).await.map(drop)
     }
 
     async fn tally(&self, tally: &Tally) -> Result<Option<u64>> {
@@ -302,9 +301,9 @@ impl Store for RedisStore {
     }
 
     async fn full_until(&self, key: &Key, window: &Window, now: Timestamp) -> Result<Option<Timestamp>> {
-        let Some(newer) = window.limit.checked_sub(1).map(i64::from) else { return Ok(window.full_until(None, now)) };
+        let Some(rank) = window.limit.checked_sub(1).map(i64::from) else { return Ok(window.full_until(None, now)) };
         let key = self.names.name(Kind::Window, key);
-        let oldest = self.pool.client()?.zrevrange(key, newer, newer, true).await;
+        let oldest = self.pool.client()?.zrevrange(key, rank, rank, true).await;
         let oldest: Vec<(Vec<u8>, f64)> = self.pool.check(oldest)?;
         // Scores are whole milliseconds, small enough to be exact in a double.
         #[expect(clippy::cast_possible_truncation, reason = "whole numbers")]
@@ -324,18 +323,18 @@ impl Store for RedisStore {
         Ok(replaced == 1)
     }
 
-    async fn recent_each(&self, logs: &[Key], most: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
-        let Some(last) = most.checked_sub(1) else { return Ok(vec![Vec::new(); logs.len()]) };
+    async fn recent_each(&self, logs: &[Key], limit: usize, now: Timestamp) -> Result<Vec<Vec<Vec<u8>>>> {
+        let Some(last) = limit.checked_sub(1) else { return Ok(vec![Vec::new(); logs.len()]) };
         let names = logs.iter().map(|log| self.names.name(Kind::Log, log)).collect();
-        let found: Vec<Vec<Vec<u8>>> =
+        let replies: Vec<Vec<Vec<u8>>> =
             self.run(&scripts::RECENT, names, vec![text(i64::try_from(last).unwrap_or(i64::MAX))]).await?;
-        found.into_iter().map(|entries| Ok(codec::decode_log(entries, now)?.0)).collect()
+        replies.into_iter().map(|entries| Ok(codec::decode_log(entries, now)?.0)).collect()
     }
 
     async fn enqueue(&self, job: NewJob, now: Timestamp) -> Result<()> {
-        let NewJob { lane, value, due, ends } = job;
-        let job = codec::entry(Some(ends), &value);
-        let args = vec![millis(due), job, text(codec::ttl(ends, now)), text(self.names.queue("job:"))];
+        let NewJob { lane, value, due, ends: expires_at } = job;
+        let job = codec::entry(Some(expires_at), &value);
+        let args = vec![millis(due), job, text(codec::ttl(expires_at, now)), text(self.names.queue("job:"))];
         self.run::<()>(&scripts::ENQUEUE, vec![self.names.schedule(lane), self.names.queue("last")], args).await
     }
 

@@ -85,16 +85,16 @@ impl NodeInfo {
 
     /// Returns recommendations on durability and availability.
     pub(super) fn advice(&self) -> Vec<String> {
-        let is = |name, value| self.get(name) == Some(value);
-        let save_failed = is("rdb_last_bgsave_status", "err") || is("aof_last_write_status", "err");
+        let has_value = |name, value| self.get(name) == Some(value);
+        let save_failed = has_value("rdb_last_bgsave_status", "err") || has_value("aof_last_write_status", "err");
         let advice = [
             (
-                is("aof_enabled", "0"),
+                has_value("aof_enabled", "0"),
                 "a crash of Redis loses all writes since its last snapshot; set appendonly to yes",
             ),
             (save_failed, "Redis failed to save its data; check its log and its free disk space"),
-            (is("connected_slaves", "0"), "Redis has no replica, so the portal is unavailable whenever Redis is"),
-            (is("maxmemory", "0"), "Redis has no maxmemory, so the system kills it when memory runs out"),
+            (has_value("connected_slaves", "0"), "Redis has no replica, so the portal is unavailable whenever Redis is"),
+            (has_value("maxmemory", "0"), "Redis has no maxmemory, so the system kills it when memory runs out"),
         ];
         advice.into_iter().filter(|(applies, _)| *applies).map(|(_, text)| text.to_owned()).collect()
     }
@@ -114,8 +114,8 @@ impl NodeInfo {
     fn check_version(&self) -> Result<(), String> {
         let Some(version) = self.get("redis_version") else { return Ok(()) };
         let mut numbers = version.split('.').map(|number| number.parse::<u64>().unwrap_or(0));
-        let found = [numbers.next().unwrap_or(0), numbers.next().unwrap_or(0)];
-        if found < MIN_VERSION {
+        let major_minor = [numbers.next().unwrap_or(0), numbers.next().unwrap_or(0)];
+        if major_minor < MIN_VERSION {
             return Err(format!("its version is {version}, and Postern needs 6.2 or later"));
         }
         Ok(())
@@ -161,30 +161,30 @@ mod tests {
 
     #[test]
     fn redis_before_6_2_is_refused_by_its_version() {
-        for (version, is_fine) in
+        for (version, is_supported) in
             [("6.0.16", false), ("5.0.14", false), ("2.8", false), ("6.2.0", true), ("7.0.15", true), ("10.0.1", true)]
         {
             let info = node(&format!("redis_version:{version} maxmemory_policy:noeviction"));
-            let checked = info.check_at_startup();
-            assert_eq!(checked.is_ok(), is_fine, "{version}");
-            assert!(checked.err().is_none_or(|reason| reason.contains(version) && reason.contains("6.2")));
+            let result = info.check_at_startup();
+            assert_eq!(result.is_ok(), is_supported, "{version}");
+            assert!(result.err().is_none_or(|reason| reason.contains(version) && reason.contains("6.2")));
         }
     }
 
     #[test]
-    fn full_memory_is_no_room_and_no_limit_is_room() {
+    fn memory_check_fails_only_when_maxmemory_is_reached() {
         assert!(node("maxmemory:100 used_memory:100").check_memory().is_err());
-        for room in ["maxmemory:100 used_memory:99", "maxmemory:0 used_memory:5", "used_memory:5", ""] {
-            assert!(node(room).check_memory().is_ok(), "{room}");
+        for info in ["maxmemory:100 used_memory:99", "maxmemory:0 used_memory:5", "used_memory:5", ""] {
+            assert!(node(info).check_memory().is_ok(), "{info}");
         }
     }
 
     #[test]
     fn durable_redis_with_a_replica_needs_no_advice() {
-        let fine = "aof_enabled:1 aof_last_write_status:ok rdb_last_bgsave_status:ok connected_slaves:1 maxmemory:9";
-        assert_eq!(node(fine).advice(), [""; 0]);
+        let durable = "aof_enabled:1 aof_last_write_status:ok rdb_last_bgsave_status:ok connected_slaves:1 maxmemory:9";
+        assert_eq!(node(durable).advice(), [""; 0]);
         assert_eq!(node("").advice(), [""; 0], "hidden properties are ignored");
-        let poor = "aof_enabled:0 rdb_last_bgsave_status:err connected_slaves:0 maxmemory:0";
-        assert_eq!(node(poor).advice().len(), 4);
+        let misconfigured = "aof_enabled:0 rdb_last_bgsave_status:err connected_slaves:0 maxmemory:0";
+        assert_eq!(node(misconfigured).advice().len(), 4);
     }
 }

@@ -111,7 +111,7 @@ async fn supervise(connector: &Connector, mut current: ConnectedPool, state: &wa
     loop {
         let pool = current.pool.clone();
         let reason = tokio::select! {
-            reason = connector.disconnected(&mut current) => reason,
+            reason = connector.wait_for_disconnect(&mut current) => reason,
             reason = failed_heartbeat(&pool, wake) => reason,
         };
         tracing::warn!(%reason, "Redis connections dropped");

@@ -96,7 +96,7 @@ impl Sentinels {
         let config = Config { server: ServerConfig::Centralized { server: server.clone() }, ..self.config.clone() };
         let client = builder(config).set_policy(ReconnectPolicy::new_exponential(0, 100, 5_000, 2)).build()?;
         let subscriber = client.clone();
-        let subscribing = client.on_reconnect(move |_| {
+        let subscribe_task = client.on_reconnect(move |_| {
             let subscriber = subscriber.clone();
             async move {
                 let _: FredResult<()> = subscriber.psubscribe(EVENTS.to_vec()).await;
@@ -104,7 +104,7 @@ impl Sentinels {
             }
         });
         let (events, service) = (self.events.clone(), self.service.clone());
-        let listening = client.on_message(move |message| {
+        let message_task = client.on_message(move |message| {
             let text = message.value.as_string().unwrap_or_default();
             // `+switch-master` begins with the service's name, other events with `master` and the name.
             if text.split(' ').take(2).any(|word| word == service) {
@@ -113,7 +113,7 @@ impl Sentinels {
             async { Ok(()) }
         });
         let connection = client.connect();
-        let tasks = [subscribing.abort_handle(), listening.abort_handle(), connection.abort_handle()];
+        let tasks = [subscribe_task.abort_handle(), message_task.abort_handle(), connection.abort_handle()];
         Ok(Sentinel { client, tasks })
     }
 
@@ -125,22 +125,22 @@ impl Sentinels {
     /// Returns the primary that is reported by the sentinel with the latest fail-over.
     pub(super) async fn primary(&self) -> Primary {
         let clients = self.clients();
-        let first = clients.iter().map(|client| Box::pin(await_connected(client)));
-        match tokio::time::timeout(REQUEST_TIMEOUT, select_ok(first)).await {
+        let connections = clients.iter().map(|client| Box::pin(await_connected(client)));
+        match tokio::time::timeout(REQUEST_TIMEOUT, select_ok(connections)).await {
             Ok(Ok(_)) => {}
             Ok(Err(error)) => return Primary::Unknown(format!("no sentinel responds: {error}")),
             Err(_) => return Primary::Unknown("no sentinel responds".to_owned()),
         }
         let queries = clients.iter().map(|client| self.query::<HashMap<String, String>>(client, "MASTER"));
-        let (known, errors): (Vec<_>, Vec<_>) = join_all(queries).await.into_iter().partition(Result::is_ok);
-        let known: Vec<_> = known.into_iter().flatten().collect();
-        if known.iter().any(|master| master.get("flags").is_some_and(|flags| flags.contains("failover_in_progress"))) {
+        let (reports, errors): (Vec<_>, Vec<_>) = join_all(queries).await.into_iter().partition(Result::is_ok);
+        let reports: Vec<_> = reports.into_iter().flatten().collect();
+        if reports.iter().any(|master| master.get("flags").is_some_and(|flags| flags.contains("failover_in_progress"))) {
             return Primary::FailingOver;
         }
         let epoch = |master: &&HashMap<String, String>| {
             master.get("config-epoch").and_then(|epoch| epoch.parse::<u64>().ok()).unwrap_or(0)
         };
-        match (known.iter().max_by_key(epoch).and_then(server), errors.into_iter().find_map(Result::err)) {
+        match (reports.iter().max_by_key(epoch).and_then(server), errors.into_iter().find_map(Result::err)) {
             (Some(server), _) => Primary::At(server),
             (None, Some(error)) => Primary::Unknown(format!("the sentinels report no primary: {error}")),
             (None, None) => Primary::Unknown("the sentinels report no primary".to_owned()),
@@ -168,7 +168,7 @@ impl Sentinels {
 
     /// Waits until `from` is not the primary any more or a fail-over has begun, and returns the reason. Sentinels that
     /// do not respond are ignored.
-    pub(super) async fn moved(&self, from: &Server) -> String {
+    pub(super) async fn wait_for_move(&self, from: &Server) -> String {
         let mut events = self.events.subscribe();
         loop {
             match self.primary().await {

@@ -1,13 +1,13 @@
-//! What a configuration meets in containers: neighbours' variables, secrets in files, values that were not filled in.
+//! Configuration in containers: service link variables, secret files and empty values.
 
 use std::process::Command;
 
 use postern::config::{Config, ConfigSources, SETTINGS, Secrecy};
 
-use crate::config::{Folder, HASH, KEY, load, mistake, mistakes, postern, variables};
+use crate::config::{Folder, HASH, KEY, load, load_error, load_errors, postern, variables};
 
 #[test]
-fn variables_of_neighbours_never_stop_the_start_and_are_named() {
+fn service_link_variables_are_ignored_and_listed() {
     let config = load(&[
         ("POSTERN_REDIS_MASTER_SERVICE_HOST", "10.0.0.2"),
         ("POSTERN_REDIS_MASTER_SERVICE_PORT", "6379"),
@@ -21,7 +21,7 @@ fn variables_of_neighbours_never_stop_the_start_and_are_named() {
         ("POSTERN_REDIS_NAME", "/postern/postern-redis"),
         ("POSTERN_REDIS_ENV_REDIS_VERSION", "7.2.4"),
     ])
-    .expect("those are not meant for us");
+    .expect("service links are ignored");
     let effective = config.effective();
     assert!(
         effective.contains("ignored service link") && effective.contains("POSTERN_REDIS_MASTER_PORT"),
@@ -33,12 +33,12 @@ fn variables_of_neighbours_never_stop_the_start_and_are_named() {
         ("POSTERN_DB_SERVICE_HOST", "/var/run"),
         ("POSTERN_REDIS_URI", "tcp://10.0.0.2:6379"),
     ] {
-        assert!(mistake(&[(name, value)]).contains("unknown setting"), "{name}");
+        assert!(load_error(&[(name, value)]).contains("unknown setting"), "{name}");
     }
 }
 
 #[test]
-fn every_secret_can_stand_in_a_file_and_not_in_two_places() {
+fn every_secret_loads_from_a_file_and_conflicts_with_an_inline_value() {
     let folder = Folder::new();
     let secrets = [
         ("POSTERN_MASTER_KEY", KEY),
@@ -47,8 +47,8 @@ fn every_secret_can_stand_in_a_file_and_not_in_two_places() {
         ("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2"),
         ("POSTERN_ADMIN_PASSWORD_HASH", HASH),
     ];
-    let guarded = SETTINGS.iter().filter(|setting| setting.secrecy != Secrecy::Public).count();
-    assert_eq!(secrets.len(), guarded, "all of them");
+    let secret_count = SETTINGS.iter().filter(|setting| setting.secrecy != Secrecy::Public).count();
+    assert_eq!(secrets.len(), secret_count, "every secret setting is covered");
     let rest = [("POSTERN_MAIL_FROM", "mfa@example.org"), ("POSTERN_ADMIN_USER", "root")];
     let files: Vec<(String, String)> = secrets
         .iter()
@@ -57,12 +57,12 @@ fn every_secret_can_stand_in_a_file_and_not_in_two_places() {
             (format!("{name}_FILE"), path.to_string_lossy().into_owned())
         })
         .collect();
-    let named = |pairs: &[(String, String)]| {
-        let mut all: Vec<(&str, &str)> = pairs.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
-        all.extend(rest);
-        variables(&all)
+    let to_sources = |pairs: &[(String, String)]| {
+        let mut merged: Vec<(&str, &str)> = pairs.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
+        merged.extend(rest);
+        variables(&merged)
     };
-    let config = Config::load(&named(&files)).expect("all right");
+    let config = Config::load(&to_sources(&files)).expect("a valid configuration");
     assert_eq!(config.gateway_key.as_ref().map(|key| key.expose().as_str()), Some("hunter2hunter2hunter2"));
     assert_eq!(config.redis_url.as_ref().map(|url| url.expose().as_str()), Some("redis://:hunter2@redis.example.org"));
     assert!(config.admin.is_some() && !config.is_demo());
@@ -75,22 +75,22 @@ fn every_secret_can_stand_in_a_file_and_not_in_two_places() {
     for ((name, secret), file) in secrets.iter().zip(&files) {
         let mut both = files.clone();
         both.push(((*name).to_owned(), (*secret).to_owned()));
-        let all = mistakes(&named(&both));
-        assert!(all.len() == 1 && all[0].contains("conflicts with") && all[0].contains("_file"), "{all:#?}");
-        for (path, what) in
-            [("/nowhere/secret", "cannot read"), (folder.file("empty", " \n").to_str().expect("text"), "is empty")]
+        let errors = load_errors(&to_sources(&both));
+        assert!(errors.len() == 1 && errors[0].contains("conflicts with") && errors[0].contains("_file"), "{errors:#?}");
+        for (path, expected) in
+            [("/nowhere/secret", "cannot read"), (folder.file("empty", " \n").to_str().expect("UTF-8"), "is empty")]
         {
-            let mut spoilt = files.clone();
-            spoilt.retain(|other| other != file);
-            spoilt.push((file.0.clone(), path.to_owned()));
-            let all = mistakes(&named(&spoilt)).join("\n");
-            assert!(all.contains(path) && all.contains(what) && all.contains(&file.0), "{all}");
+            let mut invalid = files.clone();
+            invalid.retain(|other| other != file);
+            invalid.push((file.0.clone(), path.to_owned()));
+            let errors = load_errors(&to_sources(&invalid)).join("\n");
+            assert!(errors.contains(path) && errors.contains(expected) && errors.contains(&file.0), "{errors}");
         }
     }
 }
 
 #[test]
-fn files_with_secrets_that_others_may_read_are_named() {
+fn secret_files_readable_by_others_are_reported() {
     use std::os::unix::fs::PermissionsExt as _;
     let folder = Folder::new();
     let secret = folder.file("redis", "redis://:hunter2@redis.example.org\n");
@@ -98,101 +98,101 @@ fn files_with_secrets_that_others_may_read_are_named() {
         .file("p.toml", "[smtp]\nurl = \"smtps://ada:hunter2@mail.example.org\"\n[mail]\nfrom = \"mfa@example.org\"\n");
     let key = folder.file("master.key", KEY);
     let tls_key = folder.file("key.pem", "");
-    let mut given = variables(&[
+    let mut sources = variables(&[
         ("POSTERN_REDIS_URL_FILE", &secret.to_string_lossy()),
         ("POSTERN_DATA_DIR", &folder.0.to_string_lossy()),
         ("POSTERN_PUBLIC_ORIGIN", "https://localhost:3000"),
         ("POSTERN_TLS_CERTIFICATE_FILE", "certificate.pem"),
         ("POSTERN_TLS_KEY_FILE", &tls_key.to_string_lossy()),
     ]);
-    given.file = Some(settings.clone());
-    let config = Config::load(&given).expect("all right");
+    sources.file = Some(settings.clone());
+    let config = Config::load(&sources).expect("a valid configuration");
     for (mode, open) in [(0o644, 4), (0o640, 4), (0o600, 0), (0o400, 0)] {
         for path in [&secret, &settings, &key, &tls_key] {
-            std::fs::set_permissions(path, std::fs::Permissions::from_mode(mode)).expect("ours");
+            std::fs::set_permissions(path, std::fs::Permissions::from_mode(mode)).expect("permissions are set");
         }
         assert_eq!(config.exposed_secret_files().len(), open, "{mode:o}");
     }
     let harmless = ConfigSources { file: Some(folder.file("q.toml", "totp.skew = 0\n")), ..variables(&[]) };
     let data_dir = ("POSTERN_DATA_DIR".to_owned(), folder.0.join("none").to_string_lossy().into_owned());
     let harmless = ConfigSources { variables: vec![data_dir], ..harmless };
-    assert!(Config::load(&harmless).expect("all right").exposed_secret_files().is_empty(), "no secret in it");
+    assert!(Config::load(&harmless).expect("a valid configuration").exposed_secret_files().is_empty(), "no secret in it");
 }
 
 #[test]
-fn empty_and_short_secrets_are_mistakes() {
+fn empty_and_short_secrets_are_rejected() {
     for name in
         ["POSTERN_CLIENTS_GATEWAY_KEY", "POSTERN_MASTER_KEY", "POSTERN_MASTER_KEY_FILE", "POSTERN_ADMIN_PASSWORD_HASH"]
     {
         for empty in ["", " ", "\t\n"] {
-            let said = mistake(&[(name, empty)]);
-            assert!(said.contains("is empty") && said.contains(name), "{said}");
+            let message = load_error(&[(name, empty)]);
+            assert!(message.contains("is empty") && message.contains(name), "{message}");
         }
     }
     let key = |text| load(&[("POSTERN_CLIENTS_GATEWAY_KEY", text)]);
-    assert!(mistake(&[("POSTERN_CLIENTS_GATEWAY_KEY", " fifteen-letters ")]).contains("at least 16"));
+    assert!(load_error(&[("POSTERN_CLIENTS_GATEWAY_KEY", " fifteen-letters ")]).contains("at least 16"));
     assert!(key("sixteen-letters-").is_ok());
-    // A password is the other side's to choose.
+    // SMTP passwords have no minimum length, as the provider chooses them.
     load(&[("POSTERN_SMTP_URL", "smtps://ada:x@mail.example.org"), ("POSTERN_MAIL_FROM", "mfa@example.org")])
-        .expect("right");
+        .expect("valid settings");
 }
 
 #[test]
-fn limits_for_emails_are_numbers() {
-    let config = load(&[]).expect("the defaults are right");
+fn email_rate_limits_accept_only_integers_in_range() {
+    let config = load(&[]).expect("valid defaults");
     assert_eq!((config.emails_per_network, config.emails_per_hour), (20, Some(10_000)));
     let both = [("POSTERN_LIMITS_EMAILS_PER_NETWORK", "200"), ("POSTERN_LIMITS_EMAILS_PER_HOUR", "0")];
-    let config = load(&both).expect("all right");
+    let config = load(&both).expect("a valid configuration");
     assert_eq!((config.emails_per_network, config.emails_per_hour), (200, None));
     for text in ["0", "-1", "many", "10001"] {
-        assert!(mistake(&[("POSTERN_LIMITS_EMAILS_PER_NETWORK", text)]).contains("from 1 to 10000"), "{text}");
+        assert!(load_error(&[("POSTERN_LIMITS_EMAILS_PER_NETWORK", text)]).contains("from 1 to 10000"), "{text}");
     }
 }
 
 #[test]
-fn value_that_is_not_utf8_is_a_mistake_and_stays_unsaid() {
+fn non_utf8_value_is_rejected_without_being_printed() {
     use std::os::unix::ffi::OsStrExt as _;
     let bytes = std::ffi::OsStr::from_bytes(b"Wall\xff\xfe");
     for name in ["POSTERN_PORTAL_NAME", "POSTERN_CLIENTS_GATEWAY_KEY"] {
         let mut command = Command::new(env!("CARGO_BIN_EXE_postern"));
-        let output = command.arg("check-config").env_clear().env(name, bytes).output().expect("it runs");
-        let said = String::from_utf8_lossy(&output.stderr).into_owned();
+        let output = command.arg("check-config").env_clear().env(name, bytes).output().expect("the program runs");
+        let message = String::from_utf8_lossy(&output.stderr).into_owned();
         assert_eq!(output.status.code(), Some(1));
-        assert!(said.contains(name) && said.contains("is not UTF-8") && !said.contains("Wall"), "{said}");
+        assert!(message.contains(name) && message.contains("is not UTF-8") && !message.contains("Wall"), "{message}");
     }
     let mut command = Command::new(env!("CARGO_BIN_EXE_postern"));
-    let output = command.arg("check-config").env_clear().env("ELSEWHERE", bytes).output().expect("it runs");
-    assert_eq!(output.status.code(), Some(0), "other programs' variables are theirs");
+    let output = command.arg("check-config").env_clear().env("ELSEWHERE", bytes).output().expect("the program runs");
+    assert_eq!(output.status.code(), Some(0), "unrelated variables are ignored");
 }
 
 #[test]
-fn missing_certificates_are_told_as_that_and_not_as_a_bad_url() {
+fn missing_ca_certificates_are_not_reported_as_an_invalid_url() {
     for (name, value, setting) in [
         ("POSTERN_REDIS_URL", "rediss://redis.example.org", "redis.url"),
         ("POSTERN_SMTP_URL", "smtps://mail.example.org", "smtp.url"),
     ] {
         let variables = [(name, value), ("POSTERN_MAIL_FROM", "mfa@example.org"), ("SSL_CERT_FILE", "/nowhere/ca.pem")];
         let output = postern(&["check-config"], &variables);
-        let said = String::from_utf8_lossy(&output.stderr);
+        let message = String::from_utf8_lossy(&output.stderr);
         assert_eq!(output.status.code(), Some(1));
-        assert!(said.contains(setting) && said.contains("cannot load the system's CA"), "{said}");
-        assert!(!said.contains("expected redis://"), "{said}");
+        assert!(message.contains(setting) && message.contains("cannot load the system's CA"), "{message}");
+        assert!(!message.contains("expected redis://"), "{message}");
     }
 }
 
 #[test]
-fn secret_files_that_are_no_regular_files_are_refused_by_name() {
+fn secret_file_must_be_a_regular_file() {
     let folder = Folder::new();
     let pipe = folder.file("pipe", "").with_file_name("fifo");
     assert!(Command::new("mkfifo").arg(&pipe).status().expect("mkfifo is installed").success());
     for path in [pipe.to_string_lossy().as_ref(), "/dev/null", "/tmp"] {
-        let said = mistake(&[("POSTERN_MASTER_KEY_FILE", path)]);
-        assert!(said.contains("master_key_file") && said.contains("not a regular file"), "{path}: {said}");
+        let message = load_error(&[("POSTERN_MASTER_KEY_FILE", path)]);
+        assert!(message.contains("master_key_file") && message.contains("not a regular file"), "{path}: {message}");
     }
 }
 
 /// Cargo passes these variables on to the program that `cargo run` starts, which refuses unknown names of its own.
 #[test]
-fn variables_of_the_build_script_are_no_settings() {
+fn build_script_sets_no_postern_variables() {
     assert!(!include_str!("../../../build.rs").contains("rustc-env=POSTERN_"));
 }

@@ -3,7 +3,7 @@
 use postern_app::gate::RemoteUser;
 use postern_core::rules::gate::Method;
 
-use super::{Folder, KEY, assert_each_is_named, load, mistakes, variables};
+use super::{Folder, KEY, assert_errors_match, load, load_errors, variables};
 
 const RULES: &str = r#"
 [[rule]]
@@ -19,7 +19,7 @@ fresh = "10m"
 who = ["ada@example.org", "@example.net", "group:staff"]
 "#;
 
-/// A portal that serves as a gate with these rules.
+/// Returns the settings of a gate with this rules file.
 fn settings(file: &str) -> [(&'static str, &str); 6] {
     [
         ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
@@ -35,18 +35,18 @@ fn settings(file: &str) -> [(&'static str, &str); 6] {
 fn rules_are_read_in_their_order() {
     let folder = Folder::new();
     let file = folder.file("gate.toml", RULES);
-    let gate = load(&settings(&file.to_string_lossy())).expect("all right").gate;
+    let gate = load(&settings(&file.to_string_lossy())).expect("a valid configuration").gate;
     assert_eq!((gate.rules.iter().count(), gate.remote_user), (2, RemoteUser::Id));
     let access =
         |address: &str| gate.rules.requirements(&address.parse().expect(address), &Method::get()).expect("a rule");
     assert_eq!(access("https://wiki.example.org/public/x").len(), 0);
-    let needed = access("https://wiki.example.org/")[0];
-    assert_eq!((needed.level, needed.fresh.map(|span| span.as_secs()), needed.who.len()), (2, Some(600), 3));
-    assert!(load(&[]).expect("all right").gate.rules.iter().next().is_none());
+    let requirement = access("https://wiki.example.org/")[0];
+    assert_eq!((requirement.level, requirement.fresh.map(|span| span.as_secs()), requirement.who.len()), (2, Some(600), 3));
+    assert!(load(&[]).expect("a valid configuration").gate.rules.iter().next().is_none());
 }
 
 #[test]
-fn all_mistakes_in_the_rules_are_named_at_once_with_their_lines() {
+fn all_rule_errors_are_reported_with_line_numbers() {
     let folder = Folder::new();
     let file = folder.file(
         "gate.toml",
@@ -57,7 +57,7 @@ fn all_mistakes_in_the_rules_are_named_at_once_with_their_lines() {
          [[rule]]\nhosts = [\"a.example.org\"]\nfresh = \"1d\"\n\
          [rules]\n",
     );
-    let all = mistakes(&variables(&settings(&file.to_string_lossy())));
+    let errors = load_errors(&variables(&settings(&file.to_string_lossy())));
     let expected: [&[&str]; 17] = [
         &["hosts", "line 2)", "expected a host", "got \"https://a.example.org\""],
         &["paths", "line 3)", "expected a normalised path", "got \"admin\""],
@@ -77,41 +77,41 @@ fn all_mistakes_in_the_rules_are_named_at_once_with_their_lines() {
         &["level", "line 16)", "required"],
         &["rules", "line 19)", "expected [[rule]]"],
     ];
-    assert_each_is_named(&all, &expected);
+    assert_errors_match(&errors, &expected);
 }
 
 #[test]
-fn rule_that_never_decides_is_a_mistake() {
+fn unreachable_rule_is_rejected() {
     let folder = Folder::new();
     let rules = "[[rule]]\nhosts = \"*.example.org\"\nlevel = 1\n[[rule]]\nhosts = \"a.example.org\"\npaths = \"/admin\"\nlevel = 3\n";
     let file = folder.file("gate.toml", rules);
-    let all = mistakes(&variables(&settings(&file.to_string_lossy())));
-    assert!(all.len() == 1 && all[0].starts_with("rule 2 (") && all[0].contains("line 4)"), "{all:#?}");
-    assert!(all[0].contains("rule 1 before it covers all of it"), "{all:#?}");
+    let errors = load_errors(&variables(&settings(&file.to_string_lossy())));
+    assert!(errors.len() == 1 && errors[0].starts_with("rule 2 (") && errors[0].contains("line 4)"), "{errors:#?}");
+    assert!(errors[0].contains("rule 1 before it covers all of it"), "{errors:#?}");
 }
 
 #[test]
-fn applications_that_would_never_get_the_cookie_are_named() {
+fn invalid_gate_settings_and_uncovered_hosts_are_reported() {
     let folder = Folder::new();
     let rules = "[[rule]]\nhosts = [\"a.example.net\", \"b.example.org\"]\nlevel = 1\n\
                  [[rule]]\nhosts = \"c.example.com\"\nallow = \"public\"\n";
     let file = folder.file("gate.toml", rules);
     let file = file.to_string_lossy();
-    let with = |name: &str, value: &str| {
+    let errors_with = |name: &str, value: &str| {
         let mut settings = settings(&file).to_vec();
         settings.retain(|(known, _)| *known != name);
         let mut sources = variables(&settings);
         sources.variables.push((name.to_owned(), value.to_owned()));
-        mistakes(&sources)
+        load_errors(&sources)
     };
-    let said = with("POSTERN_GATE_REMOTE_USER", "name");
-    assert!(said.len() == 2 && said[0].contains("expected id or email"), "{said:#?}");
-    let said = with("POSTERN_GATE_COOKIE_DOMAINS", "example.org");
-    assert!(said.len() == 1 && said[0].contains("does not cover a.example.net, which"), "{said:#?}");
-    let said = with("POSTERN_GATE_COOKIE_DOMAINS", "example.net, org");
-    assert!(said.len() == 1 && said[0].contains("\"org\" is a top-level domain"), "{said:#?}");
-    let said = with("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000");
-    assert!(said.iter().any(|line| line.starts_with("public_origin") && line.contains("must be https")), "{said:#?}");
-    let said = with("POSTERN_GATE_RULES_FILE", "/nowhere/gate.toml");
-    assert!(said.len() == 1 && said[0].contains("expected an existing file"), "{said:#?}");
+    let message = errors_with("POSTERN_GATE_REMOTE_USER", "name");
+    assert!(message.len() == 2 && message[0].contains("expected id or email"), "{message:#?}");
+    let message = errors_with("POSTERN_GATE_COOKIE_DOMAINS", "example.org");
+    assert!(message.len() == 1 && message[0].contains("does not cover a.example.net, which"), "{message:#?}");
+    let message = errors_with("POSTERN_GATE_COOKIE_DOMAINS", "example.net, org");
+    assert!(message.len() == 1 && message[0].contains("\"org\" is a top-level domain"), "{message:#?}");
+    let message = errors_with("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000");
+    assert!(message.iter().any(|line| line.starts_with("public_origin") && line.contains("must be https")), "{message:#?}");
+    let message = errors_with("POSTERN_GATE_RULES_FILE", "/nowhere/gate.toml");
+    assert!(message.len() == 1 && message[0].contains("expected an existing file"), "{message:#?}");
 }

@@ -1,18 +1,18 @@
-//! Settings that bound something.
+//! Settings for limits, quotas and durations.
 
-use super::{load, load_file, mistake, variables};
+use super::{load, load_file, load_error, variables};
 
 #[test]
-fn vaults_together_have_a_number_of_bytes() {
-    let most = |text| load(&[("POSTERN_VAULT_MAX_BYTES", text)]).map(|config| config.vault_max_bytes);
-    assert_eq!(load(&[]).expect("all right").vault_max_bytes, 512 << 20);
+fn vault_max_bytes_accepts_only_integers_in_range() {
+    let load_limit = |text| load(&[("POSTERN_VAULT_MAX_BYTES", text)]).map(|config| config.vault_max_bytes);
+    assert_eq!(load(&[]).expect("a valid configuration").vault_max_bytes, 512 << 20);
     for (text, bytes) in [("0", 0), (" 1048576 ", 1 << 20), ("1099511627776", 1 << 40)] {
-        assert_eq!(most(text).expect(text), bytes);
+        assert_eq!(load_limit(text).expect(text), bytes);
     }
     for text in ["-1", "1 GiB", "1e9", "1.5", "1099511627777"] {
-        let said = mistake(&[("POSTERN_VAULT_MAX_BYTES", text)]);
-        assert!(said.starts_with("vault.max_bytes (environment POSTERN_VAULT_MAX_BYTES)"), "{said}");
-        assert!(said.contains("expected an integer from 0 to"), "{said}");
+        let message = load_error(&[("POSTERN_VAULT_MAX_BYTES", text)]);
+        assert!(message.starts_with("vault.max_bytes (environment POSTERN_VAULT_MAX_BYTES)"), "{message}");
+        assert!(message.contains("expected an integer from 0 to"), "{message}");
     }
 }
 
@@ -23,26 +23,26 @@ fn durations_accept_units_and_bare_numbers_within_their_range() {
         assert_eq!((config.drain.as_secs(), config.activity_lasts.as_secs()), (90, 14 * 86_400));
     }
     for text in ["601", "11m", "-1", "99999999999", "soon"] {
-        assert!(mistake(&[("POSTERN_DRAIN", text)]).contains("expected a duration from 0s to 600s"), "{text}");
+        assert!(load_error(&[("POSTERN_DRAIN", text)]).contains("expected a duration from 0s to 600s"), "{text}");
     }
     // Six minutes, where six months were probably meant.
-    assert!(mistake(&[("POSTERN_UNUSED_DAYS", "6m")]).contains("expected a whole number of days"));
+    assert!(load_error(&[("POSTERN_UNUSED_DAYS", "6m")]).contains("expected a whole number of days"));
 }
 
 #[test]
-fn groups_of_a_quorum_have_2_to_255_shares() {
-    let most = |text| load(&[("POSTERN_QUORUM_MAX_SHARES", text)]).map(|config| config.quorum_max_shares);
-    assert_eq!(load(&[]).expect("all right").quorum_max_shares, 32);
-    assert_eq!((most("2").expect("2"), most("255").expect("255")), (2, 255));
+fn quorum_max_shares_accepts_2_to_255() {
+    let load_limit = |text| load(&[("POSTERN_QUORUM_MAX_SHARES", text)]).map(|config| config.quorum_max_shares);
+    assert_eq!(load(&[]).expect("a valid configuration").quorum_max_shares, 32);
+    assert_eq!((load_limit("2").expect("2"), load_limit("255").expect("255")), (2, 255));
     for text in ["1", "256", "-3", "many"] {
-        assert!(mistake(&[("POSTERN_QUORUM_MAX_SHARES", text)]).contains("from 2 to 255"), "{text}");
+        assert!(load_error(&[("POSTERN_QUORUM_MAX_SHARES", text)]).contains("from 2 to 255"), "{text}");
     }
 }
 
 #[test]
-fn vaults_are_kept_for_good_unless_days_are_given() {
+fn unused_vaults_expire_only_if_configured() {
     let unused = |text| load(&[("POSTERN_VAULT_UNUSED_DAYS", text)]).map(|config| config.vault_unused_lasts);
-    assert_eq!(load(&[]).expect("all right").vault_unused_lasts, None);
+    assert_eq!(load(&[]).expect("a valid configuration").vault_unused_lasts, None);
     assert_eq!(unused("400").expect("400"), Some(std::time::Duration::from_hours(400 * 24)));
-    assert!(mistake(&[("POSTERN_VAULT_UNUSED_DAYS", "soon")]).contains("expected a duration"));
+    assert!(load_error(&[("POSTERN_VAULT_UNUSED_DAYS", "soon")]).contains("expected a duration"));
 }

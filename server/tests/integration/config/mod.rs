@@ -1,4 +1,4 @@
-//! What an operator may write, and what is said when it is wrong.
+//! Configuration loading, validation and error messages.
 
 mod containers;
 mod gate;
@@ -18,17 +18,17 @@ use postern_core::rules::sign_up::SignUp;
 const KEY: &str = "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVphYmNkZWY=";
 const HASH: &str = "$argon2id$v=19$m=19456,t=2,p=1$c2FsdHNhbHRzYWx0c2FsdA$AdweBLwcflnNX2HVW8i1Mtu7frrn4Ki7h/rYSGuU7Is";
 
-/// Fails unless there is one mistake for each of `expected`, with all its parts.
+/// Asserts that each entry of `expected` has an error that contains all its parts, and that there are no others.
 #[track_caller]
-fn assert_each_is_named(all: &[String], expected: &[&[&str]]) {
+fn assert_errors_match(errors: &[String], expected: &[&[&str]]) {
     for parts in expected {
-        let found = all.iter().any(|line| parts.iter().all(|part| line.contains(part)));
-        assert!(found, "{parts:?} in {all:#?}");
+        let found = errors.iter().any(|line| parts.iter().all(|part| line.contains(part)));
+        assert!(found, "{parts:?} in {errors:#?}");
     }
-    assert_eq!(all.len(), expected.len(), "{all:#?}");
+    assert_eq!(errors.len(), expected.len(), "{errors:#?}");
 }
 
-/// A folder of this test's own, gone when it ends.
+/// A temporary folder, removed on drop.
 struct Folder(PathBuf);
 
 impl Folder {
@@ -62,21 +62,20 @@ fn load(pairs: &[(&str, &str)]) -> Result<Config, ConfigErrors> {
     Config::load(&variables(pairs))
 }
 
-/// Every mistake as a line.
-fn mistakes(given: &ConfigSources) -> Vec<String> {
-    Config::load(given).expect_err("a mistake").0
+fn load_errors(sources: &ConfigSources) -> Vec<String> {
+    Config::load(sources).expect_err("an invalid configuration").0
 }
 
-/// The one mistake of a configuration.
-fn mistake(pairs: &[(&str, &str)]) -> String {
-    let mut all = mistakes(&variables(pairs));
-    assert_eq!(all.len(), 1, "{all:#?}");
-    all.remove(0)
+/// Returns the only error of a configuration.
+fn load_error(pairs: &[(&str, &str)]) -> String {
+    let mut errors = load_errors(&variables(pairs));
+    assert_eq!(errors.len(), 1, "{errors:#?}");
+    errors.remove(0)
 }
 
 #[test]
-fn nothing_given_is_the_demo_on_localhost() {
-    let config = load(&[]).expect("the defaults are right");
+fn defaults_give_a_demo_on_localhost() {
+    let config = load(&[]).expect("valid defaults");
     assert!(config.is_demo());
     assert_eq!(config.address.to_string(), "127.0.0.1:3000");
     assert_eq!(config.public_origin.as_str(), "http://localhost:3000");
@@ -86,13 +85,13 @@ fn nothing_given_is_the_demo_on_localhost() {
 }
 
 #[test]
-fn a_flag_counts_over_the_environment_that_over_the_file_and_that_over_the_default() {
+fn precedence_is_flag_then_environment_then_file_then_default() {
     let folder = Folder::new();
     let file = folder.file("p.toml", "[portal]\nname = \"File\"\n[totp]\nskew = 0\n[support]\ncontact = \"Room 7\"\n");
-    let mut given = variables(&[("POSTERN_PORTAL_NAME", "Variable"), ("POSTERN_SUPPORT_CONTACT", "Room 8")]);
-    given.file = Some(file);
-    given.flags = vec![("portal.name", "Flag".to_owned())];
-    let config = Config::load(&given).expect("all right");
+    let mut sources = variables(&[("POSTERN_PORTAL_NAME", "Variable"), ("POSTERN_SUPPORT_CONTACT", "Room 8")]);
+    sources.file = Some(file);
+    sources.flags = vec![("portal.name", "Flag".to_owned())];
+    let config = Config::load(&sources).expect("a valid configuration");
     assert_eq!(config.portal_name, "Flag");
     assert_eq!(config.support_contact.as_deref(), Some("Room 8"));
     assert_eq!(config.totp_skew, 0);
@@ -102,16 +101,16 @@ fn a_flag_counts_over_the_environment_that_over_the_file_and_that_over_the_defau
     }
 }
 
-fn load_file(text: &str, given: ConfigSources) -> Result<Config, ConfigErrors> {
+fn load_file(text: &str, sources: ConfigSources) -> Result<Config, ConfigErrors> {
     let folder = Folder::new();
-    Config::load(&ConfigSources { file: Some(folder.file("p.toml", text)), ..given })
+    Config::load(&ConfigSources { file: Some(folder.file("p.toml", text)), ..sources })
 }
 
 #[test]
 fn empty_variable_or_flag_does_not_override_the_file() {
-    let mut given = variables(&[("POSTERN_SIGN_UP", ""), ("POSTERN_REQUIRE_SECOND_FACTOR", " ")]);
-    given.flags = vec![("totp.skew", String::new())];
-    let config = load_file("sign_up = 'closed'\nrequire_second_factor = true\ntotp.skew = 0", given).expect("valid");
+    let mut sources = variables(&[("POSTERN_SIGN_UP", ""), ("POSTERN_REQUIRE_SECOND_FACTOR", " ")]);
+    sources.flags = vec![("totp.skew", String::new())];
+    let config = load_file("sign_up = 'closed'\nrequire_second_factor = true\ntotp.skew = 0", sources).expect("valid");
     assert_eq!((config.sign_up, config.require_second_factor, config.totp_skew), (SignUp::Closed, true, 0));
 }
 
@@ -151,15 +150,15 @@ fn empty_values_wrong_types_and_patterns_in_the_file_are_rejected() {
 
 #[test]
 fn front_page_offers_sign_in_unless_the_walkthrough_is_chosen() {
-    let front = |pairs: &[(&str, &str)]| load(pairs).expect("all right").front;
+    let front = |pairs: &[(&str, &str)]| load(pairs).expect("a valid configuration").front;
     assert_eq!(front(&[]), FrontPage::SignIn);
     assert_eq!(front(&[("POSTERN_PORTAL_FRONT", "walkthrough")]), FrontPage::Walkthrough);
-    assert!(mistake(&[("POSTERN_PORTAL_FRONT", "tour")]).contains("expected sign-in or walkthrough"));
+    assert!(load_error(&[("POSTERN_PORTAL_FRONT", "tour")]).contains("expected sign-in or walkthrough"));
 }
 
 #[test]
-fn the_origin_follows_the_port_unless_it_is_given() {
-    let origin = |pairs: &[(&str, &str)]| load(pairs).expect("all right").public_origin.to_string();
+fn default_origin_uses_the_listen_port() {
+    let origin = |pairs: &[(&str, &str)]| load(pairs).expect("a valid configuration").public_origin.to_string();
     assert_eq!(origin(&[("POSTERN_ADDRESS", "127.0.0.1:4000")]), "http://localhost:4000");
     assert_eq!(
         origin(&[("POSTERN_ADDRESS", "127.0.0.1:4000"), ("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]),
@@ -168,20 +167,20 @@ fn the_origin_follows_the_port_unless_it_is_given() {
 }
 
 #[test]
-fn all_mistakes_are_named_at_once_with_their_key_and_where_it_stands() {
+fn all_errors_are_reported_with_key_and_source() {
     let folder = Folder::new();
-    let mut given = variables(&[
+    let mut sources = variables(&[
         ("POSTERN_ADRESS", "127.0.0.1:1"),
         ("POSTERN_LOG", "inof"),
         ("POSTERN_TRUSTED_PROXIES", "10.0.0.1, proxy"),
         ("POSTERN_MASTER_KEY", "c2hvcnQ="),
     ]);
-    given.flags = vec![("public_origin", "https://mfa.example.org/portal".to_owned())];
-    given.file = Some(folder.file(
+    sources.flags = vec![("public_origin", "https://mfa.example.org/portal".to_owned())];
+    sources.file = Some(folder.file(
         "p.toml",
         "adress = \"x\"\n\n[totp]\nskew = 2\nstep = 30\n[portal]\nname = 1.5\n[smtp]\nurl = \"smtp://mail.example.org\"\n[meil]\nfrom = \"x\"\n",
     ));
-    let all = mistakes(&given);
+    let errors = load_errors(&sources);
     let expected: [&[&str]; 12] = [
         &["adress (", "p.toml line 1)", "did you mean address?"],
         &["meil.from (", "p.toml line 11)", "did you mean mail.from?"],
@@ -196,41 +195,41 @@ fn all_mistakes_are_named_at_once_with_their_key_and_where_it_stands() {
         &["totp.skew (", "p.toml line 4)", "0 or 1"],
         &["log (environment POSTERN_LOG)", "\"inof\""],
     ];
-    assert_each_is_named(&all, &expected);
+    assert_errors_match(&errors, &expected);
 }
 
 #[test]
-fn a_file_that_is_named_but_not_there_or_not_toml_is_a_mistake() {
+fn missing_or_malformed_config_file_is_rejected() {
     let folder = Folder::new();
-    let said = mistake(&[("POSTERN_CONFIG", "/nowhere/postern.toml")]);
-    assert!(said.starts_with("config (environment POSTERN_CONFIG): cannot read /nowhere/postern.toml"), "{said}");
+    let message = load_error(&[("POSTERN_CONFIG", "/nowhere/postern.toml")]);
+    assert!(message.starts_with("config (environment POSTERN_CONFIG): cannot read /nowhere/postern.toml"), "{message}");
     let file = Some(folder.file("p.toml", "address = \"127.0.0.1:1\"\nlog = info\n"));
-    let all = mistakes(&ConfigSources { file, ..ConfigSources::default() });
-    assert!(all[0].starts_with("syntax (") && all[0].contains("p.toml line 2)"), "{all:#?}");
+    let errors = load_errors(&ConfigSources { file, ..ConfigSources::default() });
+    assert!(errors[0].starts_with("syntax (") && errors[0].contains("p.toml line 2)"), "{errors:#?}");
 }
 
 #[test]
-fn a_pod_beside_a_service_called_postern_may_start() {
+fn kubernetes_service_variables_are_ignored() {
     load(&[
         ("POSTERN_SERVICE_HOST", "10.0.0.1"),
         ("POSTERN_PORT", "tcp://10.0.0.1:3000"),
         ("POSTERN_PORT_3000_TCP_ADDR", "10.0.0.1"),
     ])
-    .expect("those are not meant for us");
-    assert!(mistake(&[("POSTERN_PORT", "3000")]).contains("unknown setting"));
+    .expect("service links are ignored");
+    assert!(load_error(&[("POSTERN_PORT", "3000")]).contains("unknown setting"));
 }
 
 #[test]
-fn without_a_mail_server_it_is_a_demo_on_localhost_or_nothing() {
-    let said = mistake(&[("POSTERN_ADDRESS", "0.0.0.0:3000")]);
-    assert!(said.starts_with("smtp.url (default): required"), "{said}");
-    assert!(said.contains("may not listen on 0.0.0.0:3000"), "{said}");
-    let said = mistake(&[("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"), ("POSTERN_MASTER_KEY", KEY)]);
-    assert!(said.contains("a demo for localhost only, not for https://mfa.example.org"), "{said}");
+fn smtp_url_is_required_outside_localhost() {
+    let message = load_error(&[("POSTERN_ADDRESS", "0.0.0.0:3000")]);
+    assert!(message.starts_with("smtp.url (default): required"), "{message}");
+    assert!(message.contains("may not listen on 0.0.0.0:3000"), "{message}");
+    let message = load_error(&[("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"), ("POSTERN_MASTER_KEY", KEY)]);
+    assert!(message.contains("a demo for localhost only, not for https://mfa.example.org"), "{message}");
 }
 
 #[test]
-fn a_secret_stands_in_no_output() {
+fn secrets_are_redacted_from_output_and_errors() {
     let secrets = [
         ("POSTERN_MASTER_KEY", KEY),
         ("POSTERN_SMTP_URL", "smtps://ada:hunter2@mail.example.org"),
@@ -240,7 +239,7 @@ fn a_secret_stands_in_no_output() {
         ("POSTERN_ADMIN_USER", "root"),
         ("POSTERN_ADMIN_PASSWORD_HASH", HASH),
     ];
-    let config = load(&secrets).expect("all right");
+    let config = load(&secrets).expect("a valid configuration");
     let shown = format!("{config:?} {}", config.effective());
     assert!(!shown.contains("hunter2") && !shown.contains(KEY) && !shown.contains("argon2id"), "{shown}");
     assert_eq!(config.effective().matches("(set)").count(), 5);
@@ -251,100 +250,100 @@ fn a_secret_stands_in_no_output() {
         ("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2 hunter2 hunter2"),
         ("POSTERN_ADMIN_PASSWORD_HASH", "hunter2"),
     ] {
-        let said = mistakes(&variables(&[(name, value)])).join("\n");
-        assert!(!said.contains("hunter2"), "{said}");
+        let message = load_errors(&variables(&[(name, value)])).join("\n");
+        assert!(!message.contains("hunter2"), "{message}");
     }
 }
 
 #[test]
-fn operators_have_a_name_and_a_hash_that_is_dear_to_guess_at_or_neither() {
-    let neither = load(&[]).expect("the defaults are right");
+fn admin_requires_both_user_and_strong_password_hash() {
+    let neither = load(&[]).expect("valid defaults");
     assert!(neither.admin.is_none() && neither.metrics_address.is_none() && neither.gateway_key.is_none());
     let both = [("POSTERN_ADMIN_USER", "root"), ("POSTERN_ADMIN_PASSWORD_HASH", HASH)];
-    let admin = load(&both).expect("all right").admin.expect("an admin");
+    let admin = load(&both).expect("a valid configuration").admin.expect("an admin");
     assert!(admin.user == "root" && admin.password.matches(b"correct horse"));
 
-    assert!(mistake(&both[..1]).starts_with("admin.password_hash (default): required"));
-    assert!(mistake(&both[1..]).starts_with("admin.user (default): required"));
-    for (hash, what) in [
+    assert!(load_error(&both[..1]).starts_with("admin.password_hash (default): required"));
+    assert!(load_error(&both[1..]).starts_with("admin.user (default): required"));
+    for (hash, expected) in [
         ("correct horse".to_owned(), "expected an Argon2id hash"),
         (HASH.replace("argon2id", "argon2i"), "expected an Argon2id hash"),
         (HASH.replace("m=19456", "m=9216"), "weaker than m=19456,t=2"),
         (HASH.replace("t=2", "t=1"), "weaker than m=19456,t=2"),
     ] {
-        let said = mistake(&[("POSTERN_ADMIN_USER", "root"), ("POSTERN_ADMIN_PASSWORD_HASH", &hash)]);
-        assert!(said.contains(what) && said.contains("postern hash-password"), "{said}");
+        let message = load_error(&[("POSTERN_ADMIN_USER", "root"), ("POSTERN_ADMIN_PASSWORD_HASH", &hash)]);
+        assert!(message.contains(expected) && message.contains("postern hash-password"), "{message}");
     }
-    assert!(mistake(&[("POSTERN_ADMIN_USER", "ro:ot"), both[1]]).contains("without a colon"));
+    assert!(load_error(&[("POSTERN_ADMIN_USER", "ro:ot"), both[1]]).contains("without a colon"));
 }
 
 #[test]
-fn metrics_have_an_address_of_their_own() {
-    let address = |text| load(&[("POSTERN_METRICS_ADDRESS", text)]).expect("all right").metrics_address;
+fn metrics_address_must_be_valid_and_differ_from_listen_address() {
+    let address = |text| load(&[("POSTERN_METRICS_ADDRESS", text)]).expect("a valid configuration").metrics_address;
     assert_eq!(address("127.0.0.1:9464").map(|address| address.to_string()).as_deref(), Some("127.0.0.1:9464"));
-    assert!(mistake(&[("POSTERN_METRICS_ADDRESS", "127.0.0.1:3000")]).contains("must differ from address"));
-    assert!(mistake(&[("POSTERN_METRICS_ADDRESS", "9464")]).contains("expected an IP address and port"));
+    assert!(load_error(&[("POSTERN_METRICS_ADDRESS", "127.0.0.1:3000")]).contains("must differ from address"));
+    assert!(load_error(&[("POSTERN_METRICS_ADDRESS", "9464")]).contains("expected an IP address and port"));
 }
 
 #[test]
-fn an_address_that_another_program_has_is_named_with_its_setting() {
+fn address_in_use_error_names_the_setting() {
     let taken = std::net::TcpListener::bind("127.0.0.1:0").expect("a free port");
     let taken = taken.local_addr().map(|address| (address.to_string(), taken)).expect("bound");
     for (address, metrics, setting) in
         [("127.0.0.1:0", &*taken.0, "metrics.address"), (&taken.0, "127.0.0.1:0", "postern: address")]
     {
-        let ended = postern(&["serve"], &[("POSTERN_METRICS_ADDRESS", metrics), ("POSTERN_ADDRESS", address)]);
-        let said = String::from_utf8_lossy(&ended.stderr);
-        assert_eq!(ended.status.code(), Some(1));
-        assert!(said.contains(&format!("{setting} {}: Address already in use", taken.0)), "{said}");
-        assert!(said.contains("choose another one"), "{said}");
-        assert!(!String::from_utf8_lossy(&ended.stdout).contains("ready"));
+        let output = postern(&["serve"], &[("POSTERN_METRICS_ADDRESS", metrics), ("POSTERN_ADDRESS", address)]);
+        let message = String::from_utf8_lossy(&output.stderr);
+        assert_eq!(output.status.code(), Some(1));
+        assert!(message.contains(&format!("{setting} {}: Address already in use", taken.0)), "{message}");
+        assert!(message.contains("choose another one"), "{message}");
+        assert!(!String::from_utf8_lossy(&output.stdout).contains("ready"));
     }
 }
 
-/// Never the same twice, and known to the test: 1s, then 2s, …
-struct Counting(AtomicU8);
+/// Fills the first buffer with 1s, the second with 2s, and so on.
+struct CountingEntropy(AtomicU8);
 
-impl Entropy for Counting {
+impl Entropy for CountingEntropy {
     fn fill(&self, bytes: &mut [u8]) {
         bytes.fill(self.0.fetch_add(1, Ordering::Relaxed) + 1);
     }
 }
 
-const fn counting() -> Counting {
-    Counting(AtomicU8::new(0))
+const fn counting_entropy() -> CountingEntropy {
+    CountingEntropy(AtomicU8::new(0))
 }
 
 #[test]
-fn a_master_key_is_made_once_kept_private_and_never_overwritten() {
+fn generated_master_key_is_private_and_never_overwritten() {
     use std::os::unix::fs::PermissionsExt as _;
     let folder = Folder::new();
     let data_dir = folder.0.join("new/data");
-    let config = load(&[("POSTERN_DATA_DIR", &data_dir.to_string_lossy())]).expect("all right");
-    let entropy = counting();
+    let config = load(&[("POSTERN_DATA_DIR", &data_dir.to_string_lossy())]).expect("a valid configuration");
+    let entropy = counting_entropy();
     for _ in 0..2 {
         let keys = config.master_keys(&entropy).expect("keys");
         assert_eq!((keys.len(), *keys[0].expose()), (1, [1; 32]));
     }
-    let mode = std::fs::metadata(data_dir.join("master.key")).expect("kept").permissions().mode();
+    let mode = std::fs::metadata(data_dir.join("master.key")).expect("the key file exists").permissions().mode();
     assert_eq!(mode & 0o777, 0o600);
-    assert_eq!(std::fs::read_dir(&data_dir).expect("the folder").count(), 1, "no draft is left behind");
+    assert_eq!(std::fs::read_dir(&data_dir).expect("the folder").count(), 1, "no temporary file remains");
 
     std::fs::write(data_dir.join("master.key"), "spoilt").expect("written");
     assert!(config.master_keys(&entropy).expect_err("refused").to_string().contains("key 1 is not base64"));
-    assert_eq!(std::fs::read_to_string(data_dir.join("master.key")).expect("kept"), "spoilt");
+    assert_eq!(std::fs::read_to_string(data_dir.join("master.key")).expect("the key file exists"), "spoilt");
 }
 
 #[test]
 fn processes_that_start_at_once_agree_on_the_master_key() {
     let folder = Folder::new();
-    let config = load(&[("POSTERN_DATA_DIR", &folder.0.to_string_lossy())]).expect("all right");
-    let entropy = counting();
+    let config = load(&[("POSTERN_DATA_DIR", &folder.0.to_string_lossy())]).expect("a valid configuration");
+    let entropy = counting_entropy();
     let keys = std::thread::scope(|scope| {
         let starts: Vec<_> = (0..8).map(|_| scope.spawn(|| config.master_keys(&entropy).expect("keys"))).collect();
         starts.into_iter().map(|start| start.join().expect("no panic")).collect::<Vec<_>>()
     });
-    assert!(keys.iter().all(|those| those == &keys[0]));
+    assert!(keys.iter().all(|other_keys| other_keys == &keys[0]));
 }
 
 #[test]
@@ -353,19 +352,19 @@ fn given_master_keys_come_newest_first_from_the_environment_or_a_file() {
     let other = "QkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkJCQkI=";
     let file = folder.file("keys", &format!("{other}\n{KEY}\n"));
     let count_and_newest = |pairs: &[(&str, &str)]| {
-        let keys = load(pairs).expect("all right").master_keys(&counting()).expect("keys");
+        let keys = load(pairs).expect("a valid configuration").master_keys(&counting_entropy()).expect("keys");
         (keys.len(), keys[0].expose()[0])
     };
     assert_eq!(count_and_newest(&[("POSTERN_MASTER_KEY", &format!("{KEY},{other}"))]), (2, b'A'));
     assert_eq!(count_and_newest(&[("POSTERN_MASTER_KEY_FILE", &file.to_string_lossy())]), (2, b'B'));
     let both = [("POSTERN_MASTER_KEY", KEY), ("POSTERN_MASTER_KEY_FILE", &*file.to_string_lossy())];
-    assert!(mistake(&both).contains("conflicts with master_key_file"));
-    let said = mistakes(&variables(&[("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org")])).join("\n");
-    assert!(said.contains("master_key (default): required"), "{said}");
+    assert!(load_error(&both).contains("conflicts with master_key_file"));
+    let message = load_errors(&variables(&[("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org")])).join("\n");
+    assert!(message.contains("master_key (default): required"), "{message}");
 }
 
 #[test]
-fn every_setting_has_a_flag_but_the_secret_one() {
+fn every_setting_except_secrets_has_a_flag() {
     for setting in SETTINGS.iter() {
         let Some(flag) = setting.flag().map(|flag| format!("--{flag}")) else {
             assert_eq!(setting.secrecy, Secrecy::Secret);
@@ -387,34 +386,34 @@ fn postern(args: &[&str], variables: &[(&str, &str)]) -> Output {
     let folder = Folder::new();
     let mut command = Command::new(env!("CARGO_BIN_EXE_postern"));
     command.args(args).env_clear().envs(variables.iter().copied()).current_dir(&folder.0);
-    command.output().expect("it runs")
+    command.output().expect("the program runs")
 }
 
 #[test]
-fn check_config_prints_what_is_in_effect_and_ends_with_0_or_every_mistake_and_1() {
+fn check_config_prints_effective_settings_or_exits_1_with_all_errors() {
     let right = postern(&["check-config", "--totp-skew", "0"], &[("POSTERN_MASTER_KEY", KEY)]);
-    let said = String::from_utf8_lossy(&right.stdout);
+    let message = String::from_utf8_lossy(&right.stdout);
     assert_eq!(right.status.code(), Some(0));
-    assert!(said.contains("[flag --totp-skew]") && said.contains("(set)") && !said.contains(KEY), "{said}");
+    assert!(message.contains("[flag --totp-skew]") && message.contains("(set)") && !message.contains(KEY), "{message}");
 
     let wrong = postern(&["check-config"], &[("POSTERN_TOTP_SKEW", "9"), ("POSTERN_LOG_FORMAT", "xml")]);
-    let said = String::from_utf8_lossy(&wrong.stderr);
+    let message = String::from_utf8_lossy(&wrong.stderr);
     assert_eq!(wrong.status.code(), Some(1));
     assert!(
-        said.contains("2 configuration errors") && said.contains("totp.skew") && said.contains("log_format"),
-        "{said}"
+        message.contains("2 configuration errors") && message.contains("totp.skew") && message.contains("log_format"),
+        "{message}"
     );
 }
 
 #[test]
-fn bad_usage_ends_with_2_and_help_with_0() {
+fn usage_error_exits_2_and_help_exits_0() {
     for args in [&["--no-such-flag"][..], &["no-such-command"], &["send-test-email"], &["send-test-email", "ada"]] {
         assert_eq!(postern(args, &[]).status.code(), Some(2), "{args:?}");
     }
     let help = postern(&["serve", "--help"], &[]);
-    let said = String::from_utf8_lossy(&help.stdout);
+    let message = String::from_utf8_lossy(&help.stdout);
     assert_eq!(help.status.code(), Some(0));
-    assert!(SETTINGS.iter().all(|setting| said.contains(&setting.variable())), "{said}");
+    assert!(SETTINGS.iter().all(|setting| message.contains(&setting.variable())), "{message}");
     assert_eq!(postern(&["--version"], &[]).status.code(), Some(0));
 }
 
@@ -428,7 +427,7 @@ fn only_the_help_of_serve_lists_settings() {
 
 /// `UPDATE_DOCS=1` regenerates the table.
 #[test]
-fn the_documents_have_the_table_of_settings() {
+fn documented_settings_table_is_up_to_date() {
     let rows = SETTINGS.iter().map(|setting| {
         let flag = setting.flag().map_or("none (secret)".to_owned(), |flag| format!("`--{flag}`"));
         let default = setting.default.map_or(String::new(), |default| format!("`{default}`"));
@@ -447,7 +446,7 @@ fn the_documents_have_the_table_of_settings() {
 }
 
 #[test]
-fn authority_gets_an_email_address_and_is_not_named_without_one() {
+fn acme_requires_a_valid_contact_address() {
     let common = [
         ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
         ("POSTERN_MASTER_KEY", "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVphYmNkZWY="),
@@ -460,11 +459,11 @@ fn authority_gets_an_email_address_and_is_not_named_without_one() {
         Config::load(&ConfigSources { variables, ..ConfigSources::default() })
     };
     assert!(load(("POSTERN_TLS_ACME_CONTACT", "ops@example.org")).is_ok_and(|config| config.tls.is_some()));
-    for (name, value, what) in [
+    for (name, value, expected) in [
         ("POSTERN_TLS_ACME_CONTACT", "mailto:ops@example.org", "expected an email address"),
         ("POSTERN_TLS_ACME_DIRECTORY", "https://acme.example.org/directory", "required for TLS"),
     ] {
-        let mistakes = load((name, value)).expect_err(value).to_string();
-        assert!(mistakes.contains(what), "{mistakes}");
+        let errors = load((name, value)).expect_err(value).to_string();
+        assert!(errors.contains(expected), "{errors}");
     }
 }

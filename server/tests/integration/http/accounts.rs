@@ -1,11 +1,11 @@
-//! Steps that journeys to accounts have in common.
+//! Shared helpers for account tests.
 
 use serde_json::{Value, json};
 use testkit::app::TestApp;
 use testkit::browser::{Answer, Browser};
 use testkit::phone::Phone;
 
-use crate::http::journey::enrol_totp;
+use crate::http::helpers::enrol_totp;
 
 pub const ADA: &str = "ada.byron@example.org";
 pub const GRACE: &str = "grace.hopper@example.org";
@@ -35,65 +35,65 @@ pub mod forms {
 }
 
 /// The codes that an address was sent so far, oldest first.
-pub fn codes_to(app: &TestApp, address: &str) -> Vec<String> {
-    let of_letter = |subject: &str| {
-        let digits = |word: &&str| word.len() >= 6 && word.bytes().all(|b| b.is_ascii_digit());
-        subject.split_whitespace().find(digits).map(str::to_owned)
+pub fn codes_sent_to(app: &TestApp, address: &str) -> Vec<String> {
+    let code_in_subject = |subject: &str| {
+        let is_code = |word: &&str| word.len() >= 6 && word.bytes().all(|b| b.is_ascii_digit());
+        subject.split_whitespace().find(is_code).map(str::to_owned)
     };
-    let letters = app.mail.received().into_iter().filter(|letter| letter.raw.contains(address));
-    letters.filter_map(|letter| of_letter(&letter.subject)).collect()
+    let emails = app.mail.received().into_iter().filter(|email| email.raw.contains(address));
+    emails.filter_map(|email| code_in_subject(&email.subject)).collect()
 }
 
-/// The code of the letter that comes after so many others with codes.
-pub async fn code_after(app: &TestApp, address: &str, before: usize) -> String {
+/// Waits for the code that `address` receives after its first `before` codes.
+pub async fn wait_for_code(app: &TestApp, address: &str, before: usize) -> String {
     loop {
-        let letters = app.mail.received().len();
-        if let Some(code) = codes_to(app, address).into_iter().nth(before) {
+        let emails = app.mail.received().len();
+        if let Some(code) = codes_sent_to(app, address).into_iter().nth(before) {
             return code;
         }
-        app.mail.wait_for(letters + 1).await;
+        app.mail.wait_for(emails + 1).await;
     }
 }
 
-/// Waits until a letter to this address has this in its subject, so many times in all.
-pub async fn told(app: &TestApp, address: &str, subject: &str, times: usize) {
+/// Waits until `address` has received `times` emails whose subject contains `subject`.
+pub async fn wait_for_emails(app: &TestApp, address: &str, subject: &str, times: usize) {
     loop {
-        let letters = app.mail.received();
-        let told = |letter: &&testkit::smtp::Received| letter.raw.contains(address) && letter.subject.contains(subject);
-        if letters.iter().filter(told).count() >= times {
+        let emails = app.mail.received();
+        let is_match = |email: &&testkit::smtp::Received| email.raw.contains(address) && email.subject.contains(subject);
+        if emails.iter().filter(is_match).count() >= times {
             return;
         }
-        app.mail.wait_for(letters.len() + 1).await;
+        app.mail.wait_for(emails.len() + 1).await;
     }
 }
 
 /// Waits for an email with this subject, and returns the path of its first link to the portal.
 pub async fn emailed_link(app: &TestApp, address: &str, subject: &str) -> String {
-    told(app, address, subject, 1).await;
+    wait_for_emails(app, address, subject, 1).await;
     let email = app.mail.received().into_iter().find(|email| email.to == [address] && email.subject.contains(subject));
     let text = email.expect("an email").text;
     text.lines().find_map(|line| line.strip_prefix(&app.origin)).expect("a link").to_owned()
 }
 
-/// Asks for a sign-in code on the page; answers the page after it, and the code of the letter.
-pub async fn ask(app: &TestApp, browser: &mut Browser, address: &str) -> (Answer, String) {
-    let before = codes_to(app, address).len();
+/// Submits the sign-in form. Returns the next page and the emailed code.
+pub async fn request_sign_in_code(app: &TestApp, browser: &mut Browser, address: &str) -> (Answer, String) {
+    let before = codes_sent_to(app, address).len();
     let page = browser.open("/sign-in").await;
     let page = browser.submit(&page, forms::SEND, &[("address", address)]).await;
     page.page(200, "Enter the code from the email");
-    (page, code_after(app, address, before).await)
+    (page, wait_for_code(app, address, before).await)
 }
 
-/// As far as the code by mail leads.
-pub async fn enter(app: &TestApp, browser: &mut Browser, address: &str) -> Answer {
-    let (page, code) = ask(app, browser, address).await;
+/// Completes the email step of a sign-in and returns the next page.
+pub async fn pass_email_step(app: &TestApp, browser: &mut Browser, address: &str) -> Answer {
+    let (page, code) = request_sign_in_code(app, browser, address).await;
     browser.submit(&page, forms::CHECK, &[("code", &code)]).await
 }
 
-/// A browser that is signed in to an account without a second factor; a new one where there was none.
+/// Signs a new browser in by email code alone, creating the account if necessary.
 pub async fn signed_in(app: &TestApp, address: &str) -> Browser {
     let mut browser = app.browser();
-    enter(app, &mut browser, address).await.page(200, "Your account");
+    pass_email_step(app, &mut browser, address).await.page(200, "Your account");
     browser
 }
 
@@ -104,28 +104,28 @@ pub struct Owner {
 }
 
 impl Owner {
-    pub async fn of(app: &TestApp, address: &str) -> Self {
+    pub async fn sign_up(app: &TestApp, address: &str) -> Self {
         let mut browser = signed_in(app, address).await;
         let phone = enrol_totp(app, &mut browser).await;
         Self { browser, phone }
     }
 
-    /// A code that was not used yet. It takes a while.
+    /// Advances the clock by one TOTP step and returns the new code.
     pub fn next_code(&self, app: &TestApp) -> String {
         app.advance(30);
         self.phone.code_at(app.unix_time())
     }
 
-    /// Another browser of the same person.
-    pub async fn again(&self, app: &TestApp, address: &str) -> Browser {
-        let mut browser = pending(app, address).await;
+    /// Signs in with a new browser.
+    pub async fn sign_in_again(&self, app: &TestApp, address: &str) -> Browser {
+        let mut browser = pending_sign_in(app, address).await;
         let page = browser.open("/sign-in").await;
         let code = self.next_code(app);
         browser.submit(&page, forms::TOTP, &[("code", &code)]).await.page(200, "Your account");
         browser
     }
 
-    /// The session of `browser` passes the app once more.
+    /// Verifies a TOTP code, so that the session needs no step-up.
     pub async fn refresh(&mut self, app: &TestApp) {
         let code = self.next_code(app);
         let verified = self.browser.api_post("/totp/verify", json!({ "otp": code })).await;
@@ -133,45 +133,42 @@ impl Owner {
     }
 }
 
-/// A browser whose code by mail was right, and of which a second factor is asked.
-pub async fn pending(app: &TestApp, address: &str) -> Browser {
+/// Returns a browser that has passed the email step and still needs a second factor.
+pub async fn pending_sign_in(app: &TestApp, address: &str) -> Browser {
     let mut browser = app.browser();
-    enter(app, &mut browser, address).await.page(200, "Confirm your second factor");
+    pass_email_step(app, &mut browser, address).await.page(200, "Confirm your second factor");
     browser
 }
 
-/// How many sessions the account of this browser has.
-pub async fn sessions(browser: &mut Browser) -> usize {
+pub async fn session_count(browser: &mut Browser) -> usize {
     let page = browser.open("/account").await;
     page.page(200, "Your account");
     1 + page.attributes(&format!("form[action='{}'] input[name='session']", forms::END_ONE), "value").len()
 }
 
-/// Whether a session id opens an account.
-pub async fn is_in(browser: &Browser, id: &str) -> bool {
+pub async fn is_signed_in(browser: &Browser, id: &str) -> bool {
     let mut browser = browser.clone();
     browser.set_session_id(id);
-    let answer = browser.get("/account").await;
-    assert!([200, 303, 401].contains(&answer.status), "{answer:?}");
-    answer.status == 200
+    let response = browser.get("/account").await;
+    assert!([200, 303, 401].contains(&response.status), "{response:?}");
+    response.status == 200
 }
 
-/// The factors of this browser's session, as programs are told.
+/// Returns the factors that the session API lists.
 pub async fn factors(browser: &mut Browser) -> Vec<Value> {
     let session = browser.api_get("/session").await.expect(200);
     session["factors"].as_array().expect("a list").clone()
 }
 
-/// The id of the factor of a kind.
-pub async fn factor(browser: &mut Browser, kind: &str) -> String {
+pub async fn factor_id(browser: &mut Browser, kind: &str) -> String {
     let factors = factors(browser).await;
     let found = factors.iter().find(|factor| factor["kind"] == kind);
     found.and_then(|factor| factor["id"].as_str()).expect("an id").to_owned()
 }
 
-/// The session id that an answer gives out, if it does.
-pub fn given(answer: &Answer) -> Option<String> {
-    let cookies = answer.cookies();
+/// Returns the session id in `Set-Cookie`, if any.
+pub fn issued_session_id(response: &Answer) -> Option<String> {
+    let cookies = response.cookies();
     let mut ids = cookies.iter().filter_map(|cookie| {
         let (name, rest) = cookie.split_once('=')?;
         let is_session = ["postern", "__Host-postern"].contains(&name) && !rest.contains("Max-Age=0");
@@ -181,16 +178,16 @@ pub fn given(answer: &Answer) -> Option<String> {
 }
 
 /// Ten new recovery codes, from the page that shows them once.
-pub async fn new_codes(browser: &mut Browser) -> Vec<String> {
+pub async fn new_recovery_codes(browser: &mut Browser) -> Vec<String> {
     let page = browser.open("/account").await;
-    let shown = browser.post(&page, forms::NEW_CODES, &[]).await;
-    shown.page(200, "Save your recovery codes");
-    let codes = shown.texts("#codes code");
+    let result_page = browser.post(&page, forms::NEW_CODES, &[]).await;
+    result_page.page(200, "Save your recovery codes");
+    let codes = result_page.texts("#codes code");
     assert_eq!(codes.len(), 10, "{codes:?}");
-    if shown.has_form(forms::KEEP_CODES) {
-        // They replace others.
-        let page = browser.submit(&shown, forms::KEEP_CODES, &[]).await;
-        assert!(page.note().expect("a note").contains("Your new recovery codes are active."), "{}", page.text());
+    if result_page.has_form(forms::KEEP_CODES) {
+        // Replacing existing codes needs a confirmation.
+        let page = browser.submit(&result_page, forms::KEEP_CODES, &[]).await;
+        assert!(page.note().expect("a message").contains("Your new recovery codes are active."), "{}", page.text());
     }
     codes
 }

@@ -1,4 +1,4 @@
-//! Whatever somebody sends to the account's forms: a clear refusal, nothing changed, and no way elsewhere.
+//! Invalid input to account forms is rejected, changes nothing and causes no open redirect.
 
 use reqwest::Method;
 use reqwest::header::{CONTENT_TYPE, REFERER};
@@ -7,16 +7,15 @@ use testkit::app::TestApp;
 use testkit::browser::{Answer, Browser};
 use testkit::on_each_store;
 
-use crate::http::accounts::{ADA, GRACE, Owner, factor, factors, forms, is_in, pending, sessions};
-use crate::http::journey::visitor;
-use crate::http::wired::NOBODY;
+use crate::http::accounts::{ADA, GRACE, Owner, factor_id, factors, forms, is_signed_in, pending_sign_in, session_count};
+use crate::http::helpers::visitor;
+use crate::http::test_portal::UNKNOWN_ID;
 
 const FORM: &str = "application/x-www-form-urlencoded";
 
-/// Would be markup if it were not escaped.
-const MARK: &str = "<script>alert(1)</script>";
+const XSS_PAYLOAD: &str = "<script>alert(1)</script>";
 
-/// Every form of accounts that has fields, with them.
+/// Account forms and their fields.
 const FIELDS: [(&str, &[&str]); 20] = [
     (forms::SEND, &["address"]),
     (forms::CHECK, &["code"]),
@@ -40,7 +39,6 @@ const FIELDS: [(&str, &[&str]); 20] = [
     ("/forms/session/begin", &["sign-in"]),
 ];
 
-/// And those that have none.
 const WITHOUT_FIELDS: [&str; 7] = [
     forms::RESEND,
     forms::ANOTHER,
@@ -51,136 +49,136 @@ const WITHOUT_FIELDS: [&str; 7] = [
     "/forms/account/address/another",
 ];
 
-async fn send(browser: &mut Browser, path: &str, kind: &str, body: impl Into<reqwest::Body>) -> Answer {
-    let request = browser.request(Method::POST, path).header(CONTENT_TYPE, kind).body(body);
+async fn send(browser: &mut Browser, path: &str, content_type: &str, body: impl Into<reqwest::Body>) -> Answer {
+    let request = browser.request(Method::POST, path).header(CONTENT_TYPE, content_type).body(body);
     let request = browser.sent_from(request, "/account");
     browser.send(request).await
 }
 
 #[track_caller]
-fn assert_refused(answer: &Answer, what: &str) {
-    assert!((400..500).contains(&answer.status), "{what}: {answer:?}");
-    assert_eq!(answer.header("content-type"), Some("text/html; charset=utf-8"), "{what}");
-    assert!(answer.texts("h1").len() == 1 && !answer.body.contains(MARK), "{what}: {}", answer.body);
-    assert!(answer.location().is_none() && answer.cookies().is_empty(), "{what}: {answer:?}");
+fn assert_refused(response: &Answer, context: &str) {
+    assert!((400..500).contains(&response.status), "{context}: {response:?}");
+    assert_eq!(response.header("content-type"), Some("text/html; charset=utf-8"), "{context}");
+    assert!(response.texts("h1").len() == 1 && !response.body.contains(XSS_PAYLOAD), "{context}: {}", response.body);
+    assert!(response.location().is_none() && response.cookies().is_empty(), "{context}: {response:?}");
 }
 
-/// What an owner has to lose.
-async fn holding(browser: &mut Browser) -> (Vec<Value>, usize, String) {
+/// Returns the account's factors, session count and details.
+async fn account_state(browser: &mut Browser) -> (Vec<Value>, usize, String) {
     let factors = factors(browser).await;
     let page = browser.open("/account").await;
-    (factors, sessions(browser).await, page.texts(".facts").concat())
+    (factors, session_count(browser).await, page.texts(".facts").concat())
 }
 
 on_each_store! {
-    async fn forms_of_the_wrong_shape_are_refused_and_change_nothing(backend: Backend) {
+    async fn malformed_forms_are_rejected_and_change_nothing(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut owner = Owner::of(&app, ADA).await;
-        let other = owner.again(&app, ADA).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let other = owner.sign_in_again(&app, ADA).await;
         app.advance(721);
         owner.refresh(&app).await;
-        let mut waiting = pending(&app, ADA).await;
-        let before = holding(&mut owner.browser).await;
+        let mut pending_browser = pending_sign_in(&app, ADA).await;
+        let before = account_state(&mut owner.browser).await;
         for (path, fields) in FIELDS {
-            let [at_once, nested] = [fields.join("=x&"), fields.concat()];
-            for browser in [&mut owner.browser, &mut waiting] {
-                let long = format!("{at_once}={}", "1".repeat(1_000_000));
+            let [joined_fields, field_name] = [fields.join("=x&"), fields.concat()];
+            for browser in [&mut owner.browser, &mut pending_browser] {
+                let long = format!("{joined_fields}={}", "1".repeat(1_000_000));
                 send(browser, path, FORM, long).await.page(413, "The form contains too much data");
-                for kind in ["application/json", "text/plain", "multipart/form-data; boundary=x", ""] {
-                    let answer = send(browser, path, kind, format!("{at_once}=x")).await;
-                    assert_eq!(answer.status, 415, "{path} {kind}");
-                    assert_refused(&answer, path);
+                for content_type in ["application/json", "text/plain", "multipart/form-data; boundary=x", ""] {
+                    let response = send(browser, path, content_type, format!("{joined_fields}=x")).await;
+                    assert_eq!(response.status, 415, "{path} {content_type}");
+                    assert_refused(&response, path);
                 }
                 for field in fields.iter().filter(|field| !["keep", "sign-in"].contains(field)) {
                     for body in [format!("{field}=1&{field}=2"), format!("{field}=%ff")] {
-                        let answer = send(browser, path, FORM, body.clone()).await;
-                        assert_refused(&answer, &format!("{path} {body}"));
+                        let response = send(browser, path, FORM, body.clone()).await;
+                        assert_refused(&response, &format!("{path} {body}"));
                     }
                 }
-                for body in [b"\xff\xfe=1".to_vec(), [nested.as_bytes(), b"=\xff\xfe"].concat(), [nested.as_bytes(), b"=\xed\xa0\x80"].concat()] {
-                    let answer = send(browser, path, FORM, body.clone()).await;
-                    assert!(answer.status == 303 || (400..500).contains(&answer.status), "{path} {body:?}: {answer:?}");
+                for body in [b"\xff\xfe=1".to_vec(), [field_name.as_bytes(), b"=\xff\xfe"].concat(), [field_name.as_bytes(), b"=\xed\xa0\x80"].concat()] {
+                    let response = send(browser, path, FORM, body.clone()).await;
+                    assert!(response.status == 303 || (400..500).contains(&response.status), "{path} {body:?}: {response:?}");
                 }
             }
         }
         for path in WITHOUT_FIELDS {
-            for kind in ["application/json", "text/plain", ""] {
-                let answer = send(&mut owner.browser, path, kind, "x=1").await;
-                assert_eq!(answer.status, 415, "{path} {kind}");
-                assert_refused(&answer, path);
+            for content_type in ["application/json", "text/plain", ""] {
+                let response = send(&mut owner.browser, path, content_type, "x=1").await;
+                assert_eq!(response.status, 415, "{path} {content_type}");
+                assert_refused(&response, path);
             }
             assert_refused(&send(&mut owner.browser, path, FORM, "x".repeat(1_000_000)).await, path);
         }
-        assert_eq!(holding(&mut owner.browser).await, before);
-        assert!(is_in(&other, other.session_id()).await);
-        waiting.get("/sign-in").await.page(200, "Confirm your second factor");
+        assert_eq!(account_state(&mut owner.browser).await, before);
+        assert!(is_signed_in(&other, other.session_id()).await);
+        pending_browser.get("/sign-in").await.page(200, "Confirm your second factor");
     }
 
-    async fn nonsense_in_a_field_is_told_as_such_and_changes_nothing(backend: Backend) {
+    async fn invalid_field_values_change_nothing(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut owner = Owner::of(&app, ADA).await;
-        let id = factor(&mut owner.browser, "totp").await;
-        let before = holding(&mut owner.browser).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let id = factor_id(&mut owner.browser, "totp").await;
+        let before = account_state(&mut owner.browser).await;
         let long = "x".repeat(60_000);
-        for wrong in ["", " ", "\u{0}", "a\u{0}b", "a\r\nb: c", "①②③④⑤⑥", MARK, "' OR 1=1", "../../etc/passwd", "null", "[]", "{}", &long] {
+        for wrong in ["", " ", "\u{0}", "a\u{0}b", "a\r\nb: c", "①②③④⑤⑥", XSS_PAYLOAD, "' OR 1=1", "../../etc/passwd", "null", "[]", "{}", &long] {
             for (path, fields) in FIELDS.into_iter().filter(|(path, _)| *path != "/forms/session/begin") {
-                // A name that is only odd is a name.
-                let named = path == forms::RENAME && !wrong.trim().is_empty() && wrong.len() <= 40 && !wrong.contains(char::is_control);
+                // Some of these values are valid factor names.
+                let is_valid_name = path == forms::RENAME && !wrong.trim().is_empty() && wrong.len() <= 40 && !wrong.contains(char::is_control);
                 let typed: Vec<(&str, &str)> = fields
                     .iter()
-                    .filter(|_| !named)
+                    .filter(|_| !is_valid_name)
                     .map(|field| (*field, if *field == "factor" && path == forms::RENAME { id.as_str() } else { wrong }))
                     .collect();
-                let answer = owner.browser.post_form(path, &typed).await;
-                assert_eq!(answer.status, 303, "{path} {wrong:?}: {answer:?}");
-                assert!(answer.cookies().is_empty(), "{path} {wrong:?}");
-                let page = owner.browser.follow(answer).await;
-                assert!(page.status == 200 && !page.body.contains(MARK), "{path} {wrong:?}: {}", page.body);
+                let response = owner.browser.post_form(path, &typed).await;
+                assert_eq!(response.status, 303, "{path} {wrong:?}: {response:?}");
+                assert!(response.cookies().is_empty(), "{path} {wrong:?}");
+                let page = owner.browser.follow(response).await;
+                assert!(page.status == 200 && !page.body.contains(XSS_PAYLOAD), "{path} {wrong:?}: {}", page.body);
             }
         }
-        assert_eq!(holding(&mut owner.browser).await, before);
-        assert_eq!(app.mail.received().iter().filter(|letter| letter.subject.contains("renamed")).count(), 0);
+        assert_eq!(account_state(&mut owner.browser).await, before);
+        assert_eq!(app.mail.received().iter().filter(|email| email.subject.contains("renamed")).count(), 0);
     }
 
-    async fn what_belongs_to_another_account_is_as_if_it_were_not_there(backend: Backend) {
+    async fn ids_of_other_account_are_treated_as_unknown(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut ada = Owner::of(&app, ADA).await;
-        let other = ada.again(&app, ADA).await;
+        let mut ada = Owner::sign_up(&app, ADA).await;
+        let other = ada.sign_in_again(&app, ADA).await;
         let page = ada.browser.open("/account").await;
         let handle = page.attribute("input[name='session']", "value").expect("a handle");
-        let id = factor(&mut ada.browser, "totp").await;
-        let mut grace = Owner::of(&app, GRACE).await;
-        let before = holding(&mut ada.browser).await;
-        let mut told = Vec::new();
-        for (factor, session) in [(NOBODY, NOBODY), (id.as_str(), handle.as_str())] {
-            let mut of_these = Vec::new();
+        let id = factor_id(&mut ada.browser, "totp").await;
+        let mut grace = Owner::sign_up(&app, GRACE).await;
+        let before = account_state(&mut ada.browser).await;
+        let mut outcomes = Vec::new();
+        for (factor, session) in [(UNKNOWN_ID, UNKNOWN_ID), (id.as_str(), handle.as_str())] {
+            let mut outcome = Vec::new();
             let rename = [("factor", factor), ("name", "Mine")];
             for (path, fields) in [(forms::RENAME, rename.as_slice()), (forms::REMOVE, &rename[..1]), (forms::END_ONE, &[("session", session)])] {
-                let answer = grace.browser.post_form(path, fields).await;
-                let led = answer.location();
-                let page = grace.browser.follow(answer).await;
-                of_these.push((led, page.status, page.note(), page.text().replace(factor, "")));
+                let response = grace.browser.post_form(path, fields).await;
+                let location = response.location();
+                let page = grace.browser.follow(response).await;
+                outcome.push((location, page.status, page.note(), page.text().replace(factor, "")));
             }
             let removal = grace.browser.get(&format!("/account/remove?factor={factor}")).await;
-            of_these.push((removal.location(), removal.status, None, removal.text()));
+            outcome.push((removal.location(), removal.status, None, removal.text()));
             let key = format!("/security-keys/{factor}");
             for (method, body) in [(Method::PATCH, json!({ "name": "Mine" })), (Method::DELETE, Value::Null)] {
-                let answer = grace.browser.api(method, &key, body).await;
-                answer.problem(404, "not-enrolled");
-                of_these.push((None, answer.status, None, answer.body));
+                let response = grace.browser.api(method, &key, body).await;
+                response.problem(404, "not-enrolled");
+                outcome.push((None, response.status, None, response.body));
             }
-            told.push(of_these);
+            outcomes.push(outcome);
         }
-        assert_eq!(told[0], told[1]);
-        assert_eq!(holding(&mut ada.browser).await, before);
-        assert!(is_in(&other, other.session_id()).await);
+        assert_eq!(outcomes[0], outcomes[1]);
+        assert_eq!(account_state(&mut ada.browser).await, before);
+        assert!(is_signed_in(&other, other.session_id()).await);
     }
 
-    async fn the_next_page_is_ours_whatever_anybody_asks_for(backend: Backend) {
+    async fn account_forms_have_no_open_redirect(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let elsewhere = ["https://evil.example/", "//evil.example", "/\\evil.example", "javascript:alert(1)"];
-        let owner = Owner::of(&app, ADA).await;
-        for target in elsewhere {
+        let targets = ["https://evil.example/", "//evil.example", "/\\evil.example", "javascript:alert(1)"];
+        let owner = Owner::sign_up(&app, ADA).await;
+        for target in targets {
             let mut browsers = [app.browser(), owner.browser.clone(), visitor(&app).await];
             browsers[0].get("/sign-in").await;
             for browser in &mut browsers {
@@ -189,16 +187,16 @@ on_each_store! {
                     let path = format!("{path}?next={target}&__path={target}");
                     let request = browser.request(Method::POST, &path).header(CONTENT_TYPE, FORM).body(body);
                     let request = request.header("sec-fetch-site", "same-origin").header(REFERER, target);
-                    let answer = browser.send(request).await;
-                    let to = answer.location();
-                    assert!(to.as_deref().is_none_or(|to| to.starts_with('/') && !to.contains("evil") && !to.contains("__err")), "{path}: {answer:?}");
-                    assert!(answer.status == 303 || answer.status == 200, "{path}: {answer:?}");
+                    let response = browser.send(request).await;
+                    let to = response.location();
+                    assert!(to.as_deref().is_none_or(|to| to.starts_with('/') && !to.contains("evil") && !to.contains("__err")), "{path}: {response:?}");
+                    assert!(response.status == 303 || response.status == 200, "{path}: {response:?}");
                 }
             }
             for path in ["/sign-in", "/step-up", "/account/keep", "/not-me"] {
-                let answer = browsers[0].get(&format!("{path}?next={target}&with={target}&ticket={target}")).await;
-                assert!(!answer.body.contains("evil") && !format!("{:?}", answer.headers).contains("evil"), "{path}");
-                assert!(!answer.body.contains("alert(1)"), "{path}");
+                let response = browsers[0].get(&format!("{path}?next={target}&with={target}&ticket={target}")).await;
+                assert!(!response.body.contains("evil") && !format!("{:?}", response.headers).contains("evil"), "{path}");
+                assert!(!response.body.contains("alert(1)"), "{path}");
             }
         }
     }

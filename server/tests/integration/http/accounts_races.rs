@@ -1,111 +1,111 @@
-//! Fifty at once: one code opens one session, whichever code it is and whichever process it comes to.
+//! Concurrent sign-ins with one code create one session, also across processes.
 
 use testkit::app::{Backend, TestApp};
 use testkit::browser::{Answer, Browser};
 use testkit::on_each_store;
 use tokio::task::JoinSet;
 
-use crate::http::accounts::{ADA, Owner, ask, enter, forms, given, is_in, new_codes, pending, sessions};
+use crate::http::accounts::{ADA, Owner, request_sign_in_code, pass_email_step, forms, issued_session_id, is_signed_in, new_recovery_codes, pending_sign_in, session_count};
 
-const TIMES: usize = 50;
+const CONCURRENCY: usize = 50;
 
-/// Posts one code from these browsers, in turn and at once.
-async fn all_at_once(browsers: &[Browser], form: &'static str, code: &str) -> Vec<(Browser, Answer)> {
-    let mut posting = JoinSet::new();
-    for browser in browsers.iter().cycle().take(TIMES) {
+/// Posts the code [`CONCURRENCY`] times concurrently, round-robin over `browsers`.
+async fn post_concurrently(browsers: &[Browser], form: &'static str, code: &str) -> Vec<(Browser, Answer)> {
+    let mut tasks = JoinSet::new();
+    for browser in browsers.iter().cycle().take(CONCURRENCY) {
         let (mut browser, code) = (browser.clone(), code.to_owned());
-        posting.spawn(async move {
-            let answer = browser.post_form(form, &[("code", &code)]).await;
-            (browser, answer)
+        tasks.spawn(async move {
+            let response = browser.post_form(form, &[("code", &code)]).await;
+            (browser, response)
         });
     }
-    posting.join_all().await
+    tasks.join_all().await
 }
 
-/// Of all these one got in. Answers its browser.
-async fn the_one(came: Vec<(Browser, Answer)>) -> Browser {
-    let mut inside = Vec::new();
-    for (browser, answer) in came {
+/// Asserts that exactly one browser signed in, and returns it.
+async fn single_winner(results: Vec<(Browser, Answer)>) -> Browser {
+    let mut signed_in_browser = Vec::new();
+    for (browser, response) in results {
         // 429: the account has as many recovery codes being verified as its share of the work queue allows.
-        assert!([303, 401, 429].contains(&answer.status), "{answer:?}");
-        let led_in = answer.location().as_deref() == Some("/account");
-        let opens = match given(&answer) {
-            Some(id) => is_in(&browser, &id).await,
+        assert!([303, 401, 429].contains(&response.status), "{response:?}");
+        let redirected = response.location().as_deref() == Some("/account");
+        let has_session = match issued_session_id(&response) {
+            Some(id) => is_signed_in(&browser, &id).await,
             None => false,
         };
-        assert_eq!(led_in, opens, "{answer:?}");
-        inside.extend(opens.then_some(browser));
+        assert_eq!(redirected, has_session, "{response:?}");
+        signed_in_browser.extend(has_session.then_some(browser));
     }
-    assert_eq!(inside.len(), 1, "of {TIMES}");
-    inside.remove(0)
+    assert_eq!(signed_in_browser.len(), 1, "of {CONCURRENCY}");
+    signed_in_browser.remove(0)
 }
 
 on_each_store! {
     mod redis;
 
-    async fn of_fifty_posts_of_one_code_by_mail_one_makes_the_account(backend: Backend) {
+    async fn concurrent_email_code_posts_create_one_account(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = app.browser();
-        let (_, code) = ask(&app, &mut browser, ADA).await;
-        let mut inside = the_one(all_at_once(&[browser], forms::CHECK, &code).await).await;
-        assert_eq!(sessions(&mut inside).await, 1);
+        let (_, code) = request_sign_in_code(&app, &mut browser, ADA).await;
+        let mut signed_in_browser = single_winner(post_concurrently(&[browser], forms::CHECK, &code).await).await;
+        assert_eq!(session_count(&mut signed_in_browser).await, 1);
     }
 
-    async fn of_fifty_posts_of_one_code_by_mail_one_signs_in(backend: Backend) {
+    async fn concurrent_email_code_posts_create_one_session(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut first = crate::http::accounts::signed_in(&app, ADA).await;
         app.advance(721);
         let mut browser = app.browser();
-        let (_, code) = ask(&app, &mut browser, ADA).await;
-        the_one(all_at_once(&[browser], forms::CHECK, &code).await).await;
-        assert_eq!(sessions(&mut first).await, 2);
+        let (_, code) = request_sign_in_code(&app, &mut browser, ADA).await;
+        single_winner(post_concurrently(&[browser], forms::CHECK, &code).await).await;
+        assert_eq!(session_count(&mut first).await, 2);
     }
 
-    async fn of_fifty_posts_of_one_code_of_an_app_one_signs_in(backend: Backend) {
+    async fn concurrent_totp_posts_create_one_session(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut owner = Owner::of(&app, ADA).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
         app.advance(721);
-        let browsers = [pending(&app, ADA).await, pending(&app, ADA).await];
+        let browsers = [pending_sign_in(&app, ADA).await, pending_sign_in(&app, ADA).await];
         let code = owner.next_code(&app);
-        the_one(all_at_once(&browsers, forms::TOTP, &code).await).await;
-        assert_eq!(sessions(&mut owner.browser).await, 2);
+        single_winner(post_concurrently(&browsers, forms::TOTP, &code).await).await;
+        assert_eq!(session_count(&mut owner.browser).await, 2);
     }
 
-    async fn of_fifty_posts_of_one_recovery_code_one_signs_in(backend: Backend) {
+    async fn concurrent_recovery_code_posts_create_one_session(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut owner = Owner::of(&app, ADA).await;
-        let codes = new_codes(&mut owner.browser).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
+        let codes = new_recovery_codes(&mut owner.browser).await;
         app.advance(721);
-        let browsers = [pending(&app, ADA).await, pending(&app, ADA).await];
-        the_one(all_at_once(&browsers, forms::RECOVERY, &codes[3]).await).await;
-        assert_eq!(sessions(&mut owner.browser).await, 2);
+        let browsers = [pending_sign_in(&app, ADA).await, pending_sign_in(&app, ADA).await];
+        single_winner(post_concurrently(&browsers, forms::RECOVERY, &codes[3]).await).await;
+        assert_eq!(session_count(&mut owner.browser).await, 2);
         let page = owner.browser.open("/account").await;
         assert!(page.text().contains("9 of 10 codes left"), "{}", page.text());
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn of_fifty_posts_to_two_processes_on_one_redis_one_gets_in() {
+async fn concurrent_posts_to_two_processes_create_one_session() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
     let mut browser = app.browser();
-    let (_, code) = ask(&app, &mut browser, ADA).await;
+    let (_, code) = request_sign_in_code(&app, &mut browser, ADA).await;
     let both = [browser.clone(), browser.at(second)];
-    let mut inside = the_one(all_at_once(&both, forms::CHECK, &code).await).await;
-    assert_eq!(sessions(&mut inside).await, 1);
-    assert_eq!(sessions(&mut inside.at(second)).await, 1, "both know it");
+    let mut signed_in_browser = single_winner(post_concurrently(&both, forms::CHECK, &code).await).await;
+    assert_eq!(session_count(&mut signed_in_browser).await, 1);
+    assert_eq!(session_count(&mut signed_in_browser.at(second)).await, 1, "both processes see the session");
 
-    let phone = crate::http::journey::enrol_totp(&app, &mut inside).await;
-    let mut owner = Owner { browser: inside, phone };
-    let codes = new_codes(&mut owner.browser).await;
+    let phone = crate::http::helpers::enrol_totp(&app, &mut signed_in_browser).await;
+    let mut owner = Owner { browser: signed_in_browser, phone };
+    let codes = new_recovery_codes(&mut owner.browser).await;
     for (n, form) in [forms::TOTP, forms::RECOVERY].into_iter().enumerate() {
         app.advance(721);
         let (mut here, mut there) = (app.browser(), app.browser_at(second));
         for browser in [&mut here, &mut there] {
-            enter(&app, browser, ADA).await.page(200, "Confirm your second factor");
+            pass_email_step(&app, browser, ADA).await.page(200, "Confirm your second factor");
         }
         let code = if form == forms::TOTP { owner.next_code(&app) } else { codes[0].clone() };
-        the_one(all_at_once(&[here, there], form, &code).await).await;
-        assert_eq!(sessions(&mut owner.browser).await, 2 + n);
+        single_winner(post_concurrently(&[here, there], form, &code).await).await;
+        assert_eq!(session_count(&mut owner.browser).await, 2 + n);
     }
 }

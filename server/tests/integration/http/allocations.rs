@@ -1,5 +1,4 @@
-//! How many allocations the portal makes for a request. Each costs time, so the table is a budget: a route that makes more
-//! fails here, and one that makes clearly fewer lowers its line.
+//! Allocation budgets per request. Lower a budget when its route allocates clearly less.
 
 use std::net::SocketAddr;
 use std::sync::Arc;
@@ -14,8 +13,8 @@ use serde_json::{Value, json};
 use testkit::browser::Browser;
 use tower::ServiceExt as _;
 
-use crate::http::journey::{begin_totp, verify_totp};
-use crate::http::wired::Wired;
+use crate::http::helpers::{begin_totp, verify_totp};
+use crate::http::test_portal::TestPortal;
 
 /// Requests, and the maximum number of allocations for each.
 const BUDGET: [(&str, u64); 5] = [
@@ -26,37 +25,37 @@ const BUDGET: [(&str, u64); 5] = [
     ("GET /totp", 1_610),
 ];
 
-/// How far a route may stay below its line, in per cent.
+/// How far a route may stay below its budget, in per cent.
 const SLACK: u64 = 10;
 
 #[test]
 fn no_request_makes_more_allocations_than_its_budget() {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime");
     let (router, browser) = runtime.block_on(async {
-        let wired = Wired::over(Arc::new(MemoryStore::default()), true).await;
-        let mut browser = wired.browser().await;
+        let portal = TestPortal::new(Arc::new(MemoryStore::default()), true).await;
+        let mut browser = portal.browser().await;
         browser.open("/").await;
         let phone = begin_totp(&mut browser).await;
-        verify_totp(&mut browser, &phone.code_at(wired.now())).await.expect(200);
-        (wired.router, browser)
+        verify_totp(&mut browser, &phone.code_at(portal.now())).await.expect(200);
+        (portal.router, browser)
     });
-    let mut wrong = Vec::new();
-    for (name, most) in BUDGET {
+    let mut off_budget = Vec::new();
+    for (name, limit) in BUDGET {
         let mut count = 0;
         // The first request fills caches.
         for _ in 0..2 {
             let (router, request) = (router.clone(), request(&browser, name));
-            let made = allocation_counter::measure(|| runtime.block_on(answer(router, request)));
-            count = made.count_total;
+            let stats = allocation_counter::measure(|| runtime.block_on(serve_request(router, request)));
+            count = stats.count_total;
         }
-        if count > most || count < most - most * SLACK / 100 {
-            wrong.push((name, count));
+        if count > limit || count < limit - limit * SLACK / 100 {
+            off_budget.push((name, count));
         }
     }
-    assert_eq!(wrong, [], "requests and their allocations");
+    assert_eq!(off_budget, [], "requests and their allocations");
 }
 
-/// Builds a request as a program would send it with the cookies of `browser`.
+/// Builds a request with the cookies of `browser`.
 fn request(browser: &Browser, name: &str) -> Request<Body> {
     let (method, path) = name.split_once(' ').expect("a method and a path");
     let cookies = browser.cookies.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("; ");
@@ -72,8 +71,8 @@ fn request(browser: &Browser, name: &str) -> Request<Body> {
     request.body(body).expect("a request")
 }
 
-async fn answer(router: Router, request: Request<Body>) {
-    let response = router.oneshot(request).await.expect("an answer");
+async fn serve_request(router: Router, request: Request<Body>) {
+    let response = router.oneshot(request).await.expect("a response");
     assert!(!response.status().is_server_error(), "{response:?}");
     to_bytes(response.into_body(), usize::MAX).await.expect("a body");
 }

@@ -5,10 +5,10 @@ use testkit::app::TestApp;
 use testkit::on_each_store;
 use testkit::phone::Phone;
 
-use crate::http::journey::{ADDRESS, ask_for_code, begin_totp, enrol_totp, level, prove_address, verify_totp, visitor};
+use crate::http::helpers::{ADDRESS, request_email_code, begin_totp, enrol_totp, level, verify_address, verify_totp, visitor};
 
 on_each_store! {
-    async fn an_email_code_is_sent_and_proves_the_address_once(backend: Backend) {
+    async fn email_code_verifies_address_once(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let sent = browser.api_post("/otp", json!({ "email": ADDRESS })).await.expect(202);
@@ -26,24 +26,24 @@ on_each_store! {
         assert_eq!(level(&mut browser).await, 1);
     }
 
-    async fn letters_have_a_pause_between_them(backend: Backend) {
+    async fn resend_within_thirty_seconds_returns_429(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        ask_for_code(&app, &mut browser, 1).await;
+        request_email_code(&app, &mut browser, 1).await;
         app.advance(1);
         let early = browser.api_post("/otp", json!({ "email": ADDRESS })).await;
         early.problem(429, "too-many-sends");
         assert_eq!(early.retry_after(), 29);
         app.advance(29);
-        ask_for_code(&app, &mut browser, 2).await;
+        request_email_code(&app, &mut browser, 2).await;
     }
 
-    async fn a_resend_kills_the_code_before(backend: Backend) {
+    async fn resend_invalidates_previous_code(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        let first = ask_for_code(&app, &mut browser, 1).await;
+        let first = request_email_code(&app, &mut browser, 1).await;
         app.advance(30);
-        let second = ask_for_code(&app, &mut browser, 2).await;
+        let second = request_email_code(&app, &mut browser, 2).await;
         if first != second {
             let refused = browser.api_post("/otp/verify", json!({ "otp": first })).await;
             assert_eq!(refused.expect(200), json!({ "status": false }));
@@ -51,10 +51,10 @@ on_each_store! {
         assert_eq!(browser.api_post("/otp/verify", json!({ "otp": second })).await.expect(200)["status"], true);
     }
 
-    async fn an_email_code_dies_after_five_minutes(backend: Backend) {
+    async fn email_code_expires_after_five_minutes(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        let code = ask_for_code(&app, &mut browser, 1).await;
+        let code = request_email_code(&app, &mut browser, 1).await;
         app.advance(299);
         let before = browser.clone().api_post("/otp/verify", json!({ "otp": "000000" })).await;
         assert_eq!(before.expect(200)["status"], code == "000000");
@@ -66,7 +66,7 @@ on_each_store! {
     async fn five_wrong_guesses_void_an_email_code(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        let code = ask_for_code(&app, &mut browser, 1).await;
+        let code = request_email_code(&app, &mut browser, 1).await;
         let wrong = if code == "000000" { "000001" } else { "000000" };
         for _ in 0..5 {
             let refused = browser.api_post("/otp/verify", json!({ "otp": wrong })).await;
@@ -78,27 +78,27 @@ on_each_store! {
         assert_eq!(void.retry_after(), 20, "until a resend is allowed");
         app.advance(20);
         browser.api_post("/otp/verify", json!({ "otp": code })).await.problem(404, "no-code");
-        let fresh = ask_for_code(&app, &mut browser, 2).await;
+        let fresh = request_email_code(&app, &mut browser, 2).await;
         assert_eq!(browser.api_post("/otp/verify", json!({ "otp": fresh })).await.expect(200)["status"], true);
     }
 
-    async fn no_code_was_asked_for(backend: Backend) {
+    async fn verification_without_requested_code_returns_404(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         for _ in 0..7 {
             browser.api_post("/otp/verify", json!({ "otp": "123456" })).await.problem(404, "no-code");
         }
-        prove_address(&app, &mut browser, 1).await;
+        verify_address(&app, &mut browser, 1).await;
     }
 
-    async fn an_authenticator_app_is_enrolled_by_its_first_right_code(backend: Backend) {
+    async fn first_valid_code_confirms_totp_enrolment(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        let asked = json!({ "algorithm": "SHA256", "digits": 8, "interval": 60, "account": "Ada Byron" });
-        let begun = browser.api_post("/totp", asked).await.expect(201);
-        assert_eq!(begun["confirmed"], false);
-        let (uri, secret) = (begun["uri"].as_str().expect("a link"), begun["secret"].as_str().expect("a key"));
-        let svg = begun["qr_svg"].as_str().expect("a picture");
+        let settings = json!({ "algorithm": "SHA256", "digits": 8, "interval": 60, "account": "Ada Byron" });
+        let enrolment = browser.api_post("/totp", settings).await.expect(201);
+        assert_eq!(enrolment["confirmed"], false);
+        let (uri, secret) = (enrolment["uri"].as_str().expect("a link"), enrolment["secret"].as_str().expect("a key"));
+        let svg = enrolment["qr_svg"].as_str().expect("a picture");
         assert!(svg.starts_with("<svg") && !svg.contains("<script") && !svg.contains("style="), "{svg}");
         assert!(uri.starts_with("otpauth://totp/Postern:Ada%20Byron?"), "{uri}");
         let phone = Phone::scan(uri);
@@ -108,13 +108,13 @@ on_each_store! {
         let code = phone.code_at(app.unix_time());
         assert_eq!(code.len(), 8);
         assert_eq!(verify_totp(&mut browser, &code).await.expect(200), json!({ "status": true }));
-        assert_eq!(verify_totp(&mut browser, &code).await.expect(200), json!({ "status": false }), "it is burned");
+        assert_eq!(verify_totp(&mut browser, &code).await.expect(200), json!({ "status": false }), "the code is consumed");
         app.advance(60);
         let next = phone.code_at(app.unix_time());
         assert_eq!(verify_totp(&mut browser, &next).await.expect(200), json!({ "status": true }));
     }
 
-    async fn an_unconfirmed_app_gives_way_and_a_confirmed_one_stands(backend: Backend) {
+    async fn new_enrolment_replaces_only_unconfirmed_totp(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let first = begin_totp(&mut browser).await;
@@ -125,7 +125,7 @@ on_each_store! {
         assert_eq!(verify_totp(&mut browser, &phone.code_at(app.unix_time())).await.expect(200)["status"], true);
     }
 
-    async fn an_unconfirmed_app_dies_after_ten_minutes(backend: Backend) {
+    async fn unconfirmed_totp_expires_after_ten_minutes(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = begin_totp(&mut browser).await;
@@ -134,7 +134,7 @@ on_each_store! {
         browser.api_delete("/totp").await.problem(404, "not-enrolled");
     }
 
-    async fn removing_the_app_makes_it_nothing(backend: Backend) {
+    async fn removed_totp_returns_404(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         browser.api_delete("/totp").await.problem(404, "not-enrolled");
@@ -147,7 +147,7 @@ on_each_store! {
         enrol_totp(&app, &mut browser).await;
     }
 
-    async fn five_wrong_codes_bring_a_wait_that_doubles_and_the_right_one_ends_it(backend: Backend) {
+    async fn back_off_doubles_after_five_wrong_codes_and_resets_on_success(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = enrol_totp(&app, &mut browser).await;

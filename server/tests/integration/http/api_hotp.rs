@@ -6,15 +6,15 @@ use testkit::browser::{Answer, Browser};
 use testkit::on_each_store;
 use testkit::phone::Phone;
 
-use crate::http::journey::{accepted, forms, level, prove_address, visitor};
-use crate::http::races::{all_at_once, assert_five_were_verified};
+use crate::http::helpers::{count_accepted, forms, level, verify_address, visitor};
+use crate::http::races::{post_concurrently, assert_five_were_verified};
 
-pub async fn begin(browser: &mut Browser, asked: Value) -> Phone {
-    let begun = browser.api_post("/hotp", asked).await.expect(201);
-    assert_eq!(begun["confirmed"], false);
-    let phone = Phone::scan(begun["uri"].as_str().expect("a link"));
-    assert_eq!(begun["secret"], phone.secret());
-    assert_eq!(begun["counter"], phone.counter(), "the link has the counter");
+pub async fn begin(browser: &mut Browser, settings: Value) -> Phone {
+    let enrolment = browser.api_post("/hotp", settings).await.expect(201);
+    assert_eq!(enrolment["confirmed"], false);
+    let phone = Phone::scan(enrolment["uri"].as_str().expect("a link"));
+    assert_eq!(enrolment["secret"], phone.secret());
+    assert_eq!(enrolment["counter"], phone.counter(), "the link has the counter");
     phone
 }
 
@@ -26,52 +26,52 @@ async fn resync(browser: &mut Browser, first: &str, second: &str) -> Answer {
     browser.api_post("/hotp/resync", json!({ "otp": first, "next_otp": second })).await
 }
 
-/// Right or not, and what is expected next.
-fn stands(status: bool, counter: u64) -> Value {
+/// Builds the expected response body. `counter` is the next expected counter.
+fn verify_result(status: bool, counter: u64) -> Value {
     json!({ "status": status, "counter": counter })
 }
 
 on_each_store! {
-    async fn a_token_is_enrolled_by_its_first_right_code_and_counts_forward_only(backend: Backend) {
+    async fn first_valid_code_confirms_hotp_and_counter_only_advances(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        prove_address(&app, &mut browser, 1).await;
+        verify_address(&app, &mut browser, 1).await;
         let phone = begin(&mut browser, json!({ "digits": 8, "initial_count": 36, "resync_threshold": 5 })).await;
-        assert_eq!(verify(&mut browser, &phone.code_of(36)).await.expect(200), stands(true, 37));
+        assert_eq!(verify(&mut browser, &phone.code_of(36)).await.expect(200), verify_result(true, 37));
         assert_eq!(level(&mut browser).await, 2);
-        assert_eq!(verify(&mut browser, &phone.code_of(36)).await.expect(200), stands(false, 37), "it is burned");
-        assert_eq!(verify(&mut browser, &phone.code_of(43)).await.expect(200), stands(false, 37), "one too far");
-        assert_eq!(verify(&mut browser, &phone.code_of(42)).await.expect(200), stands(true, 43));
-        for dead in [37, 41, 42] {
-            assert_eq!(verify(&mut browser, &phone.code_of(dead)).await.expect(200), stands(false, 43));
+        assert_eq!(verify(&mut browser, &phone.code_of(36)).await.expect(200), verify_result(false, 37), "the code is consumed");
+        assert_eq!(verify(&mut browser, &phone.code_of(43)).await.expect(200), verify_result(false, 37), "one too far");
+        assert_eq!(verify(&mut browser, &phone.code_of(42)).await.expect(200), verify_result(true, 43));
+        for used_counter in [37, 41, 42] {
+            assert_eq!(verify(&mut browser, &phone.code_of(used_counter)).await.expect(200), verify_result(false, 43));
         }
-        assert_eq!(verify(&mut browser, &phone.code_of(43)).await.expect(200), stands(true, 44));
+        assert_eq!(verify(&mut browser, &phone.code_of(43)).await.expect(200), verify_result(true, 44));
         browser.api_post("/hotp", json!({})).await.problem(409, "already-enrolled");
     }
 
-    async fn two_codes_in_a_row_bring_it_back_in_step(backend: Backend) {
+    async fn two_consecutive_codes_resynchronize_counter(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         resync(&mut browser, "123456", "654321").await.problem(404, "not-enrolled");
         let phone = begin(&mut browser, json!({})).await;
         verify(&mut browser, &phone.code_of(0)).await.expect(200);
         let code = |counter| phone.code_of(counter);
-        assert_eq!(resync(&mut browser, &code(50), &code(52)).await.expect(200), stands(false, 1));
-        assert_eq!(resync(&mut browser, &code(101), &code(102)).await.expect(200), stands(false, 1));
-        assert_eq!(resync(&mut browser, &code(99), &code(100)).await.expect(200), stands(true, 101));
-        assert_eq!(resync(&mut browser, &code(99), &code(100)).await.expect(200), stands(false, 101));
+        assert_eq!(resync(&mut browser, &code(50), &code(52)).await.expect(200), verify_result(false, 1));
+        assert_eq!(resync(&mut browser, &code(101), &code(102)).await.expect(200), verify_result(false, 1));
+        assert_eq!(resync(&mut browser, &code(99), &code(100)).await.expect(200), verify_result(true, 101));
+        assert_eq!(resync(&mut browser, &code(99), &code(100)).await.expect(200), verify_result(false, 101));
         resync(&mut browser, "x", &code(101)).await.problem(400, "not-a-code");
         browser.api_post("/hotp/resync", json!({ "otp": code(101) })).await.problem(400, "malformed");
     }
 
-    async fn counters_beyond_what_a_float_holds_are_exact(backend: Backend) {
+    async fn counters_beyond_float_precision_are_exact(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         for first in [(1_u64 << 31) - 1, (1 << 32) - 1, (1 << 53) - 1, (1 << 53) + 1] {
             let phone = begin(&mut browser, json!({ "initial_count": first })).await;
             for counter in first..first + 3 {
                 let verified = verify(&mut browser, &phone.code_of(counter)).await;
-                assert_eq!(verified.expect(200), stands(true, counter + 1));
+                assert_eq!(verified.expect(200), verify_result(true, counter + 1));
             }
             let removed = browser.api_delete("/hotp").await;
             assert_eq!((removed.status, removed.body.as_str()), (204, ""));
@@ -80,7 +80,7 @@ on_each_store! {
         verify(&mut browser, "123456").await.problem(404, "not-enrolled");
     }
 
-    async fn a_setting_that_does_not_exist_is_refused_and_changes_nothing(backend: Backend) {
+    async fn invalid_setting_is_rejected_and_changes_nothing(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = begin(&mut browser, json!({})).await;
@@ -98,51 +98,51 @@ on_each_store! {
         for bad in [json!({ "initial_count": -1 }), json!({ "initial_count": 1.5 }), json!({ "initial_count": "1" })] {
             browser.api_post("/hotp", bad).await.problem(400, "malformed");
         }
-        assert_eq!(verify(&mut browser, &phone.code_of(0)).await.expect(200), stands(true, 1));
+        assert_eq!(verify(&mut browser, &phone.code_of(0)).await.expect(200), verify_result(true, 1));
     }
 
-    async fn of_fifty_right_codes_at_once_one_is_accepted(backend: Backend) {
+    async fn hotp_code_sent_concurrently_is_accepted_once(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = begin(&mut browser, json!({})).await;
         for counter in 0..2 {
             let body = json!({ "otp": phone.code_of(counter) });
-            let answers = all_at_once(&[browser.clone()], 50, "/hotp/verify", body).await;
-            assert_eq!(accepted(&answers), 1);
+            let responses = post_concurrently(&[browser.clone()], 50, "/hotp/verify", body).await;
+            assert_eq!(count_accepted(&responses), 1);
             app.advance(900);
         }
-        assert_eq!(verify(&mut browser, &phone.code_of(2)).await.expect(200), stands(true, 3));
+        assert_eq!(verify(&mut browser, &phone.code_of(2)).await.expect(200), verify_result(true, 3));
     }
 
-    async fn two_hundred_wrong_codes_then_the_right_one_are_refused(backend: Backend) {
+    async fn concurrent_wrong_hotp_codes_are_rate_limited_after_five(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = begin(&mut browser, json!({})).await;
         verify(&mut browser, &phone.code_of(0)).await.expect(200);
-        let near: Vec<String> = (0..12).map(|counter| phone.code_of(counter)).collect();
-        let wrong = (271_828..271_900).map(|n| format!("{n:06}")).find(|code| !near.contains(code)).expect("a code");
-        let answers = all_at_once(&[browser.clone()], 200, "/hotp/verify", json!({ "otp": wrong })).await;
-        assert_five_were_verified(&answers);
+        let valid_codes: Vec<String> = (0..12).map(|counter| phone.code_of(counter)).collect();
+        let wrong = (271_828..271_900).map(|n| format!("{n:06}")).find(|code| !valid_codes.contains(code)).expect("a code");
+        let responses = post_concurrently(&[browser.clone()], 200, "/hotp/verify", json!({ "otp": wrong })).await;
+        assert_five_were_verified(&responses);
         verify(&mut browser, &phone.code_of(1)).await.problem(429, "throttled");
         app.advance(30);
-        assert_eq!(verify(&mut browser, &phone.code_of(1)).await.expect(200), stands(true, 2));
+        assert_eq!(verify(&mut browser, &phone.code_of(1)).await.expect(200), verify_result(true, 2));
     }
 
-    async fn a_person_pairs_a_token_loses_step_and_catches_up_by_pages_alone(backend: Backend) {
+    async fn hotp_is_enrolled_and_resynchronized_through_pages(backend: Backend) {
         let app = TestApp::demo(backend).await;
         let mut browser = visitor(&app).await;
         let page = browser.open("/hotp").await;
         let page = browser.submit(&page, forms::BEGIN_HOTP, &[("look_ahead", "11")]).await;
-        assert!(page.note().expect("a note").contains("Those settings are not possible."));
+        assert!(page.note().expect("a message").contains("Those settings are not possible."));
         let page = browser.submit(&page, forms::BEGIN_HOTP, &[("counter", "44"), ("look_ahead", "5")]).await;
         let token = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("a link for phones"));
         assert_eq!(token.counter(), 44);
 
         let phone = browser.open("/phone").await;
         let phone = browser.submit(&phone, "/forms/phone/scan", &[]).await;
-        let shown = |phone: &Answer| phone.texts(".digits").concat().replace(|c: char| !c.is_ascii_digit(), "");
-        assert_eq!(shown(&phone), token.code_of(44));
-        let page = browser.submit(&page, forms::CHECK_HOTP, &[("code", &shown(&phone))]).await;
+        let displayed_code = |phone: &Answer| phone.texts(".digits").concat().replace(|c: char| !c.is_ascii_digit(), "");
+        assert_eq!(displayed_code(&phone), token.code_of(44));
+        let page = browser.submit(&page, forms::CHECK_HOTP, &[("code", &displayed_code(&phone))]).await;
         page.page(200, "Your counter token is set up");
         assert!(page.text().contains("Next counter 45"), "{}", page.text());
 
@@ -150,19 +150,19 @@ on_each_store! {
         for _ in 45..=60 {
             phone = browser.submit(&phone, "/forms/phone/press", &[]).await;
         }
-        let first = shown(&phone);
+        let first = displayed_code(&phone);
         assert_eq!(first, token.code_of(60));
         let page = browser.submit(&page, forms::CHECK_HOTP, &[("code", &first)]).await;
-        assert!(page.note().expect("a note").contains("Enter the newest code. If you created many codes without entering them, synchronize your token below."), "no word on whether it is ahead");
+        assert!(page.note().expect("a message").contains("Enter the newest code. If you created many codes without entering them, synchronize your token below."), "no word on whether it is ahead");
         phone = browser.submit(&phone, "/forms/phone/press", &[]).await;
-        let pair = [("code", first.as_str()), ("next_code", &shown(&phone))];
+        let pair = [("code", first.as_str()), ("next_code", &displayed_code(&phone))];
         let page = browser.submit(&page, forms::RESYNC_HOTP, &pair).await;
-        assert!(page.note().expect("a note").contains("Your token is synchronized."));
+        assert!(page.note().expect("a message").contains("Your token is synchronized."));
         assert!(page.text().contains("Next counter 62"), "{}", page.text());
         let page = browser.submit(&page, forms::RESYNC_HOTP, &pair).await;
-        assert!(page.note().expect("a note").contains("That code has already been used or skipped."));
+        assert!(page.note().expect("a message").contains("That code has already been used or skipped."));
         let page = browser.submit(&page, forms::REMOVE_HOTP, &[]).await;
-        assert!(page.note().expect("a note").contains("Counter token removed."));
+        assert!(page.note().expect("a message").contains("Counter token removed."));
         assert!(page.texts("h1").concat().contains("Set up a counter token"), "one may begin anew");
     }
 }
@@ -175,14 +175,14 @@ async fn two_processes_on_one_redis_never_accept_one_counter_twice() {
     let phone = begin(&mut browser, json!({})).await;
     let both = [browser.clone(), browser.at(second)];
     for counter in 0..2 {
-        let answers = all_at_once(&both, 50, "/hotp/verify", json!({ "otp": phone.code_of(counter) })).await;
-        assert_eq!(accepted(&answers), 1);
+        let responses = post_concurrently(&both, 50, "/hotp/verify", json!({ "otp": phone.code_of(counter) })).await;
+        assert_eq!(count_accepted(&responses), 1);
         app.advance(900);
     }
     let (first, next) = (phone.code_of(40), phone.code_of(41));
     let pair = json!({ "otp": first, "next_otp": next });
-    let answers = all_at_once(&both, 50, "/hotp/resync", pair).await;
-    assert_eq!(accepted(&answers), 1);
+    let responses = post_concurrently(&both, 50, "/hotp/resync", pair).await;
+    assert_eq!(count_accepted(&responses), 1);
     app.advance(900);
-    assert_eq!(verify(&mut browser.at(second), &phone.code_of(42)).await.expect(200), stands(true, 43));
+    assert_eq!(verify(&mut browser.at(second), &phone.code_of(42)).await.expect(200), verify_result(true, 43));
 }

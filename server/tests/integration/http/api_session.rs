@@ -5,34 +5,34 @@ use serde_json::{Value, json};
 use testkit::app::TestApp;
 use testkit::on_each_store;
 
-use crate::http::journey::{ADDRESS, enrol_totp, level, prove_address};
+use crate::http::helpers::{ADDRESS, enrol_totp, level, verify_address};
 
 on_each_store! {
-    async fn asking_for_the_session_begins_one_and_tells_how_it_stands(backend: Backend) {
+    async fn get_session_creates_one_and_returns_its_state(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut program = app.program();
-        let answer = program.api_get("/session").await;
-        assert_eq!(answer.cookies().len(), 1);
-        assert_eq!(answer.header("content-type"), Some("application/json"));
-        let begun = json!({
+        let response = program.api_get("/session").await;
+        assert_eq!(response.cookies().len(), 1);
+        assert_eq!(response.header("content-type"), Some("application/json"));
+        let expected = json!({
             "created_at": "2001-09-09T01:46:40Z",
             "expires_at": "2001-09-09T02:46:40Z",
             "level": 0,
             "factors": [],
         });
-        assert_eq!(answer.expect(200), begun);
+        assert_eq!(response.expect(200), expected);
 
         app.advance(60);
-        let again = program.api_get("/session").await;
-        assert_eq!(again.expect(200), begun, "it is the same session");
-        assert!(again.cookies().is_empty());
+        let repeated = program.api_get("/session").await;
+        assert_eq!(repeated.expect(200), expected, "it is the same session");
+        assert!(repeated.cookies().is_empty());
     }
 
-    async fn the_session_lists_what_was_enrolled_and_when(backend: Backend) {
+    async fn session_lists_factors_with_timestamps(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut program = app.program();
         program.api_get("/session").await.expect(200);
-        prove_address(&app, &mut program, 1).await;
+        verify_address(&app, &mut program, 1).await;
         app.advance(100);
         enrol_totp(&app, &mut program).await;
 
@@ -41,11 +41,11 @@ on_each_store! {
             let id = factor.as_object_mut().expect("an object").remove("id").expect("an id");
             assert_eq!(id.as_str().map(str::len), Some(22), "128 bits, base64url");
         }
-        let (first, then) = ("2001-09-09T01:46:40Z", "2001-09-09T01:48:20Z");
+        let (first, second) = ("2001-09-09T01:46:40Z", "2001-09-09T01:48:20Z");
         assert_eq!(session["level"], 2);
         assert_eq!(session["factors"], json!([
             { "kind": "email", "name": ADDRESS, "created_at": first, "last_used_at": first },
-            { "kind": "totp", "name": "Authenticator app", "created_at": then, "last_used_at": then },
+            { "kind": "totp", "name": "Authenticator app", "created_at": second, "last_used_at": second },
         ]));
     }
 
@@ -53,7 +53,7 @@ on_each_store! {
         let app = TestApp::open(backend).await;
         let mut program = app.program();
         program.api_get("/session").await.expect(200);
-        prove_address(&app, &mut program, 1).await;
+        verify_address(&app, &mut program, 1).await;
         enrol_totp(&app, &mut program).await;
         let old = program.clone();
 
@@ -78,9 +78,9 @@ on_each_store! {
             (Method::POST, "/totp/verify", json!({ "otp": "123456" })),
             (Method::DELETE, "/totp", Value::Null),
         ] {
-            let answer = program.api(method, path, body).await;
-            answer.problem(401, "no-session");
-            assert!(answer.cookies().is_empty(), "{path} began a session");
+            let response = program.api(method, path, body).await;
+            response.problem(401, "no-session");
+            assert!(response.cookies().is_empty(), "{path} began a session");
         }
         assert!(app.mail.received().is_empty());
     }

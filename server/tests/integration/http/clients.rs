@@ -1,36 +1,36 @@
-//! Steps that tests of `/api/v1/mfa` have in common.
+//! Shared helpers for tests of `/api/v1/mfa`.
 
 use serde_json::{Value, json};
 use testkit::app::TestApp;
 use testkit::phone::Phone;
 use testkit::service::{ADA, Service};
 
-/// A service whose key went to Ada.
+/// Creates an API client for [`ADA`].
 pub async fn service(app: &TestApp) -> Service {
-    service_of(app, ADA).await
+    service_for(app, ADA).await
 }
 
-/// A service whose key went to an address; at least the pause after the letter before.
-pub async fn service_of(app: &TestApp, address: &str) -> Service {
+/// Creates an API client for `address`, after advancing the clock past the resend interval.
+pub async fn service_for(app: &TestApp, address: &str) -> Service {
     app.advance(31);
     Service::of(&app.program(), &app.mail, address).await
 }
 
-/// A user's app, as the service shows it to its user, and the user's name at the service.
+/// Begins a TOTP enrolment. Returns the user id and the authenticator.
 pub async fn begin_totp(service: &mut Service, body: Value) -> (String, Phone) {
-    let begun = service.post("/totp", body).await.expect(200);
-    let text = |name: &str| begun[name].as_str().unwrap_or_else(|| panic!("no {name}: {begun}")).to_owned();
+    let enrolment = service.post("/totp", body).await.expect(200);
+    let text = |name: &str| enrolment[name].as_str().unwrap_or_else(|| panic!("no {name}: {enrolment}")).to_owned();
     (text("uuid"), Phone::scan(&text("otpAuthUrl")))
 }
 
-/// A user with an app that passed once, by the code of the present step.
+/// Enrols a user and consumes the code of the current time step.
 pub async fn totp_user(app: &TestApp, service: &mut Service) -> (String, Phone) {
     let (user, phone) = begin_totp(service, json!({ "label": "Byron" })).await;
     let code = phone.code_at(app.unix_time());
-    service.post(&validation(&user), json!({ "code": code })).await.expect(200);
+    service.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
     (user, phone)
 }
 
-pub fn validation(user: &str) -> String {
+pub fn validate_path(user: &str) -> String {
     format!("/totp/{user}/validate")
 }

@@ -1,4 +1,4 @@
-//! What clients of serverless-mfa-api and its successor in Go send, and expect.
+//! Compatibility with clients of serverless-mfa-api and its successor in Go.
 
 use data_encoding::{BASE64, BASE64URL_NOPAD};
 use postern_core::testing::Authenticator;
@@ -9,20 +9,20 @@ use testkit::browser::raw;
 use testkit::phone::Phone;
 use testkit::service::{ADA, SHOP, Service, headers};
 
-use crate::http::clients::{begin_totp, service, validation};
+use crate::http::clients::{begin_totp, service, validate_path};
 use crate::http::clients_webauthn::{begin, finish};
 
 const REGISTER: &str = "/webauthn/register";
 const LOGIN: &str = "/webauthn/login";
-const CHOSEN: &str = "1b4e28ba-2fa1-41d2-883f-0016d3cca427";
+const CHOSEN_USER_ID: &str = "1b4e28ba-2fa1-41d2-883f-0016d3cca427";
 
-async fn wrong(service: &mut Service, user: &str, phone: &Phone, now: u64) {
+async fn send_wrong_code(service: &mut Service, user: &str, phone: &Phone, now: u64) {
     let code = phone.code_at(now + 86_400);
-    service.post(&validation(user), json!({ "code": code })).await.problem(401, "wrong");
+    service.post(&validate_path(user), json!({ "code": code })).await.problem(401, "wrong");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn services_use_internal_names_and_pages_do_not() {
+async fn internal_hosts_serve_client_api_but_not_pages() {
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_CLIENTS_HOSTS", "mfa-api, 10.0.0.5")]).await;
     let status = async |method: &str, path: &str, host: &str| {
         let request =
@@ -46,34 +46,34 @@ async fn client_chooses_the_status_of_refused_codes() {
     let mut service = service(&app).await;
     let (user, phone) = begin_totp(&mut service, json!({})).await;
     for _ in 0..5 {
-        wrong(&mut service, &user, &phone, app.unix_time()).await;
+        send_wrong_code(&mut service, &user, &phone, app.unix_time()).await;
     }
     let right = json!({ "code": phone.code_at(app.unix_time()) });
-    service.post(&validation(&user), right.clone()).await.problem(429, "throttled");
-    service.post(&validation(&user), json!({ "code": "12345" })).await.problem(400, "not-a-code");
+    service.post(&validate_path(&user), right.clone()).await.problem(429, "throttled");
+    service.post(&validate_path(&user), json!({ "code": "12345" })).await.problem(400, "not-a-code");
     for bad in [json!({ "throttledStatus": 403 }), json!({ "enrolmentHours": 169 })] {
         service.put("/options", bad).await.problem(400, "bad-setting");
     }
     let options = service.put("/options", json!({ "throttledStatus": 401 })).await.expect(200);
     assert_eq!(options, json!({ "throttledStatus": 401, "enrolmentHours": 24 }));
-    let refused = service.post(&validation(&user), right).await;
+    let refused = service.post(&validate_path(&user), right).await;
     assert_eq!(refused.header("retry-after"), Some("30"));
     let problem = refused.problem(401, "throttled");
     assert_eq!(problem["error"], problem["message"]);
-    service.post(&validation(&user), json!({ "code": "12345" })).await.problem(401, "not-a-code");
+    service.post(&validate_path(&user), json!({ "code": "12345" })).await.problem(401, "not-a-code");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn enrolment_waits_as_long_as_the_client_chooses() {
+async fn enrolment_ttl_is_configurable_per_client() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut service = service(&app).await;
-    let (lost, _) = begin_totp(&mut service, json!({})).await;
+    let (expired_user, _) = begin_totp(&mut service, json!({})).await;
     service.put("/options", json!({ "enrolmentHours": 72 })).await.expect(200);
     let (user, phone) = begin_totp(&mut service, json!({})).await;
     app.advance(71 * 3600);
-    service.post(&validation(&lost), json!({ "code": "123456" })).await.problem(404, "not-enrolled");
+    service.post(&validate_path(&expired_user), json!({ "code": "123456" })).await.problem(404, "not-enrolled");
     let code = phone.code_at(app.unix_time());
-    service.post(&validation(&user), json!({ "code": code })).await.expect(200);
+    service.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -81,16 +81,16 @@ async fn keys_of_version_3_are_made_activated_and_rotated_by_their_client() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut old = service(&app).await;
     let (user, _) = begin_totp(&mut old, json!({})).await;
-    let letters = app.mail.received().len();
+    let email_count = app.mail.received().len();
     app.advance(31);
-    let made = old.post("/api-key", json!({ "email": ADA })).await.expect(200);
-    assert_eq!(made["email"], ADA);
-    let key = made["apiKeyValue"].as_str().expect("a key");
-    assert_eq!(app.mail.received().len(), letters, "the client has it already");
+    let created = old.post("/api-key", json!({ "email": ADA })).await.expect(200);
+    assert_eq!(created["email"], ADA);
+    let key = created["apiKeyValue"].as_str().expect("a key");
+    assert_eq!(app.mail.received().len(), email_count, "the client has it already");
     old.post("/api-key", json!({ "email": "eve@example.org" })).await.expect(204);
 
     let activated = old.post("/api-key/activate", json!({ "email": ADA, "apiKeyValue": key })).await.expect(200);
-    assert_eq!((&activated["apiKeyValue"], &activated["createdAt"]), (&made["apiKeyValue"], &made["createdAt"]));
+    assert_eq!((&activated["apiKeyValue"], &activated["createdAt"]), (&created["apiKeyValue"], &created["createdAt"]));
     let secret = activated["apiSecret"].as_str().expect("a secret").to_owned();
     let rotation = json!({ "newKeyId": key, "newKeySecret": secret });
     old.bare(Method::POST, "/api-key/rotate", rotation.clone()).await.problem(400, "malformed");
@@ -98,54 +98,54 @@ async fn keys_of_version_3_are_made_activated_and_rotated_by_their_client() {
     let counts = json!({ "totp": { "complete": 1, "incomplete": 0 }, "webauthn": { "complete": 0, "incomplete": 0 } });
     assert_eq!(rotated, counts);
     let mut new = Service { key: key.to_owned(), secret, ..old };
-    new.post(&validation(&user), json!({ "code": "123456" })).await.problem(401, "wrong");
+    new.post(&validate_path(&user), json!({ "code": "123456" })).await.problem(401, "wrong");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn activation_needs_the_gateway_where_there_is_one() {
+async fn activation_requires_gateway_key_if_configured() {
     let gateway = "0123456789abcdef";
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_CLIENTS_GATEWAY_KEY", gateway)]).await;
     let mut service = Service::without_key(&app.program());
     service.activate(ADA).await.problem(403, "gateway");
-    let known = [("x-api-key", gateway.to_owned())];
+    let gateway_header = [("x-api-key", gateway.to_owned())];
     let activation = json!({ "email": ADA, "apiKey": "ab".repeat(20) });
     let path = "/api/v1/mfa/api-key/activate";
-    let request = service.program.request(Method::POST, path).json(&activation).header(known[0].0, &known[0].1);
+    let request = service.program.request(Method::POST, path).json(&activation).header(gateway_header[0].0, &gateway_header[0].1);
     service.program.send(request).await.problem(404, "no-api-key");
 }
 
-/// Writes bytes as base64 with padding, wherever they are in an answer.
-fn as_base64(answer: &Value) -> Value {
-    match answer {
+/// Recursively re-encodes base64url strings as padded base64.
+fn as_base64(response: &Value) -> Value {
+    match response {
         Value::Object(members) => members.iter().map(|(name, value)| (name.clone(), as_base64(value))).collect(),
         Value::String(text) if text.len() > 12 => match BASE64URL_NOPAD.decode(text.as_bytes()) {
             Ok(bytes) => BASE64.encode(&bytes).into(),
-            Err(_) => answer.clone(),
+            Err(_) => response.clone(),
         },
-        _ => answer.clone(),
+        _ => response.clone(),
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn keys_are_registered_for_chosen_users_in_base64_and_sent_as_text() {
+async fn webauthn_accepts_chosen_user_id_padded_base64_and_text_plain() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut service = service(&app).await;
     let mut key = Authenticator::new(1);
-    let mut wishes = headers(SHOP, Some(CHOSEN));
-    wishes.extend(["x-mfa-ResidentKey", "x-mfa-UserVerification"].map(|name| (name, "discouraged".to_owned())));
-    let begun = service.ask_with(Method::POST, REGISTER, Value::Null, &wishes).await.expect(200);
-    assert_eq!(begun["uuid"], CHOSEN);
-    let selection = &begun["publicKey"]["authenticatorSelection"];
+    let mut preferences = headers(SHOP, Some(CHOSEN_USER_ID));
+    preferences.extend(["x-mfa-ResidentKey", "x-mfa-UserVerification"].map(|name| (name, "discouraged".to_owned())));
+    let creation_options = service.ask_with(Method::POST, REGISTER, Value::Null, &preferences).await.expect(200);
+    assert_eq!(creation_options["uuid"], CHOSEN_USER_ID);
+    let selection = &creation_options["publicKey"]["authenticatorSelection"];
     assert_eq!([&selection["residentKey"], &selection["userVerification"]], ["discouraged"; 2]);
-    let answer = as_base64(&key.create(&begun, SHOP, |_| {}));
-    assert_ne!(answer["rawId"], begun["publicKey"]["user"]["id"]);
-    finish(&mut service, REGISTER, SHOP, CHOSEN, answer).await.expect(200);
+    let response = as_base64(&key.create(&creation_options, SHOP, |_| {}));
+    assert_ne!(response["rawId"], creation_options["publicKey"]["user"]["id"]);
+    finish(&mut service, REGISTER, SHOP, CHOSEN_USER_ID, response).await.expect(200);
 
-    let asked = service.ask_with(Method::POST, LOGIN, Value::Null, &wishes).await.expect(200);
-    assert_eq!(asked["publicKey"]["userVerification"], "discouraged");
-    let answer = key.get(&asked, SHOP, |_| {}).to_string();
-    let request = service.program.request(Method::PUT, "/api/v1/mfa/webauthn/login").body(answer);
-    let mut sent = headers(SHOP, Some(CHOSEN));
+    let request_options = service.ask_with(Method::POST, LOGIN, Value::Null, &preferences).await.expect(200);
+    assert_eq!(request_options["publicKey"]["userVerification"], "discouraged");
+    let response = key.get(&request_options, SHOP, |_| {}).to_string();
+    let request = service.program.request(Method::PUT, "/api/v1/mfa/webauthn/login").body(response);
+    let mut sent = headers(SHOP, Some(CHOSEN_USER_ID));
     sent.extend([("x-mfa-apikey", service.key.clone()), ("x-mfa-apisecret", service.secret.clone())]);
     let request =
         sent.into_iter().fold(request.header("content-type", "text/plain;charset=UTF-8"), |request, (name, value)| {
@@ -155,8 +155,8 @@ async fn keys_are_registered_for_chosen_users_in_base64_and_sent_as_text() {
 
     let removal = "/webauthn/credential/u2f";
     service
-        .ask_with(Method::DELETE, removal, Value::Null, &headers(SHOP, Some(CHOSEN)))
+        .ask_with(Method::DELETE, removal, Value::Null, &headers(SHOP, Some(CHOSEN_USER_ID)))
         .await
         .problem(404, "not-enrolled");
-    begin(&mut service, LOGIN, SHOP, Some(CHOSEN)).await.expect(200);
+    begin(&mut service, LOGIN, SHOP, Some(CHOSEN_USER_ID)).await.expect(200);
 }

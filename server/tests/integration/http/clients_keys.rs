@@ -1,4 +1,4 @@
-//! `/api/v1/mfa/api-key`: keys by mail, activated once; who is let in with one, and who is not any more.
+//! `/api/v1/mfa/api-key`: issuing, activating, authenticating and rotating API keys.
 
 use reqwest::Method;
 use serde_json::{Value, json};
@@ -8,10 +8,10 @@ use testkit::on_each_store;
 use testkit::service::{ADA, Service};
 use tokio::task::JoinSet;
 
-use crate::http::clients::{service, service_of, totp_user, validation};
+use crate::http::clients::{service, service_for, totp_user, validate_path};
 
 on_each_store! {
-    async fn a_key_comes_by_mail_and_is_activated_once(backend: Backend) {
+    async fn api_key_is_emailed_and_activated_once(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = Service::without_key(&app.program());
         service.key = service.mailed_key(&app.mail, ADA).await;
@@ -27,7 +27,7 @@ on_each_store! {
         assert!(service.is_authorized().await);
     }
 
-    async fn a_key_is_activated_by_its_address_alone_under_either_name(backend: Backend) {
+    async fn activation_requires_matching_address_and_accepts_both_field_names(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = Service::without_key(&app.program());
         service.key = service.mailed_key(&app.mail, ADA).await;
@@ -45,13 +45,13 @@ on_each_store! {
         service.bare(Method::POST, "/api-key/activate", body).await.expect(200);
     }
 
-    async fn keys_by_mail_have_the_limits_of_codes_by_mail(backend: Backend) {
+    async fn api_key_emails_are_rate_limited(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = Service::without_key(&app.program());
         service.mailed_key(&app.mail, ADA).await;
-        let again = service.bare(Method::POST, "/api-key", json!({ "email": "ADA@example.org" })).await;
-        again.problem(429, "too-many-sends");
-        assert_eq!(again.retry_after(), 30);
+        let repeated = service.bare(Method::POST, "/api-key", json!({ "email": "ADA@example.org" })).await;
+        repeated.problem(429, "too-many-sends");
+        assert_eq!(repeated.retry_after(), 30);
         app.advance(30);
         service.mailed_key(&app.mail, ADA).await;
         for address in ["", "ada", "ada@", "a\nb@example.org"] {
@@ -61,7 +61,7 @@ on_each_store! {
         service.bare(Method::POST, "/api-key", json!({})).await.problem(400, "malformed");
     }
 
-    async fn where_there_is_a_gateway_it_alone_asks_for_keys(backend: Backend) {
+    async fn key_request_requires_gateway_key_if_configured(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_CLIENTS_GATEWAY_KEY", "hunter2hunter2hunter2")]).await;
         let mut service = Service::without_key(&app.program());
         let body = json!({ "email": ADA });
@@ -77,7 +77,7 @@ on_each_store! {
         service.activate(ADA).await.problem(403, "gateway");
     }
 
-    async fn a_key_that_nobody_activates_is_gone_after_a_day(backend: Backend) {
+    async fn unactivated_key_expires_after_a_day(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = Service::without_key(&app.program());
         service.key = service.mailed_key(&app.mail, ADA).await;
@@ -85,17 +85,17 @@ on_each_store! {
         service.activate(ADA).await.problem(404, "no-api-key");
     }
 
-    async fn whatever_is_wrong_with_key_or_secret_is_one_answer(backend: Backend) {
+    async fn all_invalid_credentials_get_the_same_response(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut right, other) = (service(&app).await, service(&app).await);
-        let mut waiting = Service::without_key(&app.program());
+        let mut unactivated = Service::without_key(&app.program());
         app.advance(31);
-        waiting.key = waiting.mailed_key(&app.mail, ADA).await;
-        let mut told = Vec::new();
+        unactivated.key = unactivated.mailed_key(&app.mail, ADA).await;
+        let mut bodies = Vec::new();
         for (key, secret) in [
             (right.key.clone(), other.secret.clone()),
             ("0".repeat(40), right.secret.clone()),
-            (waiting.key.clone(), right.secret.clone()),
+            (unactivated.key.clone(), right.secret.clone()),
             (right.key.clone(), String::new()),
             (String::new(), right.secret.clone()),
             (right.key.clone(), "\u{e9}".to_owned()),
@@ -103,17 +103,17 @@ on_each_store! {
             let mut service = Service { key, secret, ..right.clone() };
             let refused = service.post("/totp", json!({})).await;
             refused.problem(401, "no-client");
-            told.push(refused.body);
+            bodies.push(refused.body);
         }
-        // Who is nobody is not told what would be wrong with the rest, nor what is there.
+        // An unauthenticated caller gets no validation errors.
         let bare = right.bare(Method::POST, "/webauthn/register", Value::Null).await;
         bare.problem(401, "no-client");
-        told.push(bare.body);
-        assert!(told.iter().all(|body| *body == told[0]), "{told:?}");
+        bodies.push(bare.body);
+        assert!(bodies.iter().all(|body| *body == bodies[0]), "{bodies:?}");
         assert!(right.is_authorized().await);
     }
 
-    async fn header_names_are_read_in_any_case_and_doubled_ones_are_nobodys(backend: Backend) {
+    async fn credential_headers_ignore_case_and_reject_duplicates(backend: Backend) {
         let app = TestApp::open(backend).await;
         let service = service(&app).await;
         let host = app.origin.split_once("://").expect("an origin").1.to_owned();
@@ -124,16 +124,16 @@ on_each_store! {
             (&["x-mfa-apikey", "x-mfa-apisecret", "X-Mfa-Apikey"], "401"),
         ] {
             let values = [&service.key, &service.secret].into_iter().cycle();
-            let given: Vec<_> = names.iter().zip(values).map(|(name, value)| format!("{name}: {value}\r\n")).collect();
-            let given = given.concat();
+            let header_lines: Vec<_> = names.iter().zip(values).map(|(name, value)| format!("{name}: {value}\r\n")).collect();
+            let header_lines = header_lines.concat();
             let path = "/api/v1/mfa/totp/00000000-0000-4000-8000-000000000000";
-            let asked = format!("DELETE {path} HTTP/1.1\r\nHost: {host}\r\n{given}Connection: close\r\n\r\n");
-            let answer = raw(app.address, asked.as_bytes()).await;
-            assert!(answer.starts_with(&format!("HTTP/1.1 {status}")), "{names:?}: {answer}");
+            let request = format!("DELETE {path} HTTP/1.1\r\nHost: {host}\r\n{header_lines}Connection: close\r\n\r\n");
+            let response = raw(app.address, request.as_bytes()).await;
+            assert!(response.starts_with(&format!("HTTP/1.1 {status}")), "{names:?}: {response}");
         }
     }
 
-    async fn wrong_secrets_wait_by_key_and_network_and_the_right_one_never(backend: Backend) {
+    async fn rate_limit_per_key_and_network_applies_only_to_wrong_secrets(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_TRUSTED_PROXIES", "127.0.0.1/32")]).await;
         let mut service = service(&app).await;
         service.network = Some("192.0.2.7".to_owned());
@@ -152,19 +152,19 @@ on_each_store! {
         assert!(!with_wrong_secret.is_authorized().await);
     }
 
-    async fn a_browsers_cookie_is_nothing_here(backend: Backend) {
+    async fn client_api_ignores_session_cookie(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = app.browser();
         browser.open("/").await.page(200, "Four ways to prove it’s you");
         let mut service = service(&app).await;
         service.program.cookies.clone_from(&browser.cookies);
         totp_user(&app, &mut service).await;
-        // That no answer has a cookie, whoever calls sees to.
+        // `Service` itself asserts that no response sets a cookie.
         let session = browser.api_get("/session").await.expect(200);
         assert_eq!(session["factors"], json!([]));
     }
 
-    async fn rotation_takes_every_user_along_and_ends_the_old_pair(backend: Backend) {
+    async fn rotation_moves_all_users_and_revokes_old_credentials(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut old, mut new) = (service(&app).await, service(&app).await);
         let mut users = Vec::new();
@@ -176,18 +176,18 @@ on_each_store! {
         assert!(!old.is_authorized().await);
         for (user, phone) in users {
             let used = phone.code_at(app.unix_time());
-            new.post(&validation(&user), json!({ "code": used })).await.problem(401, "wrong");
+            new.post(&validate_path(&user), json!({ "code": used })).await.problem(401, "wrong");
             let next = phone.code_at(app.unix_time() + 30);
-            new.post(&validation(&user), json!({ "code": next })).await.expect(200);
+            new.post(&validate_path(&user), json!({ "code": next })).await.expect(200);
         }
-        let nothing = json!({ "totpComplete": 0, "totpIncomplete": 0, "webauthnComplete": 0, "webauthnIncomplete": 0 });
-        assert_eq!(old.rotate_to(&new).await.expect(200), nothing, "called again there is nothing left to do");
+        let zero_counts = json!({ "totpComplete": 0, "totpIncomplete": 0, "webauthnComplete": 0, "webauthnIncomplete": 0 });
+        assert_eq!(old.rotate_to(&new).await.expect(200), zero_counts, "called again there is nothing left to do");
     }
 
-    async fn a_rotation_needs_both_pairs_and_goes_one_way(backend: Backend) {
+    async fn rotation_requires_both_credentials_and_is_irreversible(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut old, mut new) = (service(&app).await, service(&app).await);
-        let mut third = service_of(&app, "bob@example.org").await;
+        let mut third = service_for(&app, "bob@example.org").await;
         old.with_wrong_secret().rotate_to(&new).await.problem(401, "no-client");
         old.rotate_to(&new.with_wrong_secret()).await.problem(401, "no-client");
         let same = old.clone();
@@ -201,54 +201,54 @@ on_each_store! {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn no_session_is_begun() {
+async fn client_api_creates_no_session() {
     let mut app = TestApp::open(Backend::redis()).await;
     let mut service = service(&app).await;
     totp_user(&app, &mut service).await;
     service.bare(Method::POST, "/totp", Value::Null).await.problem(401, "no-client");
     // Sessions' keys are those without a colon.
-    let mut begun = || app.redis().cli(&["--scan"]).lines().filter(|key| !key.contains(':')).count();
-    assert_eq!(begun(), 0);
+    let mut session_count = || app.redis().cli(&["--scan"]).lines().filter(|key| !key.contains(':')).count();
+    assert_eq!(session_count(), 0);
     service.program.get("/").await.page(200, "Four ways to prove it’s you");
-    assert_ne!(begun(), 0, "this test looks for what is not there");
+    assert_ne!(session_count(), 0, "the scan finds sessions");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn of_fifty_activations_at_two_processes_on_one_redis_one_gets_the_secret() {
+async fn concurrent_activations_on_two_processes_return_one_secret() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
     let mut service = Service::without_key(&app.program());
     service.key = service.mailed_key(&app.mail, ADA).await;
     let both = [service.clone(), service.at(second)];
-    let mut sending = JoinSet::new();
+    let mut tasks = JoinSet::new();
     for service in both.iter().cycle().take(50) {
         let mut service = service.clone();
-        sending.spawn(async move { service.activate(ADA).await });
+        tasks.spawn(async move { service.activate(ADA).await });
     }
-    let answers = sending.join_all().await;
-    let (given, refused): (Vec<_>, Vec<_>) = answers.into_iter().partition(|answer| answer.status == 200);
-    assert_eq!(given.len(), 1);
-    for answer in refused {
-        assert!(matches!(answer.status, 401 | 429), "{answer:?}");
+    let responses = tasks.join_all().await;
+    let (accepted, refused): (Vec<_>, Vec<_>) = responses.into_iter().partition(|response| response.status == 200);
+    assert_eq!(accepted.len(), 1);
+    for response in refused {
+        assert!(matches!(response.status, 401 | 429), "{response:?}");
     }
-    given[0].json()["apiSecret"].as_str().expect("a secret").clone_into(&mut service.secret);
+    accepted[0].json()["apiSecret"].as_str().expect("a secret").clone_into(&mut service.secret);
     assert!(service.is_authorized().await && service.at(second).is_authorized().await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_client_that_is_disabled_is_refused_at_once_by_every_process() {
+async fn disabled_client_is_rejected_immediately_by_every_process() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
     let mut service = service(&app).await;
-    let mut elsewhere = service.at(second);
-    assert!(service.is_authorized().await && elsewhere.is_authorized().await);
+    let mut at_second = service.at(second);
+    assert!(service.is_authorized().await && at_second.is_authorized().await);
     let operators = postern::app::portal(&app.config()).await.expect("a portal").clients.clone();
     operators.disable_for_operator(&service.key).await.expect("it is disabled");
-    assert!(!service.is_authorized().await && !elsewhere.is_authorized().await);
+    assert!(!service.is_authorized().await && !at_second.is_authorized().await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn an_old_pair_is_refused_at_once_by_every_process() {
+async fn rotated_credentials_are_rejected_immediately_by_every_process() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
     let (mut old, new) = (service(&app).await, service(&app).await);
@@ -257,5 +257,5 @@ async fn an_old_pair_is_refused_at_once_by_every_process() {
     old.rotate_to(&new).await.expect(200);
     assert!(!old.is_authorized().await && !old.at(second).is_authorized().await);
     let next = phone.code_at(app.unix_time() + 30);
-    new.at(second).post(&validation(&user), json!({ "code": next })).await.expect(200);
+    new.at(second).post(&validate_path(&user), json!({ "code": next })).await.expect(200);
 }

@@ -1,4 +1,4 @@
-//! Many calls at once through two processes, and that nobody learns whether another client's user is there.
+//! Client API: concurrent requests, and user enumeration across clients.
 
 use postern_core::testing::Authenticator;
 use reqwest::Method;
@@ -9,41 +9,41 @@ use testkit::on_each_store;
 use testkit::service::{SHOP, Service, headers};
 use tokio::task::JoinSet;
 
-use crate::http::accounts_alike::{measured, store_calls_of};
-use crate::http::clients::{service, service_of, totp_user, validation};
+use crate::http::accounts_enumeration::{app_with_metrics, count_store_calls};
+use crate::http::clients::{service, service_for, totp_user, validate_path};
 use crate::http::clients_webauthn::{begin, finish};
 
-const NOBODY: &str = "00000000-0000-4000-8000-000000000000";
+const UNKNOWN_ID: &str = "00000000-0000-4000-8000-000000000000";
 
-/// Pairs of another client's user and one that nobody has, in turn.
-const PAIRS: usize = 4;
+/// How many times another client's user is compared with an unknown one.
+const ROUNDS: usize = 4;
 
-/// Sends one and the same fifty times at once, in turn by each of these.
-async fn fifty_at_once(
+/// Sends a request fifty times concurrently, round-robin over `services`.
+async fn send_concurrently(
     services: &[Service],
     method: &Method,
     path: &str,
     body: &Value,
     headers: &[(&'static str, String)],
 ) -> Vec<Answer> {
-    let mut sending = JoinSet::new();
+    let mut tasks = JoinSet::new();
     for service in services.iter().cycle().take(50) {
         let (mut service, method, path) = (service.clone(), method.clone(), path.to_owned());
         let (body, headers) = (body.clone(), headers.to_vec());
-        sending.spawn(async move { service.ask_with(method, &path, body, &headers).await });
+        tasks.spawn(async move { service.ask_with(method, &path, body, &headers).await });
     }
-    sending.join_all().await
+    tasks.join_all().await
 }
 
 #[track_caller]
-fn assert_one_passed(answers: &[Answer]) {
-    let passed = answers.iter().filter(|answer| answer.status == 200).count();
+fn assert_one_passed(responses: &[Answer]) {
+    let passed = responses.iter().filter(|response| response.status == 200).count();
     assert_eq!(passed, 1);
-    assert!(answers.iter().all(|answer| matches!(answer.status, 200 | 401 | 429)), "{answers:?}");
+    assert!(responses.iter().all(|response| matches!(response.status, 200 | 401 | 429)), "{responses:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn of_fifty_validations_of_one_code_at_two_processes_on_one_redis_one_passes() {
+async fn code_sent_concurrently_to_two_processes_is_accepted_once() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
     let mut service = service(&app).await;
@@ -51,58 +51,58 @@ async fn of_fifty_validations_of_one_code_at_two_processes_on_one_redis_one_pass
     app.advance(30);
     let body = json!({ "code": phone.code_at(app.unix_time()) });
     let both = [service.clone(), service.at(second)];
-    assert_one_passed(&fifty_at_once(&both, &Method::POST, &validation(&user), &body, &[]).await);
+    assert_one_passed(&send_concurrently(&both, &Method::POST, &validate_path(&user), &body, &[]).await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn of_fifty_copies_of_one_keys_answer_at_two_processes_on_one_redis_one_passes() {
+async fn assertion_sent_concurrently_to_two_processes_is_accepted_once() {
     let mut app = TestApp::open(Backend::redis()).await;
     let second = app.spawn_process();
     let mut service = service(&app).await;
-    // One that does not count signatures: nothing but the ceremony is burned.
+    // Without a signature counter, only consuming the challenge prevents a replay.
     let mut key = Authenticator { counts: false, ..Authenticator::new(1) };
-    let begun = begin(&mut service, "/webauthn/register", SHOP, None).await.expect(200);
-    let user = begun["uuid"].as_str().expect("a uuid").to_owned();
-    let answer = key.create(&begun, SHOP, |_| {});
-    finish(&mut service, "/webauthn/register", SHOP, &user, answer).await.expect(200);
-    let asked = begin(&mut service, "/webauthn/login", SHOP, Some(&user)).await.expect(200);
-    let answer = key.get(&asked, SHOP, |_| {});
+    let options = begin(&mut service, "/webauthn/register", SHOP, None).await.expect(200);
+    let user = options["uuid"].as_str().expect("a uuid").to_owned();
+    let response = key.create(&options, SHOP, |_| {});
+    finish(&mut service, "/webauthn/register", SHOP, &user, response).await.expect(200);
+    let request = begin(&mut service, "/webauthn/login", SHOP, Some(&user)).await.expect(200);
+    let response = key.get(&request, SHOP, |_| {});
     let both = [service.clone(), service.at(second)];
     let headers = headers(SHOP, Some(&user));
-    assert_one_passed(&fifty_at_once(&both, &Method::PUT, "/webauthn/login", &answer, &headers).await);
+    assert_one_passed(&send_concurrently(&both, &Method::PUT, "/webauthn/login", &response, &headers).await);
 }
 
 on_each_store! {
     mod redis;
 
-    async fn of_fifty_first_validations_of_one_code_one_passes(backend: Backend) {
+    async fn first_code_sent_concurrently_is_accepted_once(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let (user, phone) = crate::http::clients::begin_totp(&mut service, json!({})).await;
         let body = json!({ "code": phone.code_at(app.unix_time()) });
-        assert_one_passed(&fifty_at_once(&[service], &Method::POST, &validation(&user), &body, &[]).await);
+        assert_one_passed(&send_concurrently(&[service], &Method::POST, &validate_path(&user), &body, &[]).await);
     }
 
     async fn foreign_user_id_returns_404_after_equal_store_calls(backend: Backend) {
         testkit::own_process!();
-        let app = measured(backend).await;
-        let (mut owner, mut other) = (service(&app).await, service_of(&app, "bob@example.org").await);
+        let app = app_with_metrics(backend).await;
+        let (mut owner, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
         let (user, _) = totp_user(&app, &mut owner).await;
-        // Its first call also notes that it was used.
-        other.post(&validation(NOBODY), json!({ "code": "000000" })).await.problem(404, "not-enrolled");
-        for pair in 0..PAIRS {
-            let mut two = [user.as_str(), NOBODY];
-            two.rotate_left(pair % 2);
-            let mut told = Vec::new();
-            for user in two {
-                let path = validation(user);
-                let asked = other.post(&path, json!({ "code": "000000" }));
-                let (calls, answer) = store_calls_of(&app, asked).await;
-                answer.problem(404, "not-enrolled");
+        // A client's first call also writes its last-used time.
+        other.post(&validate_path(UNKNOWN_ID), json!({ "code": "000000" })).await.problem(404, "not-enrolled");
+        for pair in 0..ROUNDS {
+            let mut users = [user.as_str(), UNKNOWN_ID];
+            users.rotate_left(pair % 2);
+            let mut outcomes = Vec::new();
+            for user in users {
+                let path = validate_path(user);
+                let request = other.post(&path, json!({ "code": "000000" }));
+                let (calls, response) = count_store_calls(&app, request).await;
+                response.problem(404, "not-enrolled");
                 assert!(!calls.is_empty());
-                told.push((answer.body, answer.headers.len(), calls));
+                outcomes.push((response.body, response.headers.len(), calls));
             }
-            assert_eq!(told[0], told[1]);
+            assert_eq!(outcomes[0], outcomes[1]);
         }
     }
 }

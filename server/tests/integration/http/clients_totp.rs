@@ -1,4 +1,4 @@
-//! `/api/v1/mfa/totp`: what other programs make of what is shown, and every status.
+//! `/api/v1/mfa/totp`: interoperability and status codes.
 
 use std::process::Command;
 
@@ -10,17 +10,17 @@ use testkit::on_each_store;
 use testkit::phone::Phone;
 use testkit::service::ADA;
 
-use crate::http::clients::{begin_totp, service, service_of, totp_user, validation};
-use crate::http::clients_page::proved;
+use crate::http::clients::{begin_totp, service, service_for, totp_user, validate_path};
+use crate::http::clients_page::verified_visitor;
 
-/// What a camera makes of a picture in a `data:` URL.
-fn seen_by_a_camera(url: &str) -> String {
+/// Decodes the QR code in a `data:` URL.
+fn decode_qr(url: &str) -> String {
     let picture = BASE64.decode(url.strip_prefix("data:image/png;base64,").expect("a PNG").as_bytes()).expect("base64");
     let file = tempfile::Builder::new().suffix(".png").tempfile().expect("a file");
     std::fs::write(file.path(), picture).expect("it is written");
-    let seen = Command::new("zbarimg").args(["--quiet", "--raw"]).arg(file.path()).output();
-    let seen = seen.expect("zbarimg must be installed to run these tests (Debian: apt-get install zbar-tools)");
-    String::from_utf8(seen.stdout).expect("text").trim_end().to_owned()
+    let output = Command::new("zbarimg").args(["--quiet", "--raw"]).arg(file.path()).output();
+    let output = output.expect("zbarimg must be installed to run these tests (Debian: apt-get install zbar-tools)");
+    String::from_utf8(output.stdout).expect("text").trim_end().to_owned()
 }
 
 fn is_uuid(text: &str) -> bool {
@@ -30,35 +30,35 @@ fn is_uuid(text: &str) -> bool {
 }
 
 on_each_store! {
-    async fn what_a_user_is_shown_is_read_by_a_camera_and_makes_codes_that_pass(backend: Backend) {
+    async fn enrolment_qr_code_decodes_and_yields_valid_codes(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
-        let begun = service.post("/totp", json!({ "issuer": "Shöp & Co", "label": "byron@shop.example" })).await;
-        let begun = begun.expect(200);
-        let names: Vec<&String> = begun.as_object().expect("an object").keys().collect();
+        let enrolment = service.post("/totp", json!({ "issuer": "Shöp & Co", "label": "byron@shop.example" })).await;
+        let enrolment = enrolment.expect(200);
+        let names: Vec<&String> = enrolment.as_object().expect("an object").keys().collect();
         assert_eq!(names, ["imageUrl", "otpAuthUrl", "totpKey", "uuid"]);
-        let text = |name: &str| begun[name].as_str().expect("text");
-        assert!(is_uuid(text("uuid")), "{begun}");
-        assert_eq!(seen_by_a_camera(text("imageUrl")), text("otpAuthUrl"));
+        let text = |name: &str| enrolment[name].as_str().expect("text");
+        assert!(is_uuid(text("uuid")), "{enrolment}");
+        assert_eq!(decode_qr(text("imageUrl")), text("otpAuthUrl"));
         let phone = Phone::scan(text("otpAuthUrl"));
         assert_eq!(phone.secret(), text("totpKey"));
         assert_eq!(phone.label, "Sh%C3%B6p%20%26%20Co:byron@shop.example");
 
         let code = phone.code_at(app.unix_time());
-        let valid = service.post(&validation(text("uuid")), json!({ "code": code })).await.expect(200);
+        let valid = service.post(&validate_path(text("uuid")), json!({ "code": code })).await.expect(200);
         assert_eq!(valid, json!({ "message": "Valid", "status": 200 }));
     }
 
-    async fn every_setting_makes_the_codes_of_other_peoples_programs(backend: Backend) {
+    async fn supported_totp_settings_work_and_others_are_rejected(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         for (algorithm, digits, period) in [("SHA1", 8, 30), ("SHA256", 6, 60), ("SHA512", 8, 45)] {
-            let asked = json!({ "algorithm": algorithm, "digits": digits, "period": period });
-            let (user, phone) = begin_totp(&mut service, asked).await;
+            let settings = json!({ "algorithm": algorithm, "digits": digits, "period": period });
+            let (user, phone) = begin_totp(&mut service, settings).await;
             let code = phone.code_at(app.unix_time());
             assert_eq!(code.len(), digits);
             let spaced = format!(" {}-{} ", &code[..3], &code[3..]);
-            service.post(&validation(&user), json!({ "code": spaced })).await.expect(200);
+            service.post(&validate_path(&user), json!({ "code": spaced })).await.expect(200);
         }
         for (bad, field) in [
             (json!({ "algorithm": "MD5" }), "algorithm"),
@@ -78,11 +78,11 @@ on_each_store! {
         }
     }
 
-    async fn a_code_passes_once_and_a_wrong_one_never(backend: Backend) {
+    async fn replayed_and_wrong_codes_are_rejected(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let (user, phone) = totp_user(&app, &mut service).await;
-        let path = validation(&user);
+        let path = validate_path(&user);
         let used = phone.code_at(app.unix_time());
         service.post(&path, json!({ "code": used })).await.problem(401, "wrong");
         app.advance(30);
@@ -93,68 +93,68 @@ on_each_store! {
         service.post(&path, json!({ "code": code })).await.problem(401, "wrong");
     }
 
-    async fn what_is_no_code_is_told_and_counts_as_no_try(backend: Backend) {
+    async fn malformed_code_returns_400_without_counting_an_attempt(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let (user, phone) = totp_user(&app, &mut service).await;
         app.advance(30);
         for _ in 0..3 {
             for bad in ["", " ", "12345", "1234567", "12345a", "\u{2460}23456"] {
-                let refused = service.post(&validation(&user), json!({ "code": bad })).await;
+                let refused = service.post(&validate_path(&user), json!({ "code": bad })).await;
                 assert_eq!(refused.status, 400, "{bad:?}: {refused:?}");
             }
         }
         for bad in [json!({}), json!({ "code": null }), json!({ "code": 123_456 }), json!([]), json!("123456")] {
-            service.post(&validation(&user), bad).await.problem(400, "malformed");
+            service.post(&validate_path(&user), bad).await.problem(400, "malformed");
         }
-        service.ask(Method::POST, &validation(&user), Value::Null).await.problem(400, "malformed");
+        service.ask(Method::POST, &validate_path(&user), Value::Null).await.problem(400, "malformed");
         let code = phone.code_at(app.unix_time());
-        service.post(&validation(&user), json!({ "code": code })).await.expect(200);
+        service.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
     }
 
-    async fn five_wrong_codes_make_even_the_right_one_wait(backend: Backend) {
+    async fn valid_code_is_rate_limited_after_five_wrong_ones(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
         let (user, phone) = totp_user(&app, &mut service).await;
         app.advance(30);
         let wrong = phone.wrong_code_at(app.unix_time());
         for _ in 0..5 {
-            service.post(&validation(&user), json!({ "code": wrong })).await.problem(401, "wrong");
+            service.post(&validate_path(&user), json!({ "code": wrong })).await.problem(401, "wrong");
         }
         let code = phone.code_at(app.unix_time());
-        let throttled = service.post(&validation(&user), json!({ "code": code })).await;
+        let throttled = service.post(&validate_path(&user), json!({ "code": code })).await;
         throttled.problem(429, "throttled");
         assert_eq!(throttled.retry_after(), 30);
         let (other, other_phone) = totp_user(&app, &mut service).await;
         let next = other_phone.code_at(app.unix_time() + 30);
-        service.post(&validation(&other), json!({ "code": next })).await.expect(200);
+        service.post(&validate_path(&other), json!({ "code": next })).await.expect(200);
         app.advance(30);
         let code = phone.code_at(app.unix_time());
-        service.post(&validation(&user), json!({ "code": code })).await.expect(200);
+        service.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
     }
 
     async fn client_unblocks_its_own_user_and_nobody_elses(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut service, mut other) = (service(&app).await, service_of(&app, "bob@example.org").await);
+        let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
         let (user, phone) = totp_user(&app, &mut service).await;
         let unblock = format!("/totp/{user}/unblock");
         app.advance(30);
         let wrong = phone.wrong_code_at(app.unix_time());
         for _ in 0..5 {
-            service.post(&validation(&user), json!({ "code": wrong })).await.problem(401, "wrong");
+            service.post(&validate_path(&user), json!({ "code": wrong })).await.problem(401, "wrong");
         }
         let code = phone.code_at(app.unix_time());
-        service.post(&validation(&user), json!({ "code": code })).await.problem(429, "throttled");
+        service.post(&validate_path(&user), json!({ "code": code })).await.problem(429, "throttled");
         other.ask(Method::POST, &unblock, Value::Null).await.problem(404, "not-enrolled");
         service.ask(Method::POST, "/totp/nobody/unblock", Value::Null).await.problem(404, "not-enrolled");
-        service.post(&validation(&user), json!({ "code": code })).await.problem(429, "throttled");
+        service.post(&validate_path(&user), json!({ "code": code })).await.problem(429, "throttled");
         service.ask(Method::POST, &unblock, Value::Null).await.expect(204);
-        service.post(&validation(&user), json!({ "code": code })).await.expect(200);
+        service.post(&validate_path(&user), json!({ "code": code })).await.expect(200);
     }
 
-    async fn users_are_listed_while_they_wait_after_fifty_wrong_codes(backend: Backend) {
+    async fn user_is_listed_as_locked_out_after_fifty_wrong_codes(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut service, mut other) = (service(&app).await, service_of(&app, "bob@example.org").await);
+        let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
         let (user, phone) = totp_user(&app, &mut service).await;
         let (second, _) = totp_user(&app, &mut service).await;
         let none = json!({ "users": [] });
@@ -162,13 +162,13 @@ on_each_store! {
             assert_eq!(service.ask(Method::GET, "/totp/waiting", Value::Null).await.expect(200), none, "{n}");
             app.advance(15 * 60);
             let wrong = phone.wrong_code_at(app.unix_time());
-            service.post(&validation(&user), json!({ "code": wrong })).await.problem(401, "wrong");
+            service.post(&validate_path(&user), json!({ "code": wrong })).await.problem(401, "wrong");
         }
         let until = postern_core::model::Timestamp::from_secs(app.unix_time().cast_signed() + 30 * 60).rfc3339();
         let waiting = json!({ "users": [{ "uuid": user, "wrongCodes": 50, "waitsUntil": until }] });
         assert_eq!(service.ask(Method::GET, "/totp/waiting", Value::Null).await.expect(200), waiting);
         assert_eq!(other.ask(Method::GET, "/totp/waiting", Value::Null).await.expect(200), none);
-        let page = proved(&app, ADA).await.open("/clients").await;
+        let page = verified_visitor(&app, ADA).await.open("/clients").await;
         assert!(page.text().contains("1 user has to wait"), "{}", page.text());
         service.ask(Method::POST, &format!("/totp/{second}/unblock"), Value::Null).await.expect(204);
         assert_eq!(service.ask(Method::GET, "/totp/waiting", Value::Null).await.expect(200), waiting);
@@ -176,9 +176,9 @@ on_each_store! {
         assert_eq!(service.ask(Method::GET, "/totp/waiting", Value::Null).await.expect(200), none);
     }
 
-    async fn who_is_not_there_is_404_whoever_it_is_and_so_is_who_was_removed(backend: Backend) {
+    async fn unknown_foreign_or_deleted_user_returns_404(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut service, mut other) = (service(&app).await, service_of(&app, "bob@example.org").await);
+        let (mut service, mut other) = (service(&app).await, service_for(&app, "bob@example.org").await);
         let (user, phone) = totp_user(&app, &mut service).await;
         let code = phone.code_at(app.unix_time() + 30);
         for (service, user) in [
@@ -188,24 +188,24 @@ on_each_store! {
             (&mut service.clone(), "%F0%9F%94%91"),
             (&mut service.clone(), "%00"),
         ] {
-            service.post(&validation(user), json!({ "code": code })).await.problem(404, "not-enrolled");
+            service.post(&validate_path(user), json!({ "code": code })).await.problem(404, "not-enrolled");
             service.delete(&format!("/totp/{user}")).await.problem(404, "not-enrolled");
         }
-        service.post(&validation(&user.to_uppercase()), json!({ "code": code })).await.expect(200);
+        service.post(&validate_path(&user.to_uppercase()), json!({ "code": code })).await.expect(200);
         service.delete(&format!("/totp/{user}")).await.expect(204);
         service.delete(&format!("/totp/{user}")).await.problem(404, "not-enrolled");
-        service.post(&validation(&user), json!({ "code": code })).await.problem(404, "not-enrolled");
+        service.post(&validate_path(&user), json!({ "code": code })).await.problem(404, "not-enrolled");
     }
 
-    async fn secret_that_nobody_confirms_is_gone_after_a_day(backend: Backend) {
+    async fn unconfirmed_enrolment_expires_after_a_day(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut service = service(&app).await;
-        let (left, phone) = begin_totp(&mut service, json!({})).await;
-        let (kept, kept_phone) = totp_user(&app, &mut service).await;
+        let (unconfirmed, phone) = begin_totp(&mut service, json!({})).await;
+        let (confirmed, confirmed_phone) = totp_user(&app, &mut service).await;
         app.advance(24 * 3600);
         let code = phone.code_at(app.unix_time());
-        service.post(&validation(&left), json!({ "code": code })).await.problem(404, "not-enrolled");
-        let code = kept_phone.code_at(app.unix_time());
-        service.post(&validation(&kept), json!({ "code": code })).await.expect(200);
+        service.post(&validate_path(&unconfirmed), json!({ "code": code })).await.problem(404, "not-enrolled");
+        let code = confirmed_phone.code_at(app.unix_time());
+        service.post(&validate_path(&confirmed), json!({ "code": code })).await.expect(200);
     }
 }

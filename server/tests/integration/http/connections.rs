@@ -1,4 +1,4 @@
-//! Connections that take too long, are too many, or say what cannot be read.
+//! Connection timeouts, connection limits and malformed HTTP.
 
 use std::net::SocketAddr;
 use std::time::Duration;
@@ -13,28 +13,28 @@ use tokio::net::TcpStream;
 
 use crate::http::headers::COMMON;
 
-const CLOSED: &str = "postern_connections_closed_total";
+const CLOSED_METRIC: &str = "postern_connections_closed_total";
 
-/// Long enough for a machine that is busy to send what it has, and short enough to wait for.
-const SHORT: Duration = Duration::from_millis(200);
+/// Long enough for a busy machine, and short enough to wait for.
+const SHORT_TIMEOUT: Duration = Duration::from_millis(200);
 
-/// A client that writes what it likes and reads answer after answer.
+/// A raw HTTP/1.1 client.
 struct Client {
     stream: TcpStream,
     read: Vec<u8>,
 }
 
 impl Client {
-    async fn of(app: &TestApp) -> Self {
-        Self { stream: TcpStream::connect(app.address).await.expect("it listens"), read: Vec::new() }
+    async fn new(app: &TestApp) -> Self {
+        Self { stream: TcpStream::connect(app.address).await.expect("the server accepts connections"), read: Vec::new() }
     }
 
     async fn send(&mut self, bytes: &str) {
-        self.stream.write_all(bytes.as_bytes()).await.expect("it reads");
+        self.stream.write_all(bytes.as_bytes()).await.expect("the write succeeds");
     }
 
-    /// The next answer's header and body; `None`: the connection has ended.
-    async fn answer(&mut self) -> Option<(String, String)> {
+    /// Reads the head and body of the next response. Returns `None` if the connection is closed.
+    async fn response(&mut self) -> Option<(String, String)> {
         loop {
             let text = String::from_utf8_lossy(&self.read).into_owned();
             if let Some((head, body)) = text.split_once("\r\n\r\n") {
@@ -54,8 +54,8 @@ impl Client {
         }
     }
 
-    async fn has_ended(&mut self) -> bool {
-        self.answer().await.is_none()
+    async fn is_closed(&mut self) -> bool {
+        self.response().await.is_none()
     }
 }
 
@@ -67,23 +67,23 @@ fn healthz(app: &TestApp) -> String {
     format!("GET /healthz HTTP/1.1\r\n{}\r\n", host(app))
 }
 
-/// A form from elsewhere, which is refused before its body is read.
-fn from_elsewhere(app: &TestApp, more: &str) -> String {
+/// Builds a cross-site form request, which is rejected before its body is read.
+fn cross_site_request(app: &TestApp, extra_headers: &str) -> String {
     format!(
         "POST /forms/session/end HTTP/1.1\r\n{}Sec-Fetch-Site: cross-site\r\n\
-         Content-Type: application/x-www-form-urlencoded\r\n{more}\r\n",
+         Content-Type: application/x-www-form-urlencoded\r\n{extra_headers}\r\n",
         host(app)
     )
 }
 
 async fn with_limits(limits: ConnectionLimits, settings: &[(&str, &str)]) -> TestApp {
-    let measured = [("POSTERN_METRICS_ADDRESS", "127.0.0.1:0")];
-    TestApp::with_limits(Backend::Embedded, &[&measured, settings].concat(), limits).await
+    let metrics = [("POSTERN_METRICS_ADDRESS", "127.0.0.1:0")];
+    TestApp::with_limits(Backend::Embedded, &[&metrics, settings].concat(), limits).await
 }
 
-async fn count(app: &TestApp, reason: &str) -> u64 {
+async fn closed_count(app: &TestApp, reason: &str) -> u64 {
     let metrics: SocketAddr = app.metrics.expect("metrics are served");
-    Scrape::of(metrics).await.sum(CLOSED, &[("reason", reason)])
+    Scrape::of(metrics).await.sum(CLOSED_METRIC, &[("reason", reason)])
 }
 
 #[track_caller]
@@ -94,65 +94,65 @@ fn assert_common_headers(head: &str) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn connection_that_sends_no_header_or_half_of_one_is_closed() {
+async fn incomplete_header_times_out() {
     testkit::own_process!();
-    let app = with_limits(ConnectionLimits { header: SHORT, ..ConnectionLimits::default() }, &[]).await;
-    for begun in ["", "G", "GET /healthz HTTP/1.1\r\nHost: loc"] {
-        let mut client = Client::of(&app).await;
-        client.send(begun).await;
-        assert!(client.has_ended().await, "{begun:?}");
+    let app = with_limits(ConnectionLimits { header: SHORT_TIMEOUT, ..ConnectionLimits::default() }, &[]).await;
+    for partial in ["", "G", "GET /healthz HTTP/1.1\r\nHost: loc"] {
+        let mut client = Client::new(&app).await;
+        client.send(partial).await;
+        assert!(client.is_closed().await, "{partial:?}");
     }
-    assert_eq!(count(&app, "header_timeout").await, 3);
+    assert_eq!(closed_count(&app, "header_timeout").await, 3);
     // The next request on a connection has the same limit.
-    let mut client = Client::of(&app).await;
+    let mut client = Client::new(&app).await;
     client.send(&healthz(&app)).await;
-    assert!(client.answer().await.is_some());
+    assert!(client.response().await.is_some());
     client.send("GET /healthz HTTP/1.1\r\n").await;
-    assert!(client.has_ended().await);
-    assert_eq!((count(&app, "header_timeout").await, count(&app, "idle_timeout").await), (4, 0));
+    assert!(client.is_closed().await);
+    assert_eq!((closed_count(&app, "header_timeout").await, closed_count(&app, "idle_timeout").await), (4, 0));
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn idle_connection_is_closed_and_serves_until_then() {
+async fn idle_connection_times_out() {
     testkit::own_process!();
     // No other limit wakes the connection.
-    let limits = ConnectionLimits { idle: SHORT, header: Duration::from_hours(1), ..ConnectionLimits::default() };
+    let limits = ConnectionLimits { idle: SHORT_TIMEOUT, header: Duration::from_hours(1), ..ConnectionLimits::default() };
     let app = with_limits(limits, &[]).await;
-    let mut client = Client::of(&app).await;
+    let mut client = Client::new(&app).await;
     for _ in 0..2 {
         client.send(&healthz(&app)).await;
-        assert!(client.answer().await.is_some());
+        assert!(client.response().await.is_some());
     }
-    assert!(client.has_ended().await);
-    assert_eq!(count(&app, "idle_timeout").await, 1);
+    assert!(client.is_closed().await);
+    assert_eq!(closed_count(&app, "idle_timeout").await, 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn half_a_body_is_answered_408_and_the_connection_closed() {
-    let limits = ConnectionLimits { body: SHORT, linger: SHORT, ..ConnectionLimits::default() };
+async fn incomplete_body_returns_408_and_closes_connection() {
+    let limits = ConnectionLimits { body: SHORT_TIMEOUT, linger: SHORT_TIMEOUT, ..ConnectionLimits::default() };
     let app = with_limits(limits, &[]).await;
     for (path, length) in [("/api/v1/otp", 20), ("/api/v1/mfa/api-key", 20), ("/api/v1/vault/totps", 4_000_000)] {
-        let mut client = Client::of(&app).await;
+        let mut client = Client::new(&app).await;
         let header = format!("Content-Type: application/json\r\nContent-Length: {length}\r\n");
         client.send(&format!("POST {path} HTTP/1.1\r\n{}{header}\r\n{{", host(&app))).await;
-        let (head, body) = client.answer().await.expect("an answer");
+        let (head, body) = client.response().await.expect("a response");
         assert!(head.starts_with("HTTP/1.1 408") && head.contains("connection: close"), "{path}: {head}");
         assert!(body.contains("urn:postern:too-slow"), "{path}: {body}");
         assert_common_headers(&head);
-        assert!(client.has_ended().await, "{path}");
+        assert!(client.is_closed().await, "{path}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn reader_that_never_reads_is_cut_off() {
+async fn client_that_never_reads_hits_write_timeout() {
     testkit::own_process!();
-    let app = with_limits(ConnectionLimits { write: SHORT, ..ConnectionLimits::default() }, &[]).await;
-    let client = Client::of(&app).await;
-    // More than both ends' operating systems keep.
+    let app = with_limits(ConnectionLimits { write: SHORT_TIMEOUT, ..ConnectionLimits::default() }, &[]).await;
+    let client = Client::new(&app).await;
+    // The responses exceed the socket buffers of both ends.
     let page = format!("GET /api/openapi.json HTTP/1.1\r\n{}\r\n", host(&app));
     let all = page.repeat(200);
     let mut sent = all.as_bytes();
-    while count(&app, "write_timeout").await == 0 {
+    while closed_count(&app, "write_timeout").await == 0 {
         if let Ok(count) = client.stream.try_write(sent) {
             sent = &sent[count..];
             if sent.is_empty() {
@@ -163,52 +163,52 @@ async fn reader_that_never_reads_is_cut_off() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn connection_ends_with_its_last_request() {
+async fn connection_closes_at_request_limit() {
     let app = with_limits(ConnectionLimits { requests: 2, ..ConnectionLimits::default() }, &[]).await;
-    let mut client = Client::of(&app).await;
+    let mut client = Client::new(&app).await;
     for closes in [false, true] {
         client.send(&healthz(&app)).await;
-        let (head, _) = client.answer().await.expect("an answer");
+        let (head, _) = client.response().await.expect("a response");
         assert_eq!(head.contains("connection: close"), closes, "{head}");
     }
-    assert!(client.has_ended().await);
+    assert!(client.is_closed().await);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn connection_beyond_the_limit_is_refused_and_an_idle_one_gives_way() {
+async fn connection_limit_evicts_idle_connection_or_returns_503() {
     testkit::own_process!();
     let app = with_limits(ConnectionLimits::default(), &[("POSTERN_LIMITS_CONNECTIONS", "8")]).await;
     let mut busy = Vec::new();
     for _ in 0..7 {
-        let mut client = Client::of(&app).await;
+        let mut client = Client::new(&app).await;
         client.send("GET /healthz HTTP/1.1\r\n").await;
         busy.push(client);
     }
-    let mut idle = Client::of(&app).await;
+    let mut idle = Client::new(&app).await;
     idle.send(&healthz(&app)).await;
-    assert!(idle.answer().await.is_some());
-    // It is idle once its answer is with the operating system, which may be a moment later.
-    let (mut newcomer, mut refused) = (Client::of(&app).await, 0);
+    assert!(idle.response().await.is_some());
+    // The connection counts as idle only after its response is flushed, which may be a moment later.
+    let (mut newcomer, mut refused) = (Client::new(&app).await, 0);
     newcomer.send(&healthz(&app)).await;
-    while !newcomer.answer().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 200")) {
+    while !newcomer.response().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 200")) {
         refused += 1;
-        newcomer = Client::of(&app).await;
+        newcomer = Client::new(&app).await;
         newcomer.send(&healthz(&app)).await;
     }
-    assert!(idle.has_ended().await);
+    assert!(idle.is_closed().await);
     newcomer.send("GET /healthz HTTP/1.1\r\n").await;
-    // All eight have begun a request now, as soon as its first bytes have arrived.
+    // Once these bytes arrive, all eight connections are busy.
     loop {
         let once = healthz(&app).replace("\r\n\r\n", "\r\nConnection: close\r\n\r\n");
-        let answer = raw(app.address, once.as_bytes()).await;
-        if answer.starts_with("HTTP/1.1 503") {
-            assert!(answer.contains("retry-after: 5") && answer.contains("Too many connections"), "{answer}");
+        let response = raw(app.address, once.as_bytes()).await;
+        if response.starts_with("HTTP/1.1 503") {
+            assert!(response.contains("retry-after: 5") && response.contains("Too many connections"), "{response}");
             break;
         }
-        newcomer = Client::of(&app).await;
+        newcomer = Client::new(&app).await;
         newcomer.send("GET /healthz HTTP/1.1\r\n").await;
     }
-    assert!(count(&app, "evicted").await >= 1 && count(&app, "rejected").await > refused);
+    assert!(closed_count(&app, "evicted").await >= 1 && closed_count(&app, "rejected").await > refused);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -222,22 +222,22 @@ async fn one_client_of_a_proxy_cannot_use_up_its_connections() {
     );
     let mut slow = Vec::new();
     for _ in 0..17 {
-        let mut client = Client::of(&app).await;
+        let mut client = Client::new(&app).await;
         client.send(&begin).await;
         slow.push(client);
     }
     // The others wait for the rest of their bodies.
-    let (answer, ..) = select_all(slow.iter_mut().map(|client| Box::pin(client.answer()))).await;
-    let (head, body) = answer.expect("an answer");
+    let (response, ..) = select_all(slow.iter_mut().map(|client| Box::pin(client.response()))).await;
+    let (head, body) = response.expect("a response");
     assert!(head.starts_with("HTTP/1.1 503") && body.contains("from your network"), "{head}\n{body}");
-    // Proxies get an answer about its network nevertheless.
-    let question = "GET /api/v1/forward-auth HTTP/1.1\r\nHost: postern\r\nX-Forwarded-For: 203.0.113.5\r\n\r\n";
-    let mut proxy = Client::of(&app).await;
-    proxy.send(question).await;
-    assert!(proxy.answer().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 403")));
-    let mut other = Client::of(&app).await;
+    // Forward auth is exempt from the per-network limit.
+    let auth_request = "GET /api/v1/forward-auth HTTP/1.1\r\nHost: postern\r\nX-Forwarded-For: 203.0.113.5\r\n\r\n";
+    let mut proxy = Client::new(&app).await;
+    proxy.send(auth_request).await;
+    assert!(proxy.response().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 403")));
+    let mut other = Client::new(&app).await;
     other.send(&healthz(&app).replace("\r\n\r\n", "\r\nX-Forwarded-For: 198.51.100.9\r\n\r\n")).await;
-    assert!(other.answer().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 200")));
+    assert!(other.response().await.is_some_and(|(head, _)| head.starts_with("HTTP/1.1 200")));
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -252,66 +252,66 @@ async fn malformed_requests_get_400_or_431_and_close_the_connection() {
         (format!("GET / HTTP/1.1\r\nx: {long}{long}{long}\r\n\r\n"), "431 Request Header Fields Too Large"),
         (format!("GET / HTTP/1.1\r\n{}\r\n", "a: b\r\n".repeat(200)), "431 Request Header Fields Too Large"),
     ] {
-        let answer = raw(app.address, request.as_bytes()).await;
-        let (head, body) = answer.split_once("\r\n\r\n").expect("an answer");
+        let response = raw(app.address, request.as_bytes()).await;
+        let (head, body) = response.split_once("\r\n\r\n").expect("a response");
         assert!(head.starts_with(&format!("HTTP/1.1 {status}")), "{head}");
-        assert!(body.is_empty() && head.contains("connection: close"), "{answer}");
+        assert!(body.is_empty() && head.contains("connection: close"), "{response}");
     }
-    assert_eq!(count(&app, "malformed").await, 5);
+    assert_eq!(closed_count(&app, "malformed").await, 5);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn address_that_is_too_long_is_answered_414() {
+async fn overlong_uri_returns_414() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = app.browser();
-    let at = |length: usize| format!("/{}", "x".repeat(length - 1));
-    browser.get(&at(8_000)).await.page(404, "Page not found");
-    let answer = browser.get(&at(8_001)).await;
-    answer.page(414, "We could not read this form");
-    browser.get(&format!("/api{}", at(8_000))).await.problem(414, "address-too-long");
-    browser.get(&format!("/totp?{}", at(8_000))).await.page(414, "We could not read this form");
+    let path_of_length = |length: usize| format!("/{}", "x".repeat(length - 1));
+    browser.get(&path_of_length(8_000)).await.page(404, "Page not found");
+    let response = browser.get(&path_of_length(8_001)).await;
+    response.page(414, "We could not read this form");
+    browser.get(&format!("/api{}", path_of_length(8_000))).await.problem(414, "address-too-long");
+    browser.get(&format!("/totp?{}", path_of_length(8_000))).await.page(414, "We could not read this form");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn client_that_is_refused_before_its_body_is_read_keeps_its_connection() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut client = Client::of(&app).await;
+    let mut client = Client::new(&app).await;
     for length in [1, 10_000, 300_000, 2_000_000] {
-        client.send(&from_elsewhere(&app, &format!("Content-Length: {length}\r\n"))).await;
+        client.send(&cross_site_request(&app, &format!("Content-Length: {length}\r\n"))).await;
         client.send(&"x".repeat(length)).await;
-        let (head, _) = client.answer().await.expect("an answer");
+        let (head, _) = client.response().await.expect("a response");
         assert!(head.starts_with("HTTP/1.1 403") && !head.contains("connection: close"), "{length}: {head}");
         client.send(&healthz(&app)).await;
-        let (head, _) = client.answer().await.expect("the connection is still there");
+        let (head, _) = client.response().await.expect("the connection is still there");
         assert!(head.starts_with("HTTP/1.1 200"), "{length}: {head}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn client_whose_body_is_too_much_to_read_is_told_that_the_connection_ends() {
-    let limits = ConnectionLimits { linger: SHORT, ..ConnectionLimits::default() };
+async fn rejected_request_with_undrainable_body_closes_connection() {
+    let limits = ConnectionLimits { linger: SHORT_TIMEOUT, ..ConnectionLimits::default() };
     let app = with_limits(limits, &[]).await;
-    for more in ["Content-Length: 100000000\r\n", "Expect: 100-continue\r\nContent-Length: 1000\r\n"] {
-        let mut client = Client::of(&app).await;
-        client.send(&from_elsewhere(&app, more)).await;
-        let (head, _) = client.answer().await.expect("an answer");
-        assert!(head.starts_with("HTTP/1.1 403") && head.contains("connection: close"), "{more}: {head}");
+    for extra_headers in ["Content-Length: 100000000\r\n", "Expect: 100-continue\r\nContent-Length: 1000\r\n"] {
+        let mut client = Client::new(&app).await;
+        client.send(&cross_site_request(&app, extra_headers)).await;
+        let (head, _) = client.response().await.expect("a response");
+        assert!(head.starts_with("HTTP/1.1 403") && head.contains("connection: close"), "{extra_headers}: {head}");
         assert_common_headers(&head);
-        assert!(client.has_ended().await, "{more}");
+        assert!(client.is_closed().await, "{extra_headers}");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn damaged_body_is_answered_with_the_end_of_its_connection() {
+async fn invalid_chunked_body_returns_400_and_closes_connection() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut client = Client::of(&app).await;
+    let mut client = Client::new(&app).await;
     let host = host(&app);
     let head = format!(
         "POST /api/v1/mfa/api-key HTTP/1.1\r\n{host}Content-Type: application/json\r\nTransfer-Encoding: chunked\r\n\r\n"
     );
     client.send(&format!("{head}2\r\n{{}}\r\nnonsense\r\n\r\n")).await;
-    let (head, _) = client.answer().await.expect("an answer");
+    let (head, _) = client.response().await.expect("a response");
     assert!(head.starts_with("HTTP/1.1 400") && head.contains("connection: close"), "{head}");
     assert_common_headers(&head);
-    assert!(client.has_ended().await);
+    assert!(client.is_closed().await);
 }

@@ -4,7 +4,7 @@ use postern_app::email::CodeForm;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
-use super::accounts::{ADA, GRACE, Owner, code_after, emailed_link, forms, signed_in};
+use super::accounts::{ADA, GRACE, Owner, wait_for_code, emailed_link, forms, signed_in};
 
 #[derive(Clone, Copy, Debug)]
 enum Cookie {
@@ -22,7 +22,7 @@ async fn with_cookie(app: &TestApp, owner: &Owner, address: &str, cookie: Cookie
         Cookie::None => return app.browser(),
         Cookie::Live => {}
         Cookie::Expired => app.advance(2 * 3600),
-        Cookie::Revoked => _ = owner.again(app, address).await.post_form(forms::END_OTHERS, &[]).await,
+        Cookie::Revoked => _ = owner.sign_in_again(app, address).await.post_form(forms::END_OTHERS, &[]).await,
     }
     owner.browser.clone()
 }
@@ -31,7 +31,7 @@ async fn with_cookie(app: &TestApp, owner: &Owner, address: &str, cookie: Cookie
 async fn public_pages_and_report_link_work_with_any_cookie() {
     for cookie in COOKIES {
         let app = TestApp::open(Backend::Embedded).await;
-        let browser = with_cookie(&app, &Owner::of(&app, ADA).await, ADA, cookie).await;
+        let browser = with_cookie(&app, &Owner::sign_up(&app, ADA).await, ADA, cookie).await;
         let link = emailed_link(&app, ADA, "A factor was added").await;
         for path in ["/", "/vault", "/recover", &link].into_iter().chain(CodeForm::ALL.map(CodeForm::path)) {
             let page = browser.clone().open(path).await;
@@ -59,10 +59,10 @@ async fn report_succeeds_if_the_session_is_revoked_while_its_page_is_open() {
 async fn former_address_is_restored_with_any_cookie() {
     for cookie in COOKIES {
         let app = TestApp::open(Backend::Embedded).await;
-        let mut owner = Owner::of(&app, ADA).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
         app.advance(30);
         owner.browser.post_form(forms::ADDRESS_SEND, &[("address", GRACE)]).await;
-        owner.browser.post_form(forms::ADDRESS_CHECK, &[("code", &code_after(&app, GRACE, 0).await)]).await;
+        owner.browser.post_form(forms::ADDRESS_CHECK, &[("code", &wait_for_code(&app, GRACE, 0).await)]).await;
         let mut browser = with_cookie(&app, &owner, GRACE, cookie).await;
         let page = browser.open(&emailed_link(&app, ADA, "was changed").await).await;
         let page = browser.submit(&page, "/forms/not-me/restore", &[]).await;

@@ -1,5 +1,4 @@
-//! What a request meets when something of ours breaks under it, at any point: a clear answer, and nothing accepted that
-//! was not written down.
+//! Injects a failure at every store call: the error is reported, and nothing is accepted without being stored.
 
 use std::io;
 use std::sync::{Arc, Mutex, Once, PoisonError};
@@ -10,31 +9,31 @@ use serde_json::json;
 use testkit::browser::{Answer, Browser};
 use tracing_subscriber::fmt::MakeWriter;
 
-use crate::http::faulty::{Break, FaultyStore};
-use crate::http::journey::{begin_totp, forms, verify_totp};
-use crate::http::vault::naming;
-use crate::http::wired::{Wired, is_of_clients, table};
+use crate::http::faulty_store::{FailureMode, FaultyStore};
+use crate::http::helpers::{begin_totp, forms, verify_totp};
+use crate::http::vault::with_user_hash;
+use crate::http::test_portal::{TestPortal, needs_client_auth, route_table};
 
-/// More calls than any request makes. Ending a session makes most: what is kept of it stands under many names.
-const CALLS: usize = 32;
+/// More store calls than any request makes. Ending a session makes the most.
+const MAX_CALLS: usize = 32;
 
 /// Everything this process logs at `error`.
 #[derive(Clone, Copy)]
-struct Errors;
+struct ErrorLog;
 
 static ERRORS: Mutex<Vec<u8>> = Mutex::new(Vec::new());
 
-impl Errors {
+impl ErrorLog {
     fn listen() {
         static LISTENING: Once = Once::new();
         LISTENING.call_once(|| {
             let lines =
                 tracing_subscriber::fmt().with_max_level(tracing::Level::ERROR).with_writer(Self).with_ansi(false);
-            tracing::subscriber::set_global_default(lines.finish()).expect("nobody else listens");
+            tracing::subscriber::set_global_default(lines.finish()).expect("no other subscriber is set");
         });
     }
 
-    fn holds(text: &str) -> bool {
+    fn contains(text: &str) -> bool {
         Self::count(text) > 0
     }
 
@@ -43,13 +42,13 @@ impl Errors {
         String::from_utf8_lossy(&lines).lines().filter(|line| line.contains(text)).count()
     }
 
-    /// How often something failed that follows a change, which stands and is answered as done.
-    fn follow_ups() -> usize {
+    /// Counts failures after a committed change, which do not fail the request.
+    fn post_commit_errors() -> usize {
         Self::count("a step after a completed change failed")
     }
 }
 
-impl io::Write for Errors {
+impl io::Write for ErrorLog {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         ERRORS.lock().unwrap_or_else(PoisonError::into_inner).extend_from_slice(bytes);
         Ok(bytes.len())
@@ -60,7 +59,7 @@ impl io::Write for Errors {
     }
 }
 
-impl<'a> MakeWriter<'a> for Errors {
+impl<'a> MakeWriter<'a> for ErrorLog {
     type Writer = Self;
 
     fn make_writer(&'a self) -> Self {
@@ -68,50 +67,49 @@ impl<'a> MakeWriter<'a> for Errors {
     }
 }
 
-/// Whether a problem is what has to be told: to programs, and to the script that asks for what a sign-in asks a key.
-fn is_for_programs(answer: &Answer) -> bool {
-    let is_problem = answer.header("content-type") == Some("application/problem+json");
-    answer.path.starts_with("/api/") || (answer.path == "/forms/sign-in/key-options" && is_problem)
+/// Whether errors on this route are problem documents instead of pages.
+fn expects_problem(response: &Answer) -> bool {
+    let is_problem = response.header("content-type") == Some("application/problem+json");
+    response.path.starts_with("/api/") || (response.path == "/forms/sign-in/key-options" && is_problem)
 }
 
-/// A 503 that says so.
 #[track_caller]
-fn assert_away(answer: &Answer, what: &str) {
-    if is_for_programs(answer) {
-        answer.problem(503, "store-away");
+fn assert_unavailable(response: &Answer, context: &str) {
+    if expects_problem(response) {
+        response.problem(503, "store-away");
     } else {
-        assert_eq!(answer.texts("h1"), ["The service is temporarily unavailable"], "{what}: {answer:?}");
-        answer.page(503, "The service is temporarily unavailable");
+        assert_eq!(response.texts("h1"), ["The service is temporarily unavailable"], "{context}: {response:?}");
+        response.page(503, "The service is temporarily unavailable");
     }
-    assert_eq!(answer.retry_after(), 5, "{what}");
-    assert!(answer.cookies().is_empty() && answer.location().is_none(), "{what}: {answer:?}");
-    assert_eq!(answer.header("cache-control"), Some("no-store"));
-    assert!(!answer.body.contains("the store is down"), "{what}: the cause is ours alone");
+    assert_eq!(response.retry_after(), 5, "{context}");
+    assert!(response.cookies().is_empty() && response.location().is_none(), "{context}: {response:?}");
+    assert_eq!(response.header("cache-control"), Some("no-store"));
+    assert!(!response.body.contains("the store is down"), "{context}: the cause is not exposed");
 }
 
-/// A 500 whose reference stands in the log.
+/// Asserts a 500 whose error reference is in the log.
 #[track_caller]
-fn assert_broken(answer: &Answer, what: &str) {
-    let reference = if is_for_programs(answer) {
-        let problem = answer.problem(500, "fault");
+fn assert_internal_error(response: &Answer, context: &str) {
+    let reference = if expects_problem(response) {
+        let problem = response.problem(500, "fault");
         problem["detail"]
             .as_str()
-            .and_then(|told| told.split_whitespace().last())
-            .expect("words")
+            .and_then(|detail| detail.split_whitespace().last())
+            .expect("a string")
             .trim_matches('.')
             .to_owned()
     } else {
-        assert_eq!(answer.texts("h1"), ["Something went wrong"], "{what}: {answer:?}");
-        answer.page(500, "Something went wrong");
-        answer.texts(".reference").concat()
+        assert_eq!(response.texts("h1"), ["Something went wrong"], "{context}: {response:?}");
+        response.page(500, "Something went wrong");
+        response.texts(".reference").concat()
     };
-    assert!(reference.len() == 9 && reference.as_bytes()[4] == b'-', "{what}: {reference:?}: {}", answer.body);
-    assert!(Errors::holds(&reference), "{what}: {reference} is not in the log");
-    assert!(!answer.body.contains("a bug in the store"), "{what}: the cause is ours alone");
-    assert!(answer.header("content-security-policy").is_some() && answer.header("cache-control") == Some("no-store"));
+    assert!(reference.len() == 9 && reference.as_bytes()[4] == b'-', "{context}: {reference:?}: {}", response.body);
+    assert!(ErrorLog::contains(&reference), "{context}: {reference} is not in the log");
+    assert!(!response.body.contains("a bug in the store"), "{context}: the cause is not exposed");
+    assert!(response.header("content-security-policy").is_some() && response.header("cache-control") == Some("no-store"));
 }
 
-/// What a visitor may ask for: every route, each as its own pages would send it.
+/// Returns the method, path and a sample body for every route that uses the store.
 async fn requests() -> Vec<(Method, String, &'static str)> {
     let body = |method: &Method, path: &str| match path {
         "/api/v1/vault/totps" if *method == Method::PUT => r#"{"replaces":"A","enc_secret":"B"}"#,
@@ -138,9 +136,9 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         "/forms/totp/begin" => "",
         _ => "code=123456&entry=AAAAAAAAAAAAAAAAAAAAAA",
     };
-    let table = table(true).await.into_iter();
-    let each = table.flat_map(|(path, methods)| methods.into_iter().map(move |method| (method, path.clone())));
-    let of_nobody = [
+    let table = route_table(true).await.into_iter();
+    let pairs = table.flat_map(|(path, methods)| methods.into_iter().map(move |method| (method, path.clone())));
+    let stateless_paths = [
         "/healthz",
         "/readyz",
         "/session-ended",
@@ -158,19 +156,19 @@ async fn requests() -> Vec<(Method, String, &'static str)> {
         proxy_report::PATH,
     ];
     let stateless = |path: &str| {
-        path.starts_with("/assets/") || of_nobody.contains(&path) || path.trim_end_matches('/') == "/api/v1/vault"
+        path.starts_with("/assets/") || stateless_paths.contains(&path) || path.trim_end_matches('/') == "/api/v1/vault"
     };
-    let of_form = |method: &Method, path: &str| {
+    let is_form_get = |method: &Method, path: &str| {
         let leads_to_page = ["/shares", "/end", "/redeal", "/answers", "/drills"];
         let is_below = leads_to_page.iter().any(|form| path.starts_with("/quorum/") && path.ends_with(form));
         *method == Method::GET && (is_below || ["/quorum", "/quorum/ask"].contains(&path))
     };
-    each.filter(|(method, path)| *method != Method::HEAD && !stateless(path) && !of_form(method, path))
+    pairs.filter(|(method, path)| *method != Method::HEAD && !stateless(path) && !is_form_get(method, path))
         .map(|(method, path)| (method.clone(), path.clone(), body(&method, &path)))
         .collect()
 }
 
-/// As its own pages, or its own client, would send it.
+/// Sends a same-origin request, with client credentials if given.
 async fn send(
     browser: &mut Browser,
     method: &Method,
@@ -178,8 +176,8 @@ async fn send(
     body: &'static str,
     client: Option<&(String, String)>,
 ) -> Answer {
-    let kind = if path.starts_with("/api/") { "application/json" } else { "application/x-www-form-urlencoded" };
-    let mut request = naming(browser.request(method.clone(), path), path).header("content-type", kind).body(body);
+    let content_type = if path.starts_with("/api/") { "application/json" } else { "application/x-www-form-urlencoded" };
+    let mut request = with_user_hash(browser.request(method.clone(), path), path).header("content-type", content_type).body(body);
     if let Some((key, secret)) = client {
         for (name, value) in [
             ("apikey", key.as_str()),
@@ -200,87 +198,87 @@ async fn send(
     browser.send(request).await
 }
 
-/// Every request, with the store broken at every call it makes.
-async fn break_everything(how: Break, assert: fn(&Answer, &str)) {
-    Errors::listen();
-    let (mut broken, all) = (0, requests().await);
+/// Repeats every request with a failure injected at each of its store calls.
+async fn fail_every_store_call(mode: FailureMode, assert: fn(&Answer, &str)) {
+    ErrorLog::listen();
+    let (mut failures, all) = (0, requests().await);
     assert!(all.len() > 20);
     let store = Arc::new(FaultyStore::default());
-    let wired = Wired::over(store.clone(), true).await;
-    let mut visitor = wired.browser().await;
+    let portal = TestPortal::new(store.clone(), true).await;
+    let mut visitor = portal.browser().await;
     visitor.get("/").await.page(200, "Four ways to prove it’s you");
     begin_totp(&mut visitor).await;
     visitor.post_form(forms::CHECK, &[("code", "1")]).await;
-    let client = wired.client().await;
+    let client = portal.client().await;
     let before = store.inner.snapshot();
     for (method, path, body) in all {
-        let client = is_of_clients(&path).then_some(&client);
-        for call in 0..CALLS {
+        let client = needs_client_auth(&path).then_some(&client);
+        for call in 0..MAX_CALLS {
             store.inner.restore_snapshot(&before);
             let mut browser = visitor.clone();
-            store.break_at(call, how);
-            let follow_ups = Errors::follow_ups();
-            let answer = send(&mut browser, &method, &path, body, client).await;
-            if !store.mend() {
-                assert!(answer.status < 500, "{method} {path}: {answer:?}");
+            store.fail_at(call, mode);
+            let post_commit_errors = ErrorLog::post_commit_errors();
+            let response = send(&mut browser, &method, &path, body, client).await;
+            if !store.disarm() {
+                assert!(response.status < 500, "{method} {path}: {response:?}");
                 assert!(call > 0, "{method} {path} does without the store");
                 break;
             }
-            if answer.status < 400 && Errors::follow_ups() > follow_ups {
+            if response.status < 400 && ErrorLog::post_commit_errors() > post_commit_errors {
                 continue;
             }
-            // Not every call brings a record, and a session's that is no record at all counts as a store without sense.
-            assert!(answer.status != 500 || how != Break::Garbled, "{method} {path}, call {call}: {answer:?}");
-            if answer.status >= 500 || how != Break::Garbled {
-                broken += 1;
-                assert(&answer, &format!("{method} {path}, call {call}"));
+            // Corruption affects only calls that return a record. A corrupt session counts as a store failure.
+            assert!(response.status != 500 || mode != FailureMode::Corrupt, "{method} {path}, call {call}: {response:?}");
+            if response.status >= 500 || mode != FailureMode::Corrupt {
+                failures += 1;
+                assert(&response, &format!("{method} {path}, call {call}"));
             }
-            assert!(call < CALLS - 1, "{method} {path} makes more calls");
+            assert!(call < MAX_CALLS - 1, "{method} {path} makes more calls");
         }
     }
-    assert!(broken > 50, "{broken}");
+    assert!(failures > 50, "{failures}");
 }
 
 #[tokio::test]
-async fn wherever_the_store_goes_away_the_answer_says_so() {
-    break_everything(Break::Away, assert_away).await;
+async fn store_outage_at_any_call_returns_503() {
+    fail_every_store_call(FailureMode::Unavailable, assert_unavailable).await;
 }
 
 #[tokio::test]
 async fn slow_lost_store_reply_at_any_call_is_reported() {
-    break_everything(Break::AnswerLost, assert_away).await;
+    fail_every_store_call(FailureMode::ReplyLost, assert_unavailable).await;
 }
 
 #[tokio::test]
 async fn slow_panic_at_any_store_call_returns_a_logged_reference() {
-    break_everything(Break::Panic, assert_broken).await;
+    fail_every_store_call(FailureMode::Panic, assert_internal_error).await;
 }
 
 #[tokio::test]
 async fn slow_unreadable_record_returns_503_and_logs_its_kind() {
-    break_everything(Break::Garbled, assert_away).await;
-    assert!(Errors::holds("a record at holder cannot be read"));
+    fail_every_store_call(FailureMode::Corrupt, assert_unavailable).await;
+    assert!(ErrorLog::contains("a record at holder cannot be read"));
 }
 
 #[tokio::test]
-async fn a_session_outlives_a_store_that_goes_away_while_the_session_gets_a_new_id() {
-    Errors::listen();
-    for how in [Break::Away, Break::Panic] {
-        for call in 0..CALLS {
+async fn session_survives_store_failure_during_id_rotation() {
+    ErrorLog::listen();
+    for mode in [FailureMode::Unavailable, FailureMode::Panic] {
+        for call in 0..MAX_CALLS {
             let store = Arc::new(FaultyStore::default());
-            let wired = Wired::over(store.clone(), true).await;
-            let mut browser = wired.browser().await;
+            let portal = TestPortal::new(store.clone(), true).await;
+            let mut browser = portal.browser().await;
             browser.get("/").await.page(200, "Four ways to prove it’s you");
-            let code = begin_totp(&mut browser).await.code_at(wired.now());
-            store.break_at(call, how);
-            let follow_ups = Errors::follow_ups();
+            let code = begin_totp(&mut browser).await.code_at(portal.now());
+            store.fail_at(call, mode);
+            let post_commit_errors = ErrorLog::post_commit_errors();
             let first = browser.post_form(forms::CHECK_TOTP, &[("code", &code)]).await;
-            let broke = store.mend();
-            let is_done = !broke || Errors::follow_ups() > follow_ups;
+            let triggered = store.disarm();
+            let is_done = !triggered || ErrorLog::post_commit_errors() > post_commit_errors;
             assert_eq!(first.status == 303, is_done, "call {call}: {first:?}");
             browser.get("/totp").await.page(200, "");
-            assert!(call < CALLS - 1, "it makes more calls");
-            if !broke {
+            assert!(call < MAX_CALLS - 1, "MAX_CALLS is too low");
+            if !triggered {
                 break;
             }
         }
@@ -288,26 +286,26 @@ async fn a_session_outlives_a_store_that_goes_away_while_the_session_gets_a_new_
 }
 
 #[tokio::test]
-async fn a_right_code_is_accepted_at_most_once_wherever_the_store_breaks() {
-    Errors::listen();
-    for how in [Break::Away, Break::AnswerLost, Break::Panic, Break::Garbled] {
-        for call in 0..CALLS {
+async fn code_is_accepted_at_most_once_despite_store_failure() {
+    ErrorLog::listen();
+    for mode in [FailureMode::Unavailable, FailureMode::ReplyLost, FailureMode::Panic, FailureMode::Corrupt] {
+        for call in 0..MAX_CALLS {
             let store = Arc::new(FaultyStore::default());
-            let wired = Wired::over(store.clone(), true).await;
-            let mut browser = wired.browser().await;
+            let portal = TestPortal::new(store.clone(), true).await;
+            let mut browser = portal.browser().await;
             browser.get("/").await.page(200, "Four ways to prove it’s you");
-            let code = begin_totp(&mut browser).await.code_at(wired.now());
-            store.break_at(call, how);
+            let code = begin_totp(&mut browser).await.code_at(portal.now());
+            store.fail_at(call, mode);
             let first = verify_totp(&mut browser, &code).await;
-            let broke = store.mend();
-            let yes = |answer: &Answer| usize::from(answer.status == 200 && answer.json()["status"] == true);
-            let mut accepted = yes(&first);
+            let triggered = store.disarm();
+            let count_accepted = |response: &Answer| usize::from(response.status == 200 && response.json()["status"] == true);
+            let mut accepted = count_accepted(&first);
             for _ in 0..3 {
-                accepted += yes(&verify_totp(&mut browser, &code).await);
+                accepted += count_accepted(&verify_totp(&mut browser, &code).await);
             }
-            assert!(accepted <= 1, "{how:?} at {call}");
-            if !broke {
-                assert_eq!((accepted, yes(&first)), (1, 1), "{how:?} at {call}");
+            assert!(accepted <= 1, "{mode:?} at {call}");
+            if !triggered {
+                assert_eq!((accepted, count_accepted(&first)), (1, 1), "{mode:?} at {call}");
                 break;
             }
         }
@@ -315,25 +313,25 @@ async fn a_right_code_is_accepted_at_most_once_wherever_the_store_breaks() {
 }
 
 #[tokio::test]
-async fn a_healthy_process_says_so_and_one_without_its_store_is_not_ready() {
+async fn store_outage_fails_readyz_but_not_healthz() {
     let store = Arc::new(FaultyStore::default());
-    let wired = Wired::over(store.clone(), true).await;
-    let mut browser = wired.browser().await;
+    let portal = TestPortal::new(store.clone(), true).await;
+    let mut browser = portal.browser().await;
     browser.set_session_id("not an id");
-    let asked = async |browser: &mut Browser, path: &str| {
-        let answer = browser.get(path).await;
-        assert!(answer.cookies().is_empty());
-        assert_eq!(answer.header("content-type"), Some("application/json"));
-        (answer.status, answer.json())
+    let probe = async |browser: &mut Browser, path: &str| {
+        let response = browser.get(path).await;
+        assert!(response.cookies().is_empty());
+        assert_eq!(response.header("content-type"), Some("application/json"));
+        (response.status, response.json())
     };
-    assert_eq!(asked(&mut browser, "/healthz").await, (200, json!({ "status": "up" })));
-    assert_eq!(asked(&mut browser, "/readyz").await, (200, json!({ "store": "up", "mail": "up", "draining": false })));
-    store.break_at(0, Break::Away);
-    assert_eq!(asked(&mut browser, "/healthz").await, (200, json!({ "status": "up" })));
+    assert_eq!(probe(&mut browser, "/healthz").await, (200, json!({ "status": "up" })));
+    assert_eq!(probe(&mut browser, "/readyz").await, (200, json!({ "store": "up", "mail": "up", "draining": false })));
+    store.fail_at(0, FailureMode::Unavailable);
+    assert_eq!(probe(&mut browser, "/healthz").await, (200, json!({ "status": "up" })));
     assert_eq!(
-        asked(&mut browser, "/readyz").await,
+        probe(&mut browser, "/readyz").await,
         (503, json!({ "store": "down", "mail": "up", "draining": false, "reason": "the store is down" }))
     );
-    assert_eq!(asked(&mut browser, "/readyz").await, (200, json!({ "store": "up", "mail": "up", "draining": false })));
+    assert_eq!(probe(&mut browser, "/readyz").await, (200, json!({ "store": "up", "mail": "up", "draining": false })));
     assert_eq!(browser.send(browser.request(Method::HEAD, "/readyz")).await.status, 200);
 }

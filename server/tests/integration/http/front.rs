@@ -1,21 +1,21 @@
-//! The front page, the navigation that every page has, and what search engines and messengers are told.
+//! The front page, navigation, `robots.txt` and link previews.
 
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Answer;
 
-/// As operators have it unless they choose otherwise.
-async fn usual_portal() -> TestApp {
+/// Starts a portal with the default front page.
+async fn default_portal() -> TestApp {
     TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", ""), ("POSTERN_PORTAL_NAME", "Castle")]).await
 }
 
-fn links(page: &Answer, of: &str) -> Vec<(String, String)> {
-    let selector = format!("{of} a");
+fn links(page: &Answer, container: &str) -> Vec<(String, String)> {
+    let selector = format!("{container} a");
     page.texts(&selector).into_iter().zip(page.attributes(&selector, "href")).collect()
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn front_page_says_what_the_portal_is_for_and_leads_to_sign_in_and_walkthrough() {
-    let app = usual_portal().await;
+    let app = default_portal().await;
     let mut browser = app.browser();
     let page = browser.get("/").await;
     page.page(200, "Castle");
@@ -26,14 +26,14 @@ async fn front_page_says_what_the_portal_is_for_and_leads_to_sign_in_and_walkthr
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn front_page_is_the_walkthrough_where_the_operator_says_so() {
+async fn front_page_shows_walkthrough_if_configured() {
     let app = TestApp::with(Backend::Embedded, &[("POSTERN_PORTAL_FRONT", "walkthrough")]).await;
     app.browser().get("/").await.page(200, "Four ways to prove it’s you");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn navigation_is_the_same_on_every_page() {
-    let app = usual_portal().await;
+    let app = default_portal().await;
     let mut browser = app.browser();
     let expected = [("Walkthrough", "/try"), ("Vault", "/vault"), ("Quorum", "/quorum"), ("API", "/clients")]
         .map(|(label, path)| (label.to_owned(), path.to_owned()));
@@ -49,8 +49,8 @@ async fn navigation_is_the_same_on_every_page() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn title_says_first_that_something_was_refused() {
-    let app = usual_portal().await;
+async fn title_has_error_prefix_after_rejected_form() {
+    let app = default_portal().await;
     let mut browser = app.browser();
     let page = browser.get("/email-code").await;
     assert_eq!(page.texts("title"), ["Email code \u{b7} Castle"]);
@@ -60,8 +60,8 @@ async fn title_says_first_that_something_was_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn another_host_gets_a_page_that_loads_nothing() {
-    let app = usual_portal().await;
+async fn wrong_host_gets_421_page_without_subresources() {
+    let app = default_portal().await;
     let mut browser = app.browser();
     browser.origin = "http://evil.example".to_owned();
     let page = browser.get("/totp").await;
@@ -71,13 +71,13 @@ async fn another_host_gets_a_page_that_loads_nothing() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn search_engines_may_list_the_front_page_alone() {
-    let app = usual_portal().await;
+async fn robots_txt_allows_only_front_page() {
+    let app = default_portal().await;
     let robots = app.browser().get("/robots.txt").await;
     assert_eq!((robots.status, robots.header("content-type")), (200, Some("text/plain; charset=utf-8")));
     assert!(robots.body.contains("Allow: /$\n") && robots.body.contains("Disallow: /\n"));
     let page = app.browser().get("/").await;
     let picture = page.attributes("meta[property='og:image']", "content").concat();
-    let path = picture.strip_prefix(&app.origin).expect("it is ours");
+    let path = picture.strip_prefix(&app.origin).expect("a same-origin URL");
     assert_eq!(app.browser().get(path).await.header("content-type"), Some("image/png"));
 }

@@ -1,5 +1,4 @@
-//! Applications behind the gate: a browser that is sent to sign in, comes back and is let through, and everything that a
-//! reverse proxy may report.
+//! Forward auth: the sign-in round trip of a browser, and the requests of reverse proxies.
 
 use postern_core::testing::Authenticator;
 use reqwest::{Method, RequestBuilder};
@@ -9,11 +8,11 @@ use testkit::browser::{Answer, Browser};
 use testkit::on_each_store;
 use testkit::process::MASTER_KEY;
 
-use crate::http::accounts::{ADA, GRACE, Owner, enter, forms, pending, signed_in};
+use crate::http::accounts::{ADA, GRACE, Owner, pass_email_step, forms, pending_sign_in, signed_in};
 use crate::http::accounts_step_up::add_key;
-use crate::http::journey::{enrol_totp, prove_address, visitor};
+use crate::http::helpers::{enrol_totp, verify_address, visitor};
 
-pub const PASS: &str = "__Secure-postern-gate";
+pub const GATE_COOKIE: &str = "__Secure-postern-gate";
 const IDENTITY: [&str; 5] = ["remote-user", "remote-email", "remote-name", "remote-groups", "remote-level"];
 
 const RULES: &str = r#"
@@ -45,46 +44,46 @@ level = 1
 who = "grace.hopper@example.org"
 "#;
 
-/// The two families of proxies.
+/// The headers that a proxy sends: `X-Forwarded-*` or `X-Original-*`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Family {
+pub enum ProxyFamily {
     Forwarded,
     Original,
 }
 
-pub const FAMILIES: [Family; 2] = [Family::Forwarded, Family::Original];
+pub const FAMILIES: [ProxyFamily; 2] = [ProxyFamily::Forwarded, ProxyFamily::Original];
 
-/// Starts a portal that decides for applications. The file with the rules has to stay.
+/// Starts a portal with gate rules. The caller must keep the rules file alive.
 pub async fn open(backend: Backend, settings: &[(&str, &str)]) -> (TestApp, NamedTempFile) {
     let file = NamedTempFile::new().expect("a file");
     std::fs::write(file.path(), RULES).expect("written");
     let rules = file.path().to_string_lossy().into_owned();
-    let own = [
+    let defaults = [
         ("POSTERN_PUBLIC_ORIGIN", "https://door.example.org"),
         ("POSTERN_MASTER_KEY", MASTER_KEY),
         ("POSTERN_TRUSTED_PROXIES", "127.0.0.1"),
         ("POSTERN_GATE_COOKIE_DOMAINS", "example.org, example.net"),
         ("POSTERN_GATE_RULES_FILE", &rules),
     ];
-    (TestApp::with(backend, &[&own, settings].concat()).await, file)
+    (TestApp::with(backend, &[&defaults, settings].concat()).await, file)
 }
 
-/// What a proxy asks about a request of `browser`: under the name of the application, with the cookies of its domain.
-pub fn asked(app: &TestApp, browser: &Browser, family: Family, method: &str, address: &str) -> RequestBuilder {
+/// Builds the proxy's auth request for `browser`, with the application's host and only the gate cookie.
+pub fn auth_request(app: &TestApp, browser: &Browser, family: ProxyFamily, method: &str, address: &str) -> RequestBuilder {
     let (scheme, rest) = address.split_once("://").expect("an address");
     let (host, path) = rest.split_at(rest.find('/').expect("a path"));
     let mut proxy = Browser::program(app.address, address.strip_suffix(path).expect("an origin"));
     proxy.cookies = browser.cookies.clone();
-    proxy.cookies.retain(|name, _| name == PASS);
+    proxy.cookies.retain(|name, _| name == GATE_COOKIE);
     let (route, headers) = match family {
-        Family::Forwarded => (
+        ProxyFamily::Forwarded => (
             "/api/v1/forward-auth",
             vec![("method", method), ("proto", scheme), ("host", host), ("uri", path)]
                 .into_iter()
                 .map(|(name, value)| (format!("x-forwarded-{name}"), value))
                 .collect::<Vec<_>>(),
         ),
-        Family::Original => (
+        ProxyFamily::Original => (
             "/api/v1/auth-request",
             vec![("x-original-method".to_owned(), method), ("x-original-url".to_owned(), address)],
         ),
@@ -99,20 +98,20 @@ pub async fn send(request: RequestBuilder) -> Answer {
 
 /// Loads a page of an application.
 pub async fn load(app: &TestApp, browser: &Browser, address: &str) -> Answer {
-    let answer = send(asked(app, browser, Family::Forwarded, "GET", address).header("accept", "text/html,*/*")).await;
-    assert!(answer.cookies().is_empty() && answer.header("cache-control") == Some("no-store"), "{answer:?}");
-    answer
+    let response = send(auth_request(app, browser, ProxyFamily::Forwarded, "GET", address).header("accept", "text/html,*/*")).await;
+    assert!(response.cookies().is_empty() && response.header("cache-control") == Some("no-store"), "{response:?}");
+    response
 }
 
-/// The path on the portal that an application's browser is sent to.
+/// Returns the portal path that the response redirects to.
 #[track_caller]
-pub fn entrance(answer: &Answer) -> String {
-    let location = answer.location().unwrap_or_else(|| panic!("not sent anywhere: {answer:?}"));
+pub fn portal_path(response: &Answer) -> String {
+    let location = response.location().unwrap_or_else(|| panic!("not sent anywhere: {response:?}"));
     location.strip_prefix("https://door.example.org").expect("the portal").to_owned()
 }
 
 #[track_caller]
-fn assert_leads_to(page: &Answer, address: &str) {
+fn assert_returns_to(page: &Answer, address: &str) {
     page.page(200, "You are signed in");
     assert_eq!(page.attribute("main a", "href").as_deref(), Some(address));
     let refresh = page.attribute("meta[http-equiv=refresh]", "content");
@@ -120,9 +119,9 @@ fn assert_leads_to(page: &Answer, address: &str) {
 }
 
 #[track_caller]
-pub fn assert_lets_in(answer: &Answer, email: &str, level: &str) {
-    assert_eq!(answer.status, 200, "{answer:?}");
-    let identity = IDENTITY.map(|name| answer.header(name).unwrap_or_else(|| panic!("no {name}")));
+pub fn assert_allowed(response: &Answer, email: &str, level: &str) {
+    assert_eq!(response.status, 200, "{response:?}");
+    let identity = IDENTITY.map(|name| response.header(name).unwrap_or_else(|| panic!("no {name}")));
     assert_eq!((identity[1], identity[2], identity[3], identity[4]), (email, email, "", level));
     assert_eq!(identity[0].is_empty(), email.is_empty());
 }
@@ -131,99 +130,99 @@ on_each_store! {
     async fn browser_signs_in_and_comes_back_to_the_address_it_asked_for(backend: Backend) {
         let (app, _rules) = open(backend, &[]).await;
         let address = "https://wiki.example.org/a%20b?c=d&e=%2F";
-        // The first sign-in makes an account, and its page has the way on.
+        // The first sign-in ends on the new account's page, which links to the application.
         let mut browser = app.browser();
-        let sent = load(&app, &browser, address).await;
-        browser.open(&entrance(&sent)).await;
-        let page = enter(&app, &mut browser, ADA).await;
+        let redirect = load(&app, &browser, address).await;
+        browser.open(&portal_path(&redirect)).await;
+        let page = pass_email_step(&app, &mut browser, ADA).await;
         page.page(200, "Your account");
         assert_eq!(page.attributes("main a[href='/gate']", "href").len(), 1);
-        assert_leads_to(&browser.open("/gate").await, address);
+        assert_returns_to(&browser.open("/gate").await, address);
         assert!(browser.open("/account").await.attributes("main a[href='/gate']", "href").is_empty());
 
         let mut browser = app.browser();
-        let sent = load(&app, &browser, address).await;
-        let page = browser.open(&entrance(&sent)).await;
+        let redirect = load(&app, &browser, address).await;
+        let page = browser.open(&portal_path(&redirect)).await;
         assert!(page.has_form(forms::SEND), "{}", page.text());
         app.advance(60);
-        let page = enter(&app, &mut browser, ADA).await;
-        assert_leads_to(&page, address);
+        let page = pass_email_step(&app, &mut browser, ADA).await;
+        assert_returns_to(&page, address);
         let [cookie] = page.cookies().try_into().expect("one cookie");
-        assert!(cookie.starts_with(&format!("{PASS}=")), "{cookie}");
+        assert!(cookie.starts_with(&format!("{GATE_COOKIE}=")), "{cookie}");
         for rule in ["; Domain=example.org;", "; Path=/;", "; HttpOnly", "; SameSite=Lax", "; Secure", "; Max-Age="] {
             assert!(cookie.contains(rule), "{cookie}");
         }
         let user = load(&app, &browser, address).await;
-        assert_lets_in(&user, ADA, "1");
+        assert_allowed(&user, ADA, "1");
         for family in FAMILIES {
             for method in ["GET", "POST", "HEAD", "OPTIONS", "FOO"] {
-                assert_lets_in(&send(asked(&app, &browser, family, method, address)).await, ADA, "1");
+                assert_allowed(&send(auth_request(&app, &browser, family, method, address)).await, ADA, "1");
             }
         }
-        // It opens nothing else.
-        let mut thief = app.browser();
-        thief.cookies.insert("__Host-postern".to_owned(), browser.cookies[PASS].clone());
-        assert_ne!(thief.get("/account").await.status, 200);
+        // The gate cookie is not valid as a session cookie.
+        let mut attacker = app.browser();
+        attacker.cookies.insert("__Host-postern".to_owned(), browser.cookies[GATE_COOKIE].clone());
+        assert_ne!(attacker.get("/account").await.status, 200);
         browser.open("/account").await;
         browser.post_form(forms::OUT, &[]).await;
         assert_eq!(load(&app, &browser, address).await.status, 302, "it ends with the session");
     }
 
-    async fn missing_factor_is_asked_for_and_no_other(backend: Backend) {
+    async fn step_up_offers_only_factors_that_satisfy_the_rule(backend: Backend) {
         let (app, _rules) = open(backend, &[]).await;
-        let mut owner = Owner::of(&app, ADA).await;
+        let mut owner = Owner::sign_up(&app, ADA).await;
         let root = "https://root.example.org/";
-        let sent = load(&app, &owner.browser, root).await;
-        let page = owner.browser.open(&entrance(&sent)).await;
+        let redirect = load(&app, &owner.browser, root).await;
+        let page = owner.browser.open(&portal_path(&redirect)).await;
         page.page(403, "root.example.org needs a security key");
         assert_eq!(page.attribute("main a", "href").as_deref(), Some("https://door.example.org/security-keys"));
 
-        let mut browser = owner.again(&app, ADA).await;
+        let mut browser = owner.sign_in_again(&app, ADA).await;
         add_key(&mut owner.browser, &mut Authenticator::new(1)).await;
-        let page = browser.open(&entrance(&sent)).await;
+        let page = browser.open(&portal_path(&redirect)).await;
         page.page(200, "Confirm it");
         assert!(page.text().contains("root.example.org") && !page.has_form(forms::STEP_UP), "{}", page.text());
         assert_eq!(page.attributes("a[href^='/step-up?']", "href"), [""; 0], "nothing else helps");
 
-        // Ten minutes after the last factor, the other application asks for any of them.
+        // This rule requires a step-up with any second factor after ten minutes.
         let code = "https://code.example.org/x";
-        let sent = load(&app, &browser, code).await;
-        assert_leads_to(&browser.open(&entrance(&sent)).await, code);
-        assert_lets_in(&load(&app, &browser, code).await, ADA, "2");
+        let redirect = load(&app, &browser, code).await;
+        assert_returns_to(&browser.open(&portal_path(&redirect)).await, code);
+        assert_allowed(&load(&app, &browser, code).await, ADA, "2");
         app.advance(601);
-        let sent = load(&app, &browser, code).await;
-        browser.open(&entrance(&sent)).await.page(200, "Confirm it");
+        let redirect = load(&app, &browser, code).await;
+        browser.open(&portal_path(&redirect)).await.page(200, "Confirm it");
         let page = browser.open("/step-up?with=totp").await;
         let digits = owner.next_code(&app);
         let page = browser.submit(&page, forms::STEP_UP, &[("code", &digits)]).await;
-        assert_leads_to(&page, code);
-        assert_lets_in(&load(&app, &browser, code).await, ADA, "2");
+        assert_returns_to(&page, code);
+        assert_allowed(&load(&app, &browser, code).await, ADA, "2");
         assert_eq!(load(&app, &browser, root).await.status, 302);
     }
 
-    async fn account_that_no_rule_names_is_refused_on_a_page(backend: Backend) {
+    async fn account_without_matching_rule_gets_403_page(backend: Backend) {
         let (app, _rules) = open(backend, &[("POSTERN_GATE_REMOTE_USER", "email")]).await;
         let books = "https://books.example.org/";
         let mut ada = signed_in(&app, ADA).await;
-        let sent = load(&app, &ada, books).await;
-        ada.open(&entrance(&sent)).await.page(403, "You do not have access to books.example.org");
+        let redirect = load(&app, &ada, books).await;
+        ada.open(&portal_path(&redirect)).await.page(403, "You do not have access to books.example.org");
         let wiki = load(&app, &ada, "https://wiki.example.org/").await;
-        ada.open(&entrance(&wiki)).await;
+        ada.open(&portal_path(&wiki)).await;
         load(&app, &ada, books).await.page(403, "You do not have access to books.example.org");
-        send(asked(&app, &ada, Family::Original, "GET", books)).await.problem(403, "gate-closed");
+        send(auth_request(&app, &ada, ProxyFamily::Original, "GET", books)).await.problem(403, "gate-closed");
         let mut grace = signed_in(&app, GRACE).await;
-        let sent = load(&app, &grace, books).await;
-        assert_leads_to(&grace.open(&entrance(&sent)).await, books);
-        let answer = load(&app, &grace, books).await;
-        assert_eq!(answer.header("remote-user"), Some(GRACE));
+        let redirect = load(&app, &grace, books).await;
+        assert_returns_to(&grace.open(&portal_path(&redirect)).await, books);
+        let response = load(&app, &grace, books).await;
+        assert_eq!(response.header("remote-user"), Some(GRACE));
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn strangers_cannot_ask_through_the_proxy_of_the_portal() {
+async fn auth_request_on_public_host_is_rejected() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
-    let ask = |under: &str| {
-        let request = Browser::program(app.address, under).request(Method::GET, "/api/v1/auth-request");
+    let ask = |origin: &str| {
+        let request = Browser::program(app.address, origin).request(Method::GET, "/api/v1/auth-request");
         send(request.header("x-original-method", "GET").header("x-original-url", "https://wiki.example.org/public"))
     };
     ask("https://Door.example.org:443").await.problem(403, "gate-closed");
@@ -231,116 +230,116 @@ async fn strangers_cannot_ask_through_the_proxy_of_the_portal() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn every_instance_knows_a_session_until_it_ends() {
+async fn gate_cookie_works_on_second_instance_until_sign_out() {
     let (mut app, _rules) = open(Backend::redis(), &[]).await;
     let mut ada = signed_in(&app, ADA).await;
     let address = "https://wiki.example.org/";
-    let sent = load(&app, &ada, address).await;
-    ada.open(&entrance(&sent)).await;
+    let redirect = load(&app, &ada, address).await;
+    ada.open(&portal_path(&redirect)).await;
     app.address = app.spawn_process();
-    assert_lets_in(&load(&app, &ada, address).await, ADA, "1");
+    assert_allowed(&load(&app, &ada, address).await, ADA, "1");
     ada.open("/account").await;
     ada.post_form(forms::OUT, &[]).await;
     assert_eq!(load(&app, &ada, address).await.status, 302);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn level_of_a_visitor_opens_nothing() {
+async fn visitor_session_does_not_pass_gate() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let mut browser = visitor(&app).await;
-    prove_address(&app, &mut browser, 1).await;
+    verify_address(&app, &mut browser, 1).await;
     enrol_totp(&app, &mut browser).await;
     assert_eq!(browser.api_get("/session").await.expect(200)["level"], 2);
-    let sent = load(&app, &browser, "https://wiki.example.org/").await;
-    let page = browser.open(&entrance(&sent)).await;
-    assert!(page.has_form(forms::SEND) && !browser.cookies.contains_key(PASS), "{}", page.text());
-    // Nor does an account whose second factor is outstanding.
-    Owner::of(&app, GRACE).await;
+    let redirect = load(&app, &browser, "https://wiki.example.org/").await;
+    let page = browser.open(&portal_path(&redirect)).await;
+    assert!(page.has_form(forms::SEND) && !browser.cookies.contains_key(GATE_COOKIE), "{}", page.text());
+    // A sign-in that still needs its second factor does not pass either.
+    Owner::sign_up(&app, GRACE).await;
     app.advance(60);
-    let mut browser = pending(&app, GRACE).await;
-    browser.open(&entrance(&sent)).await.page(200, "Confirm your second factor");
-    assert!(!browser.cookies.contains_key(PASS));
+    let mut browser = pending_sign_in(&app, GRACE).await;
+    browser.open(&portal_path(&redirect)).await.page(200, "Confirm your second factor");
+    assert!(!browser.cookies.contains_key(GATE_COOKIE));
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn session_that_is_over_is_replaced_before_the_sign_in() {
+async fn expired_session_is_replaced_before_sign_in() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let address = "https://wiki.example.org/";
     let mut browser = signed_in(&app, ADA).await;
-    let sent = load(&app, &browser, address).await;
-    browser.open(&entrance(&sent)).await;
+    let redirect = load(&app, &browser, address).await;
+    browser.open(&portal_path(&redirect)).await;
     app.advance(3_601);
-    let sent = load(&app, &browser, address).await;
-    let page = browser.open(&entrance(&sent)).await;
+    let redirect = load(&app, &browser, address).await;
+    let page = browser.open(&portal_path(&redirect)).await;
     assert!(page.has_form(forms::SEND), "{}", page.text());
-    assert_leads_to(&enter(&app, &mut browser, ADA).await, address);
+    assert_returns_to(&pass_email_step(&app, &mut browser, ADA).await, address);
     app.advance(3_601);
-    browser.open(&entrance(&sent)).await.page(410, "Open the application again");
+    browser.open(&portal_path(&redirect)).await.page(410, "Open the application again");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn programs_are_answered_with_a_problem_and_pages_with_a_way_to_sign_in() {
+async fn unauthenticated_api_client_gets_401_and_browser_gets_sign_in_location() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let (browser, address) = (app.browser(), "https://wiki.example.org/");
-    for (family, status) in [(Family::Forwarded, 302), (Family::Original, 401)] {
-        let asked = |method| asked(&app, &browser, family, method, address);
-        let page = send(asked("GET").header("accept", "text/html")).await;
+    for (family, status) in [(ProxyFamily::Forwarded, 302), (ProxyFamily::Original, 401)] {
+        let with_method = |method| auth_request(&app, &browser, family, method, address);
+        let page = send(with_method("GET").header("accept", "text/html")).await;
         assert_eq!(page.status, status);
         let location = page.header("location").expect("a location");
         assert!(location.starts_with("https://door.example.org/gate?ticket=") && location.len() < 1_000, "{location}");
         for request in [
-            asked("GET"),
-            asked("GET").header("accept", "application/json"),
-            asked("GET").header("accept", "text/html").header("x-requested-with", "XMLHttpRequest"),
-            asked("GET").header("accept", "text/html").header("sec-websocket-key", "dGhlIHNhbXBsZSBub25jZQ=="),
-            asked("POST").header("accept", "text/html"),
-            asked("HEAD").header("accept", "text/html"),
+            with_method("GET"),
+            with_method("GET").header("accept", "application/json"),
+            with_method("GET").header("accept", "text/html").header("x-requested-with", "XMLHttpRequest"),
+            with_method("GET").header("accept", "text/html").header("sec-websocket-key", "dGhlIHNhbXBsZSBub25jZQ=="),
+            with_method("POST").header("accept", "text/html"),
+            with_method("HEAD").header("accept", "text/html"),
         ] {
-            let answer = send(request).await;
-            answer.problem(401, "sign-in-needed");
-            assert!(answer.header("location").is_none(), "{answer:?}");
+            let response = send(request).await;
+            response.problem(401, "sign-in-needed");
+            assert!(response.header("location").is_none(), "{response:?}");
         }
-        let unknown = super::gate::asked(&app, &browser, family, "GET", "https://evil.example/");
+        let unknown = auth_request(&app, &browser, family, "GET", "https://evil.example/");
         send(unknown.header("accept", "text/html")).await.page(403, "This page is not available");
-        let odd = super::gate::asked(&app, &browser, family, "GET", "https://wiki.example.org/public/%2e%2e/x");
-        assert_eq!(send(odd.header("accept", "text/html")).await.status, status);
-        let unescaped = super::gate::asked(&app, &browser, family, "GET", "https://wiki.example.org/public?q=müller");
-        assert_lets_in(&send(unescaped).await, "", "");
-        let public = super::gate::asked(&app, &browser, family, "POST", "https://wiki.example.org/public/x");
-        assert_lets_in(&send(public).await, "", "");
+        let invalid = auth_request(&app, &browser, family, "GET", "https://wiki.example.org/public/%2e%2e/x");
+        assert_eq!(send(invalid.header("accept", "text/html")).await.status, status);
+        let unescaped = auth_request(&app, &browser, family, "GET", "https://wiki.example.org/public?q=müller");
+        assert_allowed(&send(unescaped).await, "", "");
+        let public = auth_request(&app, &browser, family, "POST", "https://wiki.example.org/public/x");
+        assert_allowed(&send(public).await, "", "");
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn application_gets_all_cookies_but_the_pass() {
+async fn application_gets_all_cookies_except_gate_cookie() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let address = "https://wiki.example.org/";
     let mut ada = signed_in(&app, ADA).await;
-    let sent = load(&app, &ada, address).await;
-    ada.open(&entrance(&sent)).await;
-    let with = |lines: &[String]| {
-        let request = asked(&app, &app.browser(), Family::Forwarded, "GET", address);
+    let redirect = load(&app, &ada, address).await;
+    ada.open(&portal_path(&redirect)).await;
+    let send_cookies = |lines: &[String]| {
+        let request = auth_request(&app, &app.browser(), ProxyFamily::Forwarded, "GET", address);
         send(lines.iter().fold(request, |request, line| request.header("cookie", line)))
     };
-    let own = format!("{PASS}={}", ada.cookies[PASS]);
+    let ada_cookie = format!("{GATE_COOKIE}={}", ada.cookies[GATE_COOKIE]);
     let long = format!("b={}", "x".repeat(6_000));
-    let answer = with(&["a=1".to_owned(), format!("{own}; {long}"), format!("{PASS}=junk; c=2")]).await;
-    assert_lets_in(&answer, ADA, "1");
-    assert_eq!(answer.header("cookie"), Some(&*format!("a=1; {long}; c=2")));
-    // A pass of another session beside it could be somebody else's.
+    let response = send_cookies(&["a=1".to_owned(), format!("{ada_cookie}; {long}"), format!("{GATE_COOKIE}=junk; c=2")]).await;
+    assert_allowed(&response, ADA, "1");
+    assert_eq!(response.header("cookie"), Some(&*format!("a=1; {long}; c=2")));
+    // Gate cookies of two different sessions are ambiguous.
     let mut grace = signed_in(&app, GRACE).await;
-    grace.open(&entrance(&sent)).await;
-    let both = with(&[own.clone(), format!("{PASS}={}", grace.cookies[PASS])]).await;
+    grace.open(&portal_path(&redirect)).await;
+    let both = send_cookies(&[ada_cookie.clone(), format!("{GATE_COOKIE}={}", grace.cookies[GATE_COOKIE])]).await;
     both.problem(401, "sign-in-needed");
-    assert_lets_in(&with(&[own.clone(), own]).await, ADA, "1");
+    assert_allowed(&send_cookies(&[ada_cookie.clone(), ada_cookie]).await, ADA, "1");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn cookie_that_does_not_come_back_is_explained_instead_of_looping() {
+async fn missing_gate_cookie_shows_error_instead_of_redirect_loop() {
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let mut browser = signed_in(&app, ADA).await;
-    let none = app.browser();
-    for (address, keeps, why) in [
+    let cookieless = app.browser();
+    for (address, keeps_cookie, message) in [
         (
             "http://wiki.example.org/",
             true,
@@ -357,47 +356,47 @@ async fn cookie_that_does_not_come_back_is_explained_instead_of_looping() {
             "You are signed in, but your browser did not keep the cookie for the sign-in. Allow cookies and try again. If they are allowed, browsers accept no cookies for the domain that the operator configured (gate.cookie_domains).",
         ),
     ] {
-        let sent = load(&app, &none, address).await;
+        let redirect = load(&app, &cookieless, address).await;
         app.advance(1);
-        assert_leads_to(&browser.open(&entrance(&sent)).await, address);
-        if !keeps {
-            browser.cookies.remove(PASS);
+        assert_returns_to(&browser.open(&portal_path(&redirect)).await, address);
+        if !keeps_cookie {
+            browser.cookies.remove(GATE_COOKIE);
         }
-        let sent = load(&app, &none, address).await;
-        let page = browser.open(&entrance(&sent)).await;
+        let redirect = load(&app, &cookieless, address).await;
+        let page = browser.open(&portal_path(&redirect)).await;
         page.page(200, "wiki.example.org does not recognise you");
-        assert!(page.text().contains(&why) && page.attribute("meta[http-equiv=refresh]", "content").is_none());
+        assert!(page.text().contains(&message) && page.attribute("meta[http-equiv=refresh]", "content").is_none());
         assert_eq!(page.attribute("main a", "href").as_deref(), Some(address));
     }
-    // Two tabs that were opened before the first cookie are no loop.
+    // Two tabs opened before the cookie was set do not count as a redirect loop.
     let tabs =
-        [load(&app, &none, "https://wiki.example.org/1").await, load(&app, &none, "https://wiki.example.org/2").await];
+        [load(&app, &cookieless, "https://wiki.example.org/1").await, load(&app, &cookieless, "https://wiki.example.org/2").await];
     app.advance(1);
-    assert_leads_to(&browser.open(&entrance(&tabs[0])).await, "https://wiki.example.org/1");
-    assert_leads_to(&browser.open(&entrance(&tabs[1])).await, "https://wiki.example.org/2");
+    assert_returns_to(&browser.open(&portal_path(&tabs[0])).await, "https://wiki.example.org/1");
+    assert_returns_to(&browser.open(&portal_path(&tabs[1])).await, "https://wiki.example.org/2");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn only_trusted_proxies_are_answered_and_each_family_reads_its_own_headers() {
+async fn untrusted_proxies_and_spoofed_headers_are_rejected() {
     let (strict, _rules) = open(Backend::Embedded, &[("POSTERN_TRUSTED_PROXIES", "")]).await;
     let public = "https://wiki.example.org/public";
     for family in FAMILIES {
-        send(asked(&strict, &strict.browser(), family, "GET", public)).await.problem(403, "gate-closed");
+        send(auth_request(&strict, &strict.browser(), family, "GET", public)).await.problem(403, "gate-closed");
     }
     let (app, _rules) = open(Backend::Embedded, &[]).await;
     let browser = app.browser();
-    // What a client sends of the other family changes nothing, nor does the query of the route itself.
-    let mut spoofed = asked(&app, &browser, Family::Forwarded, "GET", "https://wiki.example.org/");
+    // Headers of the other proxy family and the route's own query are ignored.
+    let mut spoofed = auth_request(&app, &browser, ProxyFamily::Forwarded, "GET", "https://wiki.example.org/");
     spoofed = spoofed.header("x-original-url", public).header("x-original-method", "GET").header("forwarded", "host=x");
     let mut spoofed = spoofed.build().expect("a request");
     spoofed.url_mut().set_query(Some("x-forwarded-uri=/public&level=0"));
     app.program().execute(spoofed).await.problem(401, "sign-in-needed");
-    let mut spoofed = asked(&app, &browser, Family::Original, "GET", "https://wiki.example.org/");
+    let mut spoofed = auth_request(&app, &browser, ProxyFamily::Original, "GET", "https://wiki.example.org/");
     for (name, value) in [("method", "GET"), ("proto", "https"), ("host", "wiki.example.org"), ("uri", "/public")] {
         spoofed = spoofed.header(format!("x-forwarded-{name}"), value);
     }
     send(spoofed).await.problem(401, "sign-in-needed");
-    for (family, name) in [(Family::Forwarded, "x-forwarded-uri"), (Family::Original, "x-original-url")] {
-        send(asked(&app, &browser, family, "GET", public).header(name, public)).await.problem(403, "gate-closed");
+    for (family, name) in [(ProxyFamily::Forwarded, "x-forwarded-uri"), (ProxyFamily::Original, "x-original-url")] {
+        send(auth_request(&app, &browser, family, "GET", public).header(name, public)).await.problem(403, "gate-closed");
     }
 }

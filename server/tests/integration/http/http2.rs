@@ -1,4 +1,4 @@
-//! HTTP/2, as a client sees it that says what browsers do not.
+//! HTTP/2 limits and timeouts, including misbehaving clients.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -33,7 +33,7 @@ impl Portal {
         Self::with(limits, &[]).await
     }
 
-    async fn with(limits: ConnectionLimits, more: &[(&str, &str)]) -> Self {
+    async fn with(limits: ConnectionLimits, extra_settings: &[(&str, &str)]) -> Self {
         let CertifiedKey { cert, signing_key } =
             generate_simple_self_signed(["localhost".to_owned()]).expect("a certificate");
         let files = tempfile::tempdir().expect("a folder");
@@ -48,7 +48,7 @@ impl Portal {
             ("POSTERN_METRICS_ADDRESS", "127.0.0.1:0"),
             ("POSTERN_LIMITS_CONNECTIONS", "8"),
         ];
-        let app = TestApp::with_limits(Backend::Embedded, &[&settings, more].concat(), limits).await;
+        let app = TestApp::with_limits(Backend::Embedded, &[&settings, extra_settings].concat(), limits).await;
         let mut roots = RootCertStore::empty();
         roots.add(cert.into()).expect("it is trusted");
         let provider = Arc::new(rustls::crypto::ring::default_provider());
@@ -58,9 +58,9 @@ impl Portal {
         Self { app, tls: Arc::new(config).into(), _files: files }
     }
 
-    /// Returns a connection whose client takes at most `window` bytes of each response before it is asked to take more.
+    /// Connects with a flow-control window of `window` bytes per stream.
     async fn connect(&self, window: u32) -> SendRequest<Body> {
-        let stream = self.shake_hands().await;
+        let stream = self.tls_handshake().await;
         let mut client = http2::Builder::new(TokioExecutor::new());
         let client = client.initial_stream_window_size(window).handshake(TokioIo::new(stream)).await;
         let (client, connection) = client.expect("it speaks HTTP/2");
@@ -68,9 +68,9 @@ impl Portal {
         client
     }
 
-    /// Returns a connection whose client has received a response, and answers nothing that the server asks from then on.
+    /// Returns a connection that has received one response and then stops responding to the server.
     async fn connect_silent(&self) -> TlsStream<TcpStream> {
-        let mut stream = self.shake_hands().await;
+        let mut stream = self.tls_handshake().await;
         // The preface with empty settings, then the header of `GET https://localhost/healthz` (RFC 9113 3.4, RFC 7541 6).
         stream.write_all(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\x04\0\0\0\0\0").await.expect("it is sent");
         let request = b"\0\0\x17\x01\x05\0\0\0\x01\x82\x87\x04\x08/healthz\x01\x09localhost";
@@ -83,8 +83,8 @@ impl Portal {
         stream
     }
 
-    async fn shake_hands(&self) -> TlsStream<TcpStream> {
-        let stream = TcpStream::connect(self.app.address).await.expect("it listens");
+    async fn tls_handshake(&self) -> TlsStream<TcpStream> {
+        let stream = TcpStream::connect(self.app.address).await.expect("the server accepts connections");
         let name = ServerName::try_from("localhost").expect("a name");
         self.tls.connect(name, stream).await.expect("a handshake")
     }
@@ -104,40 +104,40 @@ async fn read(response: Response<Incoming>) -> Bytes {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn cookies_in_several_lines_are_one_and_long_responses_arrive_whole() {
+async fn split_cookie_headers_are_joined_and_large_responses_are_complete() {
     let portal = Portal::open(ConnectionLimits::default()).await;
     let mut client = portal.connect(WINDOW).await;
     let first = get(&mut client, "/api/v1/session", &[]).await.expect("a response");
     let cookie = first.headers()[header::SET_COOKIE].to_str().expect("ASCII").split(';').next().expect("a cookie");
     let cookie = cookie.to_owned();
     let session = read(first).await;
-    let again = get(&mut client, "/api/v1/session", &["theme=dark", &cookie]).await.expect("a response");
-    assert_eq!(read(again).await, session, "the session goes on");
+    let repeated = get(&mut client, "/api/v1/session", &["theme=dark", &cookie]).await.expect("a response");
+    assert_eq!(read(repeated).await, session, "the session goes on");
 
     let document = get(&mut client, "/api/openapi.json", &[]).await.expect("a response");
     let length = document.body().size_hint().exact().expect("its length is known");
     let document = read(document).await;
     assert!(length > 64 * 1024 && document.len() as u64 == length);
-    serde_json::from_slice::<serde_json::Value>(&document).expect("it is whole");
+    serde_json::from_slice::<serde_json::Value>(&document).expect("valid JSON");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn gate_answers_nothing_under_the_name_of_the_portal() {
+async fn forward_auth_on_public_host_is_rejected() {
     let portal = Portal::with(ConnectionLimits::default(), &[("POSTERN_TRUSTED_PROXIES", "127.0.0.1")]).await;
     let mut client = portal.connect(WINDOW).await;
     let response = get(&mut client, "/api/v1/forward-auth", &[]).await.expect("a response");
     assert_eq!(response.status(), StatusCode::FORBIDDEN);
-    let words = read(response).await;
-    assert!(String::from_utf8_lossy(&words).contains("under an internal address"), "{words:?}");
+    let body = read(response).await;
+    assert!(String::from_utf8_lossy(&body).contains("under an internal address"), "{body:?}");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn response_that_is_not_taken_ends_the_connection_though_others_are() {
+async fn stalled_stream_closes_connection_despite_other_active_streams() {
     testkit::own_process!();
     let write = Duration::from_millis(200);
     let portal = Portal::open(ConnectionLimits { write, ..ConnectionLimits::default() }).await;
     let mut client = portal.connect(1024).await;
-    let stuck = get(&mut client, "/api/openapi.json", &[]).await.expect("its header");
+    let stuck = get(&mut client, "/api/openapi.json", &[]).await.expect("response headers");
     while let Ok(response) = get(&mut client, "/healthz", &[]).await {
         assert_eq!(response.status(), StatusCode::OK);
     }
@@ -147,7 +147,7 @@ async fn response_that_is_not_taken_ends_the_connection_though_others_are() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn idle_connection_is_closed_though_its_client_confirmed_the_last_response() {
+async fn connection_closes_at_idle_timeout_and_request_limit() {
     testkit::own_process!();
     let (idle, header) = (Duration::from_millis(200), Duration::from_hours(1));
     let portal = Portal::open(ConnectionLimits { idle, header, requests: 2, ..ConnectionLimits::default() }).await;
@@ -179,7 +179,7 @@ async fn cancelled_request_does_not_keep_its_connection_open() {
         Request::post("https://localhost/api/v1/mfa/api-key").header(header::CONTENT_TYPE, "application/json");
     client.ready().await.expect("a connection");
     let waiting = client.send_request(request.body(endless).expect("a request"));
-    // It has arrived before this one.
+    // This round trip ensures that the server has received the first request.
     get(&mut client, "/healthz", &[]).await.expect("a response");
     drop(waiting);
     while client.ready().await.is_ok() {
@@ -190,7 +190,7 @@ async fn cancelled_request_does_not_keep_its_connection_open() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn connection_that_makes_room_ends_though_its_client_does_not_agree() {
+async fn evicted_connection_closes_even_if_client_is_unresponsive() {
     let idle = Duration::from_hours(1);
     let portal = Portal::open(ConnectionLimits { idle, ..ConnectionLimits::default() }).await;
     let mut first = portal.connect_silent().await;
@@ -199,17 +199,17 @@ async fn connection_that_makes_room_ends_though_its_client_does_not_agree() {
         others.push(portal.connect_silent().await);
     }
     get(&mut portal.connect(WINDOW).await, "/healthz", &[]).await.expect("the first one makes room");
-    // An error: the server does not wait until its client has taken leave.
+    // The read may fail, because the server closes without waiting for the client.
     while first.read_buf(&mut Vec::new()).await.is_ok_and(|length| length > 0) {}
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn network_has_as_many_requests_in_progress_as_connections() {
+async fn concurrent_streams_per_network_are_capped_at_connection_limit() {
     let portal = Portal::open(ConnectionLimits::default()).await;
     let mut client = portal.connect(1024).await;
     let mut unread = Vec::new();
     for _ in 0..8 {
-        unread.push(get(&mut client, "/api/openapi.json", &[]).await.expect("its header"));
+        unread.push(get(&mut client, "/api/openapi.json", &[]).await.expect("response headers"));
     }
     let refused = get(&mut client, "/healthz", &[]).await.expect("a response");
     assert_eq!(refused.status(), StatusCode::SERVICE_UNAVAILABLE);
@@ -229,11 +229,10 @@ fn frame(kind: u8, flags: u8, stream: u32, payload: &[u8]) -> Vec<u8> {
     [&length[1..], &[kind, flags], &stream.to_be_bytes(), payload].concat()
 }
 
-/// Sends four requests, each cancelled at once, and a ping. Returns the type of the frame that answers: a ping or the end
-/// of the connection.
-async fn answer_to_resets(resets: usize) -> (u8, Vec<u8>) {
+/// Sends four immediately reset requests and a PING. Returns the type and payload of the reply: PING or GOAWAY.
+async fn reply_to_resets(resets: usize) -> (u8, Vec<u8>) {
     let portal = Portal::open(ConnectionLimits { resets, ..ConnectionLimits::default() }).await;
-    let mut stream = portal.shake_hands().await;
+    let mut stream = portal.tls_handshake().await;
     // `GET https://localhost/` in the static table of HPACK (RFC 7541 A).
     let request = [&[0x82, 0x87, 0x84, 0x01, 9][..], b"localhost"].concat();
     let mut sent = [&b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"[..], &frame(SETTINGS, 0, 0, &[])].concat();
@@ -241,7 +240,7 @@ async fn answer_to_resets(resets: usize) -> (u8, Vec<u8>) {
         sent.extend([frame(HEADERS, 5, id, &request), frame(RST_STREAM, 0, id, &[0, 0, 0, 8])].concat());
     }
     sent.extend(frame(PING, 0, 0, &[7; 8]));
-    stream.write_all(&sent).await.expect("it reads");
+    stream.write_all(&sent).await.expect("the write succeeds");
     loop {
         let mut head = [0; 9];
         stream.read_exact(&mut head).await.expect("a frame");
@@ -255,8 +254,8 @@ async fn answer_to_resets(resets: usize) -> (u8, Vec<u8>) {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn connection_with_too_many_cancelled_requests_ends() {
-    assert_eq!(answer_to_resets(8).await, (PING, vec![7; 8]));
-    let (kind, payload) = answer_to_resets(2).await;
+    assert_eq!(reply_to_resets(8).await, (PING, vec![7; 8]));
+    let (kind, payload) = reply_to_resets(2).await;
     // ENHANCE_YOUR_CALM (RFC 9113 7).
     assert_eq!((kind, &payload[4..8]), (GOAWAY, &[0, 0, 0, 11][..]));
 }

@@ -7,7 +7,7 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
 use crate::http::accounts::signed_in;
-use crate::http::journey::{forms, visitor};
+use crate::http::helpers::{forms, visitor};
 
 const ROUNDS: usize = 25;
 

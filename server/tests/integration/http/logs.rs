@@ -1,5 +1,4 @@
-//! What the real process writes to its log at `trace` while somebody walks through everything: what happened, and
-//! nothing that opens a door.
+//! The log of the real process at `trace` contains requests and events, but no secrets.
 
 use postern::platform::SystemClock;
 use postern_core::port::Clock as _;
@@ -10,33 +9,33 @@ use testkit::on_each_store;
 use testkit::process::Process;
 use testkit::smtp::SmtpServer;
 
-use crate::http::journey::{ADDRESS, begin_totp, forms, verify_totp};
-use crate::http::vault::{BLOB, HASH, Keeper};
+use crate::http::helpers::{ADDRESS, begin_totp, forms, verify_totp};
+use crate::http::vault::{BLOB, HASH, VaultClient};
 
 fn now() -> u64 {
     SystemClock.now().unix_secs()
 }
 
-/// Every session id that this browser ever had, while it does what it is told.
-struct Watched {
+/// A browser and the secrets that must not appear in the log.
+struct SecretTracker {
     browser: Browser,
     secrets: Vec<String>,
 }
 
-impl Watched {
-    fn note(&mut self, secret: &str) {
+impl SecretTracker {
+    fn add_secret(&mut self, secret: &str) {
         assert!(secret.len() >= 6, "{secret:?} would be found by chance");
         self.secrets.push(secret.to_owned());
     }
 
-    fn note_cookie(&mut self) {
+    fn add_session_id(&mut self) {
         let id = self.browser.session_id().to_owned();
-        self.note(&id);
+        self.add_secret(&id);
     }
 }
 
 on_each_store! {
-    async fn a_whole_walk_at_trace_leaves_nothing_in_the_log_that_opens_a_door(backend: Backend) {
+    async fn trace_log_contains_no_secrets(backend: Backend) {
         let mail = SmtpServer::start().await;
         let url = mail.url();
         let redis = backend.redis_url();
@@ -46,119 +45,119 @@ on_each_store! {
             ("POSTERN_MAIL_FROM", "mfa@example.org"),
             ("POSTERN_REDIS_URL", &redis),
         ]);
-        let mut walk = Watched { browser: Browser::new(process.address, &process.origin()), secrets: Vec::new() };
+        let mut tracker = SecretTracker { browser: Browser::new(process.address, &process.origin()), secrets: Vec::new() };
 
-        let page = walk.browser.open("/email-code").await;
-        walk.note_cookie();
-        walk.note(ADDRESS);
-        let page = walk.browser.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
+        let page = tracker.browser.open("/email-code").await;
+        tracker.add_session_id();
+        tracker.add_secret(ADDRESS);
+        let page = tracker.browser.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
         let subject = mail.wait_for(1).await.remove(0).subject;
         let code = subject.split(' ').find(|word| word.bytes().all(|b| b.is_ascii_digit())).expect("a code");
-        walk.note(code);
-        walk.note("271828");
-        walk.browser.submit(&page, forms::CHECK, &[("code", "271828")]).await;
-        walk.browser.api_post("/otp/verify", json!({ "otp": [code] })).await.problem(400, "malformed");
-        walk.browser.api_post("/otp/verify", json!({ "otp": format!("{code}x") })).await.problem(400, "not-a-code");
-        walk.browser.submit(&page, forms::CHECK, &[("code", code)]).await.page(200, "Email address confirmed");
-        walk.note_cookie();
+        tracker.add_secret(code);
+        tracker.add_secret("271828");
+        tracker.browser.submit(&page, forms::CHECK, &[("code", "271828")]).await;
+        tracker.browser.api_post("/otp/verify", json!({ "otp": [code] })).await.problem(400, "malformed");
+        tracker.browser.api_post("/otp/verify", json!({ "otp": format!("{code}x") })).await.problem(400, "not-a-code");
+        tracker.browser.submit(&page, forms::CHECK, &[("code", code)]).await.page(200, "Email address confirmed");
+        tracker.add_session_id();
 
-        let phone = begin_totp(&mut walk.browser).await;
-        walk.note(phone.secret());
+        let phone = begin_totp(&mut tracker.browser).await;
+        tracker.add_secret(phone.secret());
         let wrong = phone.wrong_code_at(now());
-        walk.note(&wrong);
-        verify_totp(&mut walk.browser, &wrong).await.expect(200);
+        tracker.add_secret(&wrong);
+        verify_totp(&mut tracker.browser, &wrong).await.expect(200);
         let right = phone.code_at(now());
-        walk.note(&right);
-        assert_eq!(verify_totp(&mut walk.browser, &right).await.expect(200)["status"], true);
-        walk.note_cookie();
-        assert_eq!(verify_totp(&mut walk.browser, &right).await.expect(200)["status"], false);
+        tracker.add_secret(&right);
+        assert_eq!(verify_totp(&mut tracker.browser, &right).await.expect(200)["status"], true);
+        tracker.add_session_id();
+        assert_eq!(verify_totp(&mut tracker.browser, &right).await.expect(200)["status"], false);
         let twice = [("code", right.as_str()), ("code", right.as_str())];
-        walk.browser.post_form(forms::CHECK_TOTP, &twice).await.page(400, "We could not read this form");
-        walk.browser.get(&format!("/totp?code={right}&address={ADDRESS}")).await.page(200, "Your authenticator app is set up");
+        tracker.browser.post_form(forms::CHECK_TOTP, &twice).await.page(400, "We could not read this form");
+        tracker.browser.get(&format!("/totp?code={right}&address={ADDRESS}")).await.page(200, "Your authenticator app is set up");
 
-        let mut stranger = walk.browser.clone();
+        let mut stranger = tracker.browser.clone();
         stranger.set_session_id("c2Vzc2lvbi1vZi1vdGhlcnM");
-        walk.note("c2Vzc2lvbi1vZi1vdGhlcnM");
+        tracker.add_secret("c2Vzc2lvbi1vZi1vdGhlcnM");
         assert_eq!(stranger.get("/account").await.status, 401);
         stranger.set_session_id("malformed-session-cookie");
-        walk.note("malformed-session-cookie");
+        tracker.add_secret("malformed-session-cookie");
         assert_eq!(stranger.get("/account").await.status, 401);
-        let elsewhere = walk.browser.request(Method::POST, forms::CHECK_TOTP).header("origin", "https://evil.example");
-        stranger.send(elsewhere.form(&[("code", &right)])).await.page(403, "This request did not come from this portal");
-        walk.browser.api(Method::DELETE, "/session", Value::Null).await.expect(204);
+        let cross_origin = tracker.browser.request(Method::POST, forms::CHECK_TOTP).header("origin", "https://evil.example");
+        stranger.send(cross_origin.form(&[("code", &right)])).await.page(403, "This request did not come from this portal");
+        tracker.browser.api(Method::DELETE, "/session", Value::Null).await.expect(204);
 
-        let mut keeper = Keeper { program: Browser::program(process.address, &process.origin()), hash: HASH.to_owned() };
-        keeper.add(json!([{ "enc_secret": BLOB, "name": "Shop of Ada" }])).await.expect(200);
-        keeper.replace(BLOB, "5fXrK1w4kD2mYdB3aPzQ7c").await.expect(200);
-        keeper.replace(BLOB, "3vQB7B6MrGQZaxCuFg4oh").await.problem(409, "entry-gone");
-        keeper.list().await.expect(200);
-        keeper.add(json!([{ "enc_secret": format!("{BLOB} ") }])).await.problem(400, "bad-setting");
-        keeper.remove(json!([{ "enc_secret": "5fXrK1w4kD2mYdB3aPzQ7c" }])).await.expect(200);
-        keeper.list().await.problem(404, "no-vault");
-        for kept in [HASH, BLOB, "Shop of Ada", "5fXrK1w4kD2mYdB3aPzQ7c", "3vQB7B6MrGQZaxCuFg4oh"] {
-            walk.note(kept);
+        let mut client = VaultClient { program: Browser::program(process.address, &process.origin()), hash: HASH.to_owned() };
+        client.add(json!([{ "enc_secret": BLOB, "name": "Shop of Ada" }])).await.expect(200);
+        client.replace(BLOB, "5fXrK1w4kD2mYdB3aPzQ7c").await.expect(200);
+        client.replace(BLOB, "3vQB7B6MrGQZaxCuFg4oh").await.problem(409, "entry-gone");
+        client.list().await.expect(200);
+        client.add(json!([{ "enc_secret": format!("{BLOB} ") }])).await.problem(400, "bad-setting");
+        client.remove(json!([{ "enc_secret": "5fXrK1w4kD2mYdB3aPzQ7c" }])).await.expect(200);
+        client.list().await.problem(404, "no-vault");
+        for vault_value in [HASH, BLOB, "Shop of Ada", "5fXrK1w4kD2mYdB3aPzQ7c", "3vQB7B6MrGQZaxCuFg4oh"] {
+            tracker.add_secret(vault_value);
         }
 
-        let asked = walk.browser.get(&format!("/quorum/AAAAAAAAAAAAAAAAAAAAAA?{}", "x".repeat(7_000))).await;
-        let request_id = asked.header("x-request-id").expect("an id").to_owned();
-        let claimed = walk.browser.request(Method::GET, "/healthz").header("x-request-id", "0000000000000000");
-        assert_ne!(walk.browser.send(claimed).await.header("x-request-id"), Some("0000000000000000"));
+        let probe = tracker.browser.get(&format!("/quorum/AAAAAAAAAAAAAAAAAAAAAA?{}", "x".repeat(7_000))).await;
+        let request_id = probe.header("x-request-id").expect("an id").to_owned();
+        let claimed = tracker.browser.request(Method::GET, "/healthz").header("x-request-id", "0000000000000000");
+        assert_ne!(tracker.browser.send(claimed).await.header("x-request-id"), Some("0000000000000000"));
 
         let log = process.stop();
-        assert_requests_are_told(&log, &request_id);
+        assert_requests_are_logged(&log, &request_id);
         let events: Vec<&String> = log.iter().filter(|line| line.contains("postern::auth")).collect();
-        assert!(events.len() >= 6, "the walk is told: {events:#?}");
+        assert!(events.len() >= 6, "events are logged: {events:#?}");
         assert!(log.iter().filter(|line| line.contains("postern::http")).count() > 15);
         for line in &log {
             serde_json::from_str::<Value>(line).unwrap_or_else(|error| panic!("{error}: {line}"));
             let lower = line.to_ascii_lowercase();
-            for secret in &walk.secrets {
-                assert!(!told(&lower, &secret.to_ascii_lowercase()), "{secret:?} stands in the log: {line}");
+            for secret in &tracker.secrets {
+                assert!(!contains_secret(&lower, &secret.to_ascii_lowercase()), "{secret:?} appears in the log: {line}");
             }
         }
     }
 }
 
-/// One line a request, whose id the events of the request have too; with the route as a template, and everything short.
-fn assert_requests_are_told(log: &[String], request_id: &str) {
+/// Asserts one short line per request, with the route template and a request id that its events share.
+fn assert_requests_are_logged(log: &[String], request_id: &str) {
     let lines: Vec<Value> = log.iter().map(|line| serde_json::from_str(line).expect("JSON")).collect();
-    let of = |target: &str| lines.iter().filter(move |line| line["target"] == target).collect::<Vec<_>>();
+    let with_target = |target: &str| lines.iter().filter(move |line| line["target"] == target).collect::<Vec<_>>();
     let id = |line: &Value| line["span"]["request_id"].as_str().map(str::to_owned);
-    let requests = of("postern::http");
+    let requests = with_target("postern::http");
     for line in &requests {
         assert!(id(line).is_some_and(|id| id.len() == 16), "{line}");
         assert!(line["duration_ms"].is_f64() && line["status"].is_u64() && line["network"] == "127.0.0.1", "{line}");
         assert!(line["route"].is_string() && line["method"].is_string() && line.get("path").is_none(), "{line}");
     }
-    let asked: Vec<_> = requests.iter().filter(|line| id(line).as_deref() == Some(request_id)).collect();
-    assert_eq!(asked.len(), 1, "one line a request");
-    assert_eq!(asked[0]["route"], "/quorum/{id}");
-    for event in of("postern::auth") {
-        let of_request = requests.iter().filter(|line| id(line).is_some() && id(line) == id(event)).count();
-        assert_eq!(of_request, 1, "{event}");
+    let probe: Vec<_> = requests.iter().filter(|line| id(line).as_deref() == Some(request_id)).collect();
+    assert_eq!(probe.len(), 1, "one line a request");
+    assert_eq!(probe[0]["route"], "/quorum/{id}");
+    for event in with_target("postern::auth") {
+        let request_lines = requests.iter().filter(|line| id(line).is_some() && id(line) == id(event)).count();
+        assert_eq!(request_lines, 1, "{event}");
         assert!(!event["result"].as_str().is_some_and(|result| result.contains('{')), "{event}");
     }
-    let refused = of("postern::auth").into_iter().find(|event| event["result"] == "replayed").expect("a refusal");
+    let refused = with_target("postern::auth").into_iter().find(|event| event["result"] == "replayed").expect("a refusal");
     assert_eq!(refused["problem"], "wrong");
     assert!(log.iter().filter(|line| line.contains("postern")).all(|line| line.len() < 1_000));
 }
 
-/// Whether a secret stands in a line. Digits alone may be a part of a time or a longer number.
-fn told(line: &str, secret: &str) -> bool {
+/// Whether the line contains the secret. Ignores digits within a timestamp or a longer number.
+fn contains_secret(line: &str, secret: &str) -> bool {
     let is_code = secret.bytes().all(|b| b.is_ascii_digit());
-    line.match_indices(secret).any(|(at, _)| {
-        let around = [line[..at].bytes().next_back(), line[at + secret.len()..].bytes().next()];
+    line.match_indices(secret).any(|(index, _)| {
+        let around = [line[..index].bytes().next_back(), line[index + secret.len()..].bytes().next()];
         !is_code
             || around.into_iter().flatten().all(|b| !b.is_ascii_digit() && b != b'.' && b != b':')
-            || line[..at].ends_with("code=")
+            || line[..index].ends_with("code=")
     })
 }
 
 #[test]
-fn a_code_is_found_in_a_line_but_not_in_a_time_or_a_longer_number() {
+fn secret_search_ignores_timestamps_and_longer_numbers() {
     assert!(
-        told("the code 482913 is wrong", "482913") && told("?code=482913&x", "482913") && told("[482913]", "482913")
+        contains_secret("the code 482913 is wrong", "482913") && contains_secret("?code=482913&x", "482913") && contains_secret("[482913]", "482913")
     );
-    assert!(!told("10:00:00.482913z", "482913") && !told("1482913", "482913") && !told("4829134", "482913"));
-    assert!(told("id=abcdefgh1", "abcdefgh"));
+    assert!(!contains_secret("10:00:00.482913z", "482913") && !contains_secret("1482913", "482913") && !contains_secret("4829134", "482913"));
+    assert!(contains_secret("id=abcdefgh1", "abcdefgh"));
 }

@@ -1,4 +1,4 @@
-//! Markup in every field of every form: what comes back is text, exactly as it was typed, and never an element.
+//! HTML injection: markup in any form field is echoed as unchanged text.
 
 use std::collections::BTreeSet;
 
@@ -9,14 +9,13 @@ use testkit::app::TestApp;
 use testkit::browser::{Answer, Browser};
 use testkit::on_each_store;
 
-use crate::http::accounts::{GRACE, Owner, ask, factor, forms, pending, signed_in};
-use crate::http::clients_page::{activated, proved};
-use crate::http::journey::{ask_for_code, begin_totp, enrol_totp, prove_address, visitor};
+use crate::http::accounts::{GRACE, Owner, request_sign_in_code, factor_id, forms, pending_sign_in, signed_in};
+use crate::http::clients_page::{activate_new_key, verified_visitor};
+use crate::http::helpers::{request_email_code, begin_totp, enrol_totp, verify_address, visitor};
 
-/// Whose account's pages are walked; the walk itself makes others.
 const OWNER: &str = "owner@example.org";
 
-/// Each would be an element, or another text, where it is not escaped. None is longer than the shortest field.
+/// Each renders differently unless it is escaped. All fit into the shortest field.
 const PAYLOADS: [&str; 5] = [
     "</textarea><b id=planted>",
     "</title></script><b id=planted>",
@@ -25,8 +24,8 @@ const PAYLOADS: [&str; 5] = [
     "\n\n</textarea><b id=planted>",
 ];
 
-/// Forms that are not found on the pages below, with their fields: they are sent as they are.
-const ELSEWHERE: [(&str, &[&str]); 14] = [
+/// Forms that are on none of the crawled pages and are posted directly, with their fields.
+const UNLINKED_FORMS: [(&str, &[&str]); 14] = [
     ("/forms/account/app-password", &["name", "host", "lasts"]),
     ("/forms/step-up/totp", &["code"]),
     ("/forms/sign-in/hotp", &["code"]),
@@ -44,7 +43,7 @@ const ELSEWHERE: [(&str, &[&str]); 14] = [
 ];
 
 /// Forms without a field of their own to fill in.
-const BUTTONS: [&str; 16] = [
+const BUTTON_ONLY_FORMS: [&str; 16] = [
     "/forms/account/keep-factor",
     "/forms/account/approve-key",
     "/forms/account/release-address",
@@ -63,11 +62,11 @@ const BUTTONS: [&str; 16] = [
     "/forms/clients/disable/send",
 ];
 
-/// What was filled in so far, and what was given back.
+/// The forms submitted so far, and the fields that were echoed.
 #[derive(Default)]
-struct Walk {
+struct Crawler {
     actions: BTreeSet<String>,
-    shown_again: BTreeSet<String>,
+    echoed_fields: BTreeSet<String>,
 }
 
 fn forms_of(page: &Answer) -> BTreeSet<String> {
@@ -75,14 +74,14 @@ fn forms_of(page: &Answer) -> BTreeSet<String> {
 }
 
 #[track_caller]
-fn assert_no_live_markup(answer: &Answer, what: &str) {
-    assert!(answer.status < 500, "{what}: {answer:?}");
-    let html = answer.html();
+fn assert_no_live_markup(response: &Answer, context: &str) {
+    assert!(response.status < 500, "{context}: {response:?}");
+    let html = response.html();
     let count = |selector: &str| html.select(&Selector::parse(selector).expect("a selector")).count();
-    assert_eq!(count("#planted, meta[http-equiv], script:not([src])"), 0, "{what}: {}", answer.body);
+    assert_eq!(count("#planted, meta[http-equiv], script:not([src])"), 0, "{context}: {}", response.body);
 }
 
-impl Walk {
+impl Crawler {
     /// Posts each payload in each field of each form of a page.
     async fn page(&mut self, browser: &mut Browser, path: &str) {
         let page = browser.open(path).await;
@@ -92,144 +91,144 @@ impl Walk {
             let fields: BTreeSet<String> = page.form(&action).into_iter().map(|(name, _)| name).collect();
             for field in fields {
                 for payload in PAYLOADS {
-                    let answer = browser.post(&page, &action, &[(&field, payload)]).await;
-                    self.look_at(browser, answer, (&action, &field), payload).await;
+                    let response = browser.post(&page, &action, &[(&field, payload)]).await;
+                    self.assert_escaped(browser, response, (&action, &field), payload).await;
                 }
             }
         }
     }
 
-    /// Posts each payload in every field at once of the forms that no page of the walk has.
-    async fn elsewhere(&mut self, browser: &mut Browser) {
-        for (action, fields) in ELSEWHERE {
+    /// Posts each payload in all fields of each of the [`UNLINKED_FORMS`].
+    async fn post_unlinked_forms(&mut self, browser: &mut Browser) {
+        for (action, fields) in UNLINKED_FORMS {
             self.actions.insert(action.to_owned());
             for payload in PAYLOADS {
                 let typed: Vec<(&str, &str)> = fields.iter().map(|field| (*field, payload)).collect();
-                let answer = browser.post_form(action, &typed).await;
-                self.look_at(browser, answer, (action, ""), payload).await;
+                let response = browser.post_form(action, &typed).await;
+                self.assert_escaped(browser, response, (action, ""), payload).await;
             }
         }
     }
 
-    async fn look_at(&mut self, browser: &mut Browser, answer: Answer, (action, field): (&str, &str), payload: &str) {
-        let what = format!("{action} {field}={payload:?}");
-        assert_no_live_markup(&answer, &what);
-        let page = browser.follow(answer).await;
-        assert_no_live_markup(&page, &what);
+    async fn assert_escaped(&mut self, browser: &mut Browser, response: Answer, (action, field): (&str, &str), payload: &str) {
+        let context = format!("{action} {field}={payload:?}");
+        assert_no_live_markup(&response, &context);
+        let page = browser.follow(response).await;
+        assert_no_live_markup(&page, &context);
         if !forms_of(&page).contains(action) {
             return;
         }
-        let stands = page.form(action).into_iter().find(|(name, _)| name == field);
-        // What is not given back, or was there before, is no matter of escaping.
-        let Some((_, text)) = stands.filter(|(_, text)| ["planted", "&", "<"].iter().any(|part| text.contains(part)))
+        let echoed = page.form(action).into_iter().find(|(name, _)| name == field);
+        // Skips fields that do not echo the payload.
+        let Some((_, text)) = echoed.filter(|(_, text)| ["planted", "&", "<"].iter().any(|part| text.contains(part)))
         else {
             return;
         };
         // A field of one line is sent without its line breaks.
-        assert_eq!(text.replace("\r\n", "\n").trim_start_matches('\n'), payload.trim_start_matches('\n'), "{what}");
+        assert_eq!(text.replace("\r\n", "\n").trim_start_matches('\n'), payload.trim_start_matches('\n'), "{context}");
         if page.texts(&format!("form[action='{action}'] textarea[name='{field}']")).len() == 1 {
-            assert_eq!(text, payload, "{what}: nothing of it is lost");
+            assert_eq!(text, payload, "{context}: nothing of it is lost");
         }
-        self.shown_again.insert(format!("{action} {field}"));
+        self.echoed_fields.insert(format!("{action} {field}"));
     }
 }
 
 on_each_store! {
     async fn slow_markup_in_every_form_field_is_escaped(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let mut walk = Walk::default();
+        let mut crawler = Crawler::default();
 
         let mut stranger = app.browser();
         for path in ["/quorum", "/quorum/ask", "/quorum/redeal"] {
-            walk.page(&mut stranger, path).await;
+            crawler.page(&mut stranger, path).await;
         }
         let typed = [("key", crate::http::quorum::KEY), ("size", "3"), ("threshold", "2")];
         let dealt = stranger.post_form("/quorum", &typed).await;
         dealt.page(200, "Give out these shares now");
         let share = dealt.texts("article code[role=group]")[0].trim().to_owned();
-        let why = "<b id=planted>";
-        let asked = stranger.post_form("/quorum/ask", &[("share", &share), ("why", why), ("lasts", "600")]).await;
-        let session = asked.location().expect("a session");
-        walk.page(&mut app.browser(), &session).await;
+        let reason = "<b id=planted>";
+        let created = stranger.post_form("/quorum/ask", &[("share", &share), ("why", reason), ("lasts", "600")]).await;
+        let session = created.location().expect("a session");
+        crawler.page(&mut app.browser(), &session).await;
         assert_no_live_markup(&stranger.get(&session).await, "the reason");
 
         let mut visit = visitor(&app).await;
         for path in ["/", "/sign-in", "/email-code", "/totp", "/hotp", "/security-keys", "/clients"] {
-            walk.page(&mut visit, path).await;
+            crawler.page(&mut visit, path).await;
         }
-        walk.page(&mut visit, "/clients/disable-by-secret").await;
-        ask_for_code(&app, &mut visit, 1).await;
+        crawler.page(&mut visit, "/clients/disable-by-secret").await;
+        request_email_code(&app, &mut visit, 1).await;
         begin_totp(&mut visit).await;
         visit.api_post("/hotp", json!({})).await.expect(201);
         for path in ["/email-code", "/totp", "/hotp"] {
-            walk.page(&mut visit, path).await;
+            crawler.page(&mut visit, path).await;
         }
 
         let mut asker = visitor(&app).await;
-        ask(&app, &mut asker, GRACE).await;
-        walk.page(&mut asker, "/sign-in").await;
+        request_sign_in_code(&app, &mut asker, GRACE).await;
+        crawler.page(&mut asker, "/sign-in").await;
 
         let mut enrolled = visitor(&app).await;
         app.advance(61);
-        prove_address(&app, &mut enrolled, app.mail.received().len() + 1).await;
+        verify_address(&app, &mut enrolled, app.mail.received().len() + 1).await;
         enrol_totp(&app, &mut enrolled).await;
         let phone = crate::http::api_hotp::begin(&mut enrolled, json!({})).await;
         crate::http::api_hotp::verify(&mut enrolled, &phone.code_of(0)).await.expect(200);
         let options = enrolled.api_post("/security-keys/registration", json!({})).await.expect(200);
-        let answer = Authenticator::new(1).create(&options, &enrolled.origin, |_| {});
-        enrolled.api(reqwest::Method::PUT, "/security-keys/registration", answer).await.expect(201);
+        let response = Authenticator::new(1).create(&options, &enrolled.origin, |_| {});
+        enrolled.api(reqwest::Method::PUT, "/security-keys/registration", response).await.expect(201);
         for path in ["/", "/email-code", "/totp", "/hotp", "/security-keys", "/account/keep"] {
-            walk.page(&mut enrolled, path).await;
+            crawler.page(&mut enrolled, path).await;
         }
 
-        let mut owner = Owner::of(&app, OWNER).await;
-        crate::http::accounts::new_codes(&mut owner.browser).await;
-        let mut waiting = pending(&app, OWNER).await;
+        let mut owner = Owner::sign_up(&app, OWNER).await;
+        crate::http::accounts::new_recovery_codes(&mut owner.browser).await;
+        let mut pending_browser = pending_sign_in(&app, OWNER).await;
         for path in ["/sign-in", "/sign-in?with=recovery"] {
-            walk.page(&mut waiting, path).await;
+            crawler.page(&mut pending_browser, path).await;
         }
-        owner.again(&app, OWNER).await;
+        owner.sign_in_again(&app, OWNER).await;
         owner.refresh(&app).await;
-        let id = factor(&mut owner.browser, "totp").await;
+        let id = factor_id(&mut owner.browser, "totp").await;
         for path in ["/account", "/account/address", "/account/delete", "/account/sessions"] {
-            walk.page(&mut owner.browser, path).await;
+            crawler.page(&mut owner.browser, path).await;
         }
-        walk.page(&mut owner.browser, &format!("/account/remove?factor={id}")).await;
+        crawler.page(&mut owner.browser, &format!("/account/remove?factor={id}")).await;
         let page = owner.browser.open("/account/address").await;
         owner.browser.submit(&page, forms::ADDRESS_SEND, &[("address", "ada@new.example.org")]).await;
-        walk.page(&mut owner.browser, "/account/address").await;
+        crawler.page(&mut owner.browser, "/account/address").await;
         app.advance(721);
         owner.browser.open("/account").await;
-        walk.page(&mut owner.browser, "/step-up").await;
-        walk.elsewhere(&mut owner.browser).await;
+        crawler.page(&mut owner.browser, "/step-up").await;
+        crawler.post_unlinked_forms(&mut owner.browser).await;
 
-        let mut service = proved(&app, "service@example.org").await;
-        walk.page(&mut service, "/clients").await;
-        let first = activated(&app, &mut service, "service@example.org").await;
+        let mut service = verified_visitor(&app, "service@example.org").await;
+        crawler.page(&mut service, "/clients").await;
+        let first = activate_new_key(&app, &mut service, "service@example.org").await;
         assert!(!first.1.is_empty());
-        walk.page(&mut service, "/clients").await;
-        let disable = service.open("/clients").await.attribute("a[href^='/clients/disable?']", "href").expect("a way");
-        walk.page(&mut service, &disable).await;
-        walk.page(&mut service, "/clients/rotate").await;
-        walk.page(&mut signed_in(&app, "third@example.org").await, "/account").await;
+        crawler.page(&mut service, "/clients").await;
+        let disable = service.open("/clients").await.attribute("a[href^='/clients/disable?']", "href").expect("a link");
+        crawler.page(&mut service, &disable).await;
+        crawler.page(&mut service, "/clients/rotate").await;
+        crawler.page(&mut signed_in(&app, "third@example.org").await, "/account").await;
 
-        let known = crate::http::wired::session_forms().await;
-        let left: Vec<&String> = known
+        let known = crate::http::test_portal::session_forms().await;
+        let uncovered: Vec<&String> = known
             .iter()
-            .filter(|path| !walk.actions.contains(*path) && !BUTTONS.contains(&path.as_str()))
+            .filter(|path| !crawler.actions.contains(*path) && !BUTTON_ONLY_FORMS.contains(&path.as_str()))
             .filter(|path| !path.starts_with("/forms/phone/"))
             .collect();
-        assert!(left.is_empty(), "forms that the walk does not fill in: {left:?}");
+        assert!(uncovered.is_empty(), "forms that the walk does not fill in: {uncovered:?}");
         for field in [
             "/quorum key", "/quorum names", "/quorum ages", "/quorum/ask share", "/forms/sign-in/send address",
             "/forms/email-code/send address", "/forms/account/address/send address", "/forms/account/rename name",
         ] {
-            assert!(walk.shown_again.contains(field), "{field} was not given back: {:?}", walk.shown_again);
+            assert!(crawler.echoed_fields.contains(field), "{field} was not given back: {:?}", crawler.echoed_fields);
         }
-        assert!(walk.shown_again.contains(&format!("{session}/shares share")), "{:?}", walk.shown_again);
+        assert!(crawler.echoed_fields.contains(&format!("{session}/shares share")), "{:?}", crawler.echoed_fields);
     }
 
-    async fn markup_as_the_name_of_the_portal_is_text_in_every_title(backend: Backend) {
+    async fn markup_in_portal_name_is_escaped_in_title(backend: Backend) {
         let app = TestApp::with(backend, &[("POSTERN_PORTAL_NAME", "A</title><b id=planted>&amp;")]).await;
         let page = app.browser().open("/").await;
         assert_no_live_markup(&page, "the name");

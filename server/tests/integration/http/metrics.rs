@@ -1,4 +1,4 @@
-//! `/metrics`: figures that rise by what was done, at an address of their own, in series that nobody can multiply.
+//! `/metrics`: counter values, the separate listener and bounded label cardinality.
 
 use std::collections::BTreeSet;
 use std::net::SocketAddr;
@@ -11,15 +11,15 @@ use testkit::on_each_store;
 use testkit::process::Process;
 use testkit::prometheus::Scrape;
 
-use crate::http::journey::{ADDRESS, begin_totp, forms, prove_address, verify_totp, visitor};
+use crate::http::helpers::{ADDRESS, begin_totp, forms, verify_address, verify_totp, visitor};
 
 const REQUESTS: &str = "postern_http_requests_total";
-const TIMES: &str = "postern_http_request_duration_seconds_count";
+const DURATIONS: &str = "postern_http_request_duration_seconds_count";
 const ATTEMPTS: &str = "postern_attempts_total";
-const LETTERS: &str = "postern_emails_total";
+const EMAILS: &str = "postern_emails_total";
 const STORE: &str = "postern_store_duration_seconds_count";
 
-async fn measured(backend: Backend) -> TestApp {
+async fn app_with_metrics(backend: Backend) -> TestApp {
     TestApp::with(backend, &[("POSTERN_METRICS_ADDRESS", "127.0.0.1:0")]).await
 }
 
@@ -28,12 +28,12 @@ fn address(app: &TestApp) -> SocketAddr {
 }
 
 on_each_store! {
-    async fn figures_rise_by_what_was_done_and_no_more(backend: Backend) {
+    async fn metrics_match_the_requests_made(backend: Backend) {
         testkit::own_process!();
-        let app = measured(backend).await;
+        let app = app_with_metrics(backend).await;
         let mut ada = app.program();
         ada.api_get("/session").await.expect(200);
-        prove_address(&app, &mut ada, 1).await;
+        verify_address(&app, &mut ada, 1).await;
         let phone = begin_totp(&mut ada).await;
         let (right, wrong) = (phone.code_at(app.unix_time()), phone.wrong_code_at(app.unix_time()));
         assert_eq!(verify_totp(&mut ada, &wrong).await.expect(200)["status"], false);
@@ -43,8 +43,8 @@ on_each_store! {
         ada.api_delete("/session").await.expect(204);
 
         let mut scrape = Scrape::of(address(&app)).await;
-        // The letter is counted after it has arrived.
-        while scrape.sum(LETTERS, &[]) < 1 {
+        // The email is counted after its delivery.
+        while scrape.sum(EMAILS, &[]) < 1 {
             scrape = Scrape::of(address(&app)).await;
         }
         let sum = |name, labels: &[(&str, &str)]| scrape.sum(name, labels);
@@ -58,16 +58,16 @@ on_each_store! {
             let labels = [("method", method), ("route", route), ("status", status)];
             assert_eq!(sum(REQUESTS, &labels), count, "{labels:?}");
         }
-        // Beside these the description was asked for.
-        assert_eq!((sum(REQUESTS, &[]), sum(TIMES, &[])), (10, 10));
-        assert_eq!(sum(TIMES, &[("route", "/api/v1/totp/verify")]), 3);
+        // The total includes the request for the OpenAPI document.
+        assert_eq!((sum(REQUESTS, &[]), sum(DURATIONS, &[])), (10, 10));
+        assert_eq!(sum(DURATIONS, &[("route", "/api/v1/totp/verify")]), 3);
         let attempts = |factor, result| sum(ATTEMPTS, &[("factor", factor), ("result", result)]);
         assert_eq!((attempts("email", "passed"), attempts("totp", "passed")), (1, 1));
         assert_eq!((attempts("totp", "wrong"), attempts("totp", "replayed")), (1, 1));
         assert_eq!(sum(ATTEMPTS, &[]), 4, "asking for a code is no attempt");
-        assert_eq!((sum(LETTERS, &[("result", "delivered")]), sum(LETTERS, &[])), (1, 1));
-        for told in ["postern_sessions_created_total", "postern_sessions_ended_total"] {
-            assert_eq!((sum(told, &[("kind", "visitor")]), sum(told, &[])), (1, 1), "{told}");
+        assert_eq!((sum(EMAILS, &[("result", "delivered")]), sum(EMAILS, &[])), (1, 1));
+        for metric in ["postern_sessions_created_total", "postern_sessions_ended_total"] {
+            assert_eq!((sum(metric, &[("kind", "visitor")]), sum(metric, &[])), (1, 1), "{metric}");
         }
         assert!(sum(STORE, &[("operation", "attempt")]) >= 4);
         let session_loads = if matches!(app.backend, Backend::Redis(_)) { "session_load" } else { "load" };
@@ -79,9 +79,9 @@ on_each_store! {
         assert_eq!(scrape.kind("postern_http_request_duration_seconds"), "histogram");
     }
 
-    async fn what_a_page_does_is_counted_as_what_a_program_does(backend: Backend) {
+    async fn pages_update_the_same_metrics_as_the_api(backend: Backend) {
         testkit::own_process!();
-        let app = measured(backend).await;
+        let app = app_with_metrics(backend).await;
         let mut ada = visitor(&app).await;
         let page = ada.open("/email-code").await;
         let page = ada.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
@@ -94,13 +94,13 @@ on_each_store! {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn whoever_makes_up_paths_methods_and_names_makes_no_new_series() {
+async fn arbitrary_paths_and_methods_create_no_new_series() {
     testkit::own_process!();
-    let app = measured(Backend::Embedded).await;
+    let app = app_with_metrics(Backend::Embedded).await;
     let mut stranger = app.program();
-    let strange = |n: u32| {
-        let mut letters = std::iter::repeat_with(fastrand::alphanumeric);
-        let name: String = letters.by_ref().take(12).collect();
+    let random_request = |n: u32| {
+        let mut chars = std::iter::repeat_with(fastrand::alphanumeric);
+        let name: String = chars.by_ref().take(12).collect();
         match n % 4 {
             0 => (Method::GET, format!("/{name}")),
             1 => (Method::from_bytes(name.to_uppercase().as_bytes()).expect("a token"), "/healthz".to_owned()),
@@ -111,10 +111,10 @@ async fn whoever_makes_up_paths_methods_and_names_makes_no_new_series() {
     let mut series = Vec::new();
     for round in 0..3 {
         for n in 0..100 {
-            let (method, path) = strange(n);
+            let (method, path) = random_request(n);
             let request = stranger.request(method, &path);
-            let answer = stranger.send(request).await;
-            assert!(matches!(answer.status, 401 | 403..=405), "{path}: {}", answer.status);
+            let response = stranger.send(request).await;
+            assert!(matches!(response.status, 401 | 403..=405), "{path}: {}", response.status);
         }
         let scrape = Scrape::of(address(&app)).await;
         assert_eq!(scrape.sum(REQUESTS, &[]), (round + 1) * 100);
@@ -129,23 +129,23 @@ async fn whoever_makes_up_paths_methods_and_names_makes_no_new_series() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_public_address_serves_no_metrics_and_the_other_nothing_else() {
-    let app = measured(Backend::Embedded).await;
+async fn metrics_and_portal_use_separate_listeners() {
+    let app = app_with_metrics(Backend::Embedded).await;
     app.browser().get("/metrics").await.page(404, "Page not found");
-    let mut aside = Browser::program(address(&app), &app.origin);
+    let mut scraper = Browser::program(address(&app), &app.origin);
     for path in ["/", "/healthz", "/api/v1/session", "/metrics/"] {
-        let answer = aside.get(path).await;
-        assert_eq!((answer.status, answer.cookies().len()), (404, 0), "{path}");
+        let response = scraper.get(path).await;
+        assert_eq!((response.status, response.cookies().len()), (404, 0), "{path}");
     }
-    let posted = aside.send(aside.request(Method::POST, "/metrics")).await;
+    let posted = scraper.send(scraper.request(Method::POST, "/metrics")).await;
     assert_eq!((posted.status, posted.cookies().len()), (405, 0));
     assert!(TestApp::open(Backend::Embedded).await.metrics.is_none(), "off unless asked for");
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_store_that_is_away_shows() {
+async fn store_outage_appears_in_metrics() {
     testkit::own_process!();
-    let mut app = measured(Backend::redis()).await;
+    let mut app = app_with_metrics(Backend::redis()).await;
     let faults = async |address| Scrape::of(address).await.sum("postern_store_errors_total", &[]);
     let metrics = address(&app);
     assert_eq!(faults(metrics).await, 0);
@@ -157,7 +157,7 @@ async fn a_store_that_is_away_shows() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_mail_server_that_is_away_shows() {
+async fn smtp_outage_appears_in_metrics() {
     testkit::own_process!();
     let app = TestApp::with(
         Backend::Embedded,
@@ -175,14 +175,14 @@ async fn a_mail_server_that_is_away_shows() {
     while scrape.sum("postern_mail_up", &[]) > 0 {
         scrape = Scrape::of(address(&app)).await;
     }
-    while scrape.sum(LETTERS, &[("result", "deferred")]) < 1 {
+    while scrape.sum(EMAILS, &[("result", "deferred")]) < 1 {
         scrape = Scrape::of(address(&app)).await;
     }
-    assert_eq!(scrape.sum(LETTERS, &[("result", "delivered")]), 0);
+    assert_eq!(scrape.sum(EMAILS, &[("result", "delivered")]), 0);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_process_tells_where_metrics_are_and_serves_them_there() {
+async fn process_serves_metrics_at_the_logged_address() {
     let process = Process::start(&[("POSTERN_METRICS_ADDRESS", "127.0.0.1:0")]);
     assert_eq!(Scrape::of(process.metrics()).await.sum("postern_build_info", &[]), 1);
 }

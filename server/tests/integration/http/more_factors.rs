@@ -16,7 +16,7 @@ use serde_json::json;
 use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 
-use crate::http::accounts::{ADA, forms, pending, signed_in};
+use crate::http::accounts::{ADA, forms, pending_sign_in, signed_in};
 
 const KIND: FactorKind = FactorKind::new("sms");
 const NUMBER: &str = "+15550100";
@@ -161,7 +161,7 @@ async fn confirm(code: Input) -> UiResult {
     Ok(Reply::redirect(Page::Account))
 }
 
-async fn enrolled() -> (TestApp, Sms, Browser) {
+async fn account_with_sms() -> (TestApp, Sms, Browser) {
     let sms = Sms::default();
     let app = TestApp::with_factors(Backend::Embedded, vec![Arc::new(sms.clone())]).await;
     let mut ada = signed_in(&app, ADA).await;
@@ -171,17 +171,17 @@ async fn enrolled() -> (TestApp, Sms, Browser) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn kind_of_another_crate_passes_sign_in_step_up_account_page_and_api() {
-    let (app, sms, mut ada) = enrolled().await;
+async fn external_factor_kind_works_in_sign_in_step_up_account_page_and_api() {
+    let (app, sms, mut ada) = account_with_sms().await;
     let account = ada.open("/account").await;
     account.page(200, "Your account");
     assert!(account.body.contains("My phone") && account.body.contains("Text message"), "{}", account.body);
     // Not by `api_get`: the OpenAPI document lists only the built-in kinds.
     let session = ada.get("/api/v1/session").await.expect(200);
-    let kinds: Vec<_> = session["factors"].as_array().expect("a list").iter().map(|it| it["kind"].clone()).collect();
+    let kinds: Vec<_> = session["factors"].as_array().expect("a list").iter().map(|factor| factor["kind"].clone()).collect();
     assert_eq!((kinds, &session["level"]), (vec![json!("email"), json!("sms")], &json!(2)));
 
-    let (mut browser, used) = (pending(&app, ADA).await, sms.last_code());
+    let (mut browser, used) = (pending_sign_in(&app, ADA).await, sms.last_code());
     let page = browser.open("/sign-in").await;
     assert!(page.body.contains("Text message") && !page.has_form(VERIFY), "{}", page.body);
     let page = browser.submit(&page, SEND, &[]).await;
@@ -191,17 +191,17 @@ async fn kind_of_another_crate_passes_sign_in_step_up_account_page_and_api() {
 
     app.advance(11 * 60);
     let page = browser.open("/account").await;
-    let asked = browser.submit(&page, forms::NEW_CODES, &[]).await;
-    asked.page(200, "Confirm it’s you");
-    let page = browser.submit(&asked, "/forms/step-up/sms/send", &[]).await;
-    let back = browser.submit(&page, "/forms/step-up/sms", &[("code", &sms.last_code())]).await;
-    back.page(200, "Identity confirmed");
+    let step_up_page = browser.submit(&page, forms::NEW_CODES, &[]).await;
+    step_up_page.page(200, "Confirm it’s you");
+    let page = browser.submit(&step_up_page, "/forms/step-up/sms/send", &[]).await;
+    let next_page = browser.submit(&page, "/forms/step-up/sms", &[("code", &sms.last_code())]).await;
+    next_page.page(200, "Identity confirmed");
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn challenge_is_sent_only_during_a_sign_in_and_within_its_rate_limit() {
-    let (app, sms, _) = enrolled().await;
-    let mut browser = pending(&app, ADA).await;
+    let (app, sms, _) = account_with_sms().await;
+    let mut browser = pending_sign_in(&app, ADA).await;
     browser.post_form(SEND, &[]).await;
     browser.post_form(SEND, &[]).await;
     assert!(browser.open("/sign-in").await.note().is_some());
@@ -213,12 +213,12 @@ async fn challenge_is_sent_only_during_a_sign_in_and_within_its_rate_limit() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn account_whose_only_factor_is_of_an_unknown_kind_is_told_so_at_sign_in() {
-    let (mut app, ..) = enrolled().await;
+async fn sign_in_shows_error_if_only_factor_has_unknown_kind() {
+    let (mut app, ..) = account_with_sms().await;
     app.restart_without_more_factors().await;
     app.advance(31);
-    let page = pending(&app, ADA).await.open("/sign-in").await;
+    let page = pending_sign_in(&app, ADA).await.open("/sign-in").await;
     let unsupported = "You can’t use your second factor right now.";
-    assert!(page.note().expect("a note").contains(unsupported), "{}", page.text());
+    assert!(page.note().expect("a message").contains(unsupported), "{}", page.text());
     assert!(page.has_form(forms::ANOTHER), "another address can be used");
 }

@@ -1,4 +1,4 @@
-//! What a browser stores of the vault's page: nothing of a session, and all files.
+//! The offline cache of the vault page has all its files and no session data.
 
 use std::sync::Arc;
 
@@ -10,12 +10,12 @@ use testkit::browser::Browser;
 use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, signed_in};
-use crate::http::wired::Wired;
+use crate::http::test_portal::TestPortal;
 
 const WORKER: &str = "/vault-worker.js";
 
 /// Returns what the worker stores, from the first line of its script.
-async fn stored(browser: &mut Browser) -> Value {
+async fn cache_manifest(browser: &mut Browser) -> Value {
     let script = browser.get(WORKER).await;
     assert_eq!((script.status, script.header("content-type")), (200, Some("text/javascript; charset=utf-8")));
     let line = script.body.lines().next().and_then(|line| line.strip_prefix("self.stored = ")).expect("a line");
@@ -23,11 +23,11 @@ async fn stored(browser: &mut Browser) -> Value {
 }
 
 #[tokio::test]
-async fn the_worker_stores_the_page_and_every_file_and_changes_with_the_page() {
-    let mut browser = Wired::over(Arc::new(MemoryStore::default()), false).await.browser().await;
-    let found = stored(&mut browser).await;
-    let files: Vec<&str> = found["files"].as_array().expect("a list").iter().filter_map(Value::as_str).collect();
-    assert!(files.contains(&"/vault/offline") && found["page"] == "/vault/offline", "{files:?}");
+async fn service_worker_caches_all_files_and_is_versioned_by_page() {
+    let mut browser = TestPortal::new(Arc::new(MemoryStore::default()), false).await.browser().await;
+    let cache = cache_manifest(&mut browser).await;
+    let files: Vec<&str> = cache["files"].as_array().expect("a list").iter().filter_map(Value::as_str).collect();
+    assert!(files.contains(&"/vault/offline") && cache["page"] == "/vault/offline", "{files:?}");
     for end in [".css", ".svg", "/vault/page/main.js", "/vault/vendor/hashes/scrypt.js", "/qr/vendor/decode.js"] {
         assert!(files.iter().any(|file| file.ends_with(end)), "{end}: {files:?}");
     }
@@ -38,10 +38,10 @@ async fn the_worker_stores_the_page_and_every_file_and_changes_with_the_page() {
     for file in files {
         assert_eq!(browser.get(file).await.status, 200, "{file}");
     }
-    assert_eq!(stored(&mut browser).await, found, "it is installed again only after a change");
+    assert_eq!(cache_manifest(&mut browser).await, cache, "it is installed again only after a change");
     let request = browser.request(Method::GET, WORKER).header("accept-language", "de");
     let german = browser.clone().send(request).await;
-    assert!(!german.body.contains(found["version"].as_str().expect("a version")), "another page, another version");
+    assert!(!german.body.contains(cache["version"].as_str().expect("a version")), "another page, another version");
 
     let [manifest] = &page.attributes("link[rel=manifest]", "href")[..] else { panic!("one manifest") };
     let manifest = browser.get(manifest).await;
@@ -54,7 +54,7 @@ async fn the_worker_stores_the_page_and_every_file_and_changes_with_the_page() {
 }
 
 on_each_store! {
-    async fn the_stored_page_has_nothing_of_a_session_and_signing_out_deletes_it(backend: Backend) {
+    async fn offline_page_has_no_session_data_and_sign_out_clears_it(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut owner = signed_in(&app, ADA).await;
         let page = owner.get("/vault/offline").await;
@@ -62,15 +62,15 @@ on_each_store! {
         assert!(!page.body.contains("/forms/sign-out") && page.cookies().is_empty());
         let vault = owner.open("/vault").await;
         assert_eq!(vault.header("clear-site-data"), None);
-        let left = owner.post(&vault, "/forms/sign-out", &[]).await;
-        assert_eq!((left.status, left.header("clear-site-data")), (303, Some("\"storage\"")));
+        let signed_out = owner.post(&vault, "/forms/sign-out", &[]).await;
+        assert_eq!((signed_out.status, signed_out.header("clear-site-data")), (303, Some("\"storage\"")));
 
         app.advance(60);
         let mut owner = signed_in(&app, ADA).await;
         for (address, cleared) in [("bob@example.org", None), (ADA, Some("\"storage\""))] {
             let page = owner.open("/account/delete").await;
-            let answer = owner.post(&page, "/forms/account/delete", &[("address", address)]).await;
-            assert_eq!((answer.status, answer.header("clear-site-data")), (303, cleared), "{address}");
+            let response = owner.post(&page, "/forms/account/delete", &[("address", address)]).await;
+            assert_eq!((response.status, response.header("clear-site-data")), (303, cleared), "{address}");
         }
     }
 }

@@ -1,4 +1,4 @@
-//! Redis or the mail server away in the middle of a walk, and back.
+//! Redis and SMTP outages during a session, and recovery from them.
 
 use std::sync::Arc;
 
@@ -11,11 +11,11 @@ use testkit::on_each_store;
 use testkit::redis::RedisServer;
 use testkit::wait::until;
 
-use crate::http::journey::{ADDRESS, ask_for_code, begin_totp, forms, level, verify_totp, visitor};
-use crate::http::wired::Wired;
+use crate::http::helpers::{ADDRESS, request_email_code, begin_totp, forms, level, verify_totp, visitor};
+use crate::http::test_portal::TestPortal;
 
-/// Every kind of request while the store is away.
-async fn assert_away(browser: &mut Browser, totp: &str, mail: &str) {
+/// Checks the response to each kind of request during a store outage.
+async fn assert_unavailable(browser: &mut Browser, totp: &str, mail: &str) {
     browser.get("/").await.page(503, "The service is temporarily unavailable");
     browser.get("/totp").await.page(503, "The service is temporarily unavailable");
     browser.post_form(forms::CHECK_TOTP, &[("code", totp)]).await.page(503, "The service is temporarily unavailable");
@@ -39,30 +39,30 @@ async fn assert_away(browser: &mut Browser, totp: &str, mail: &str) {
     assert_eq!(browser.get("/readyz").await.expect(503)["store"], "down");
 }
 
-async fn assert_back(browser: &mut Browser) {
+async fn wait_for_recovery(browser: &mut Browser) {
     until("the store is back", async || browser.get("/readyz").await.status == 200).await;
     until("pages are back", async || browser.get("/totp").await.status == 200).await;
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn redis_killed_in_the_middle_of_a_walk_is_told_at_once_and_forgotten_when_it_is_back() {
+async fn redis_outage_returns_503_and_recovers_without_data_loss() {
     let mut app = TestApp::open(Backend::Redis(RedisServer::start_durable())).await;
     let mut browser = visitor(&app).await;
-    let mail = ask_for_code(&app, &mut browser, 1).await;
+    let mail = request_email_code(&app, &mut browser, 1).await;
     let totp = begin_totp(&mut browser).await.code_at(app.unix_time());
     app.redis().stop();
-    assert_away(&mut browser, &totp, &mail).await;
+    assert_unavailable(&mut browser, &totp, &mail).await;
     app.redis().start_again();
-    assert_back(&mut browser).await;
+    wait_for_recovery(&mut browser).await;
     assert_eq!(level(&mut browser).await, 0, "nothing was accepted meanwhile");
-    assert_eq!(verify_totp(&mut browser, &totp).await.expect(200)["status"], true, "and nothing was burned");
+    assert_eq!(verify_totp(&mut browser, &totp).await.expect(200)["status"], true, "the code was not consumed");
     assert_eq!(browser.api_post("/otp/verify", json!({ "otp": mail })).await.expect(200)["status"], true);
     assert_eq!(level(&mut browser).await, 2);
     assert_eq!(app.mail.received().len(), 1);
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn redis_that_accepts_connections_and_answers_nothing_is_told_at_once_too() {
+async fn unresponsive_redis_returns_503() {
     let mut app = TestApp::open(Backend::redis()).await;
     let mut browser = visitor(&app).await;
     app.redis().pause();
@@ -70,11 +70,11 @@ async fn redis_that_accepts_connections_and_answers_nothing_is_told_at_once_too(
     browser.api_get("/session").await.problem(503, "store-away");
     assert_eq!(browser.get("/healthz").await.status, 200);
     app.redis().resume();
-    assert_back(&mut browser).await;
+    wait_for_recovery(&mut browser).await;
 }
 
 on_each_store! {
-    async fn a_mail_server_that_is_away_changes_no_answer(backend: Backend) {
+    async fn smtp_outage_does_not_change_responses(backend: Backend) {
         let mut app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         app.mail.stop().await;
@@ -96,14 +96,14 @@ on_each_store! {
 }
 
 #[tokio::test]
-async fn full_queue_of_heavy_work_is_told_as_busy_and_as_no_outage() {
+async fn full_blocking_pool_is_reported_as_busy() {
     let secret = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP";
     for (error, status, kind, heading) in [
         (WorkError::QueueFull, 503, "overloaded", "The service is busy"),
         (WorkError::ShareExceeded, 429, "busy", "Too many requests"),
     ] {
-        let wired = Wired::with(Arc::new(MemoryStore::default()), true, Arc::new(BusyQueue::new(error))).await;
-        let mut browser = wired.browser().await;
+        let portal = TestPortal::with_pool(Arc::new(MemoryStore::default()), true, Arc::new(BusyQueue::new(error))).await;
+        let mut browser = portal.browser().await;
         let deal = json!({ "secret_key": secret, "shares": 3, "threshold": 2 });
         browser.api_post("/quorum/shares", deal).await.problem(status, kind);
         let form = browser.get("/quorum").await;

@@ -1,4 +1,4 @@
-//! What a browser gets to read: no inline script or style, nothing to hydrate, each note once, the demo in the demo only.
+//! Rendered pages: no inline code or hydration, flash messages, and demo mode.
 
 use serde_json::json;
 use testkit::app::TestApp;
@@ -6,7 +6,7 @@ use testkit::browser::Answer;
 use testkit::on_each_store;
 use testkit::phone::Phone;
 
-use crate::http::journey::{ADDRESS, begin_totp, enrol_totp, forms, prove_address, visitor};
+use crate::http::helpers::{ADDRESS, begin_totp, enrol_totp, forms, verify_address, visitor};
 
 /// Attributes that would run as a script.
 const HANDLERS: [&str; 6] = ["onclick", "onload", "onerror", "onsubmit", "onfocus", "onchange"];
@@ -22,10 +22,10 @@ fn assert_clean(page: &Answer) {
     for handler in HANDLERS {
         assert!(page.texts(&format!("[{handler}]")).is_empty(), "{}: {handler}", page.path);
     }
-    for sign in
+    for marker in
         ["__RESOLVED", "__INCOMPLETE", "__SERIALIZED", "_leptos", "hydrat", "data-hk", "wasm", "<!>", "javascript:"]
     {
-        assert!(!page.body.contains(sign), "{}: {sign}", page.path);
+        assert!(!page.body.contains(marker), "{}: {marker}", page.path);
     }
     assert_eq!(page.attribute("html", "lang").as_deref(), Some("en"), "{}", page.path);
     for action in page.attributes("form", "action") {
@@ -35,7 +35,7 @@ fn assert_clean(page: &Answer) {
 }
 
 on_each_store! {
-    async fn no_page_in_any_state_has_anything_inline_or_to_hydrate(backend: Backend) {
+    async fn pages_have_no_inline_code_or_hydration_markers(backend: Backend) {
         let app = TestApp::demo(backend).await;
         let mut browser = visitor(&app).await;
         let mut pages = Vec::new();
@@ -71,20 +71,20 @@ on_each_store! {
         }
     }
 
-    async fn the_demo_walks_through_both_doors_without_a_phone_or_a_mail_server(backend: Backend) {
+    async fn demo_verifies_email_and_totp_without_phone_or_smtp(backend: Backend) {
         let app = TestApp::demo(backend).await;
         let mut browser = visitor(&app).await;
         assert!(browser.open("/").await.text().contains("Nothing leaves this computer."), "a banner says so");
         let page = browser.open("/email-code").await;
         let page = browser.submit(&page, forms::SEND, &[("address", ADDRESS)]).await;
-        let letter = loop {
+        let email_subject = loop {
             let outbox = browser.open("/outbox").await;
             if let Some(subject) = outbox.texts("article h2").into_iter().next() {
                 break subject;
             }
             tokio::task::yield_now().await;
         };
-        let code = letter.split(' ').find(|word| word.len() == 6 && word.bytes().all(|b| b.is_ascii_digit()));
+        let code = email_subject.split(' ').find(|word| word.len() == 6 && word.bytes().all(|b| b.is_ascii_digit()));
         browser.submit(&page, forms::CHECK, &[("code", code.expect("a code"))]).await.page(200, "Email address confirmed");
 
         let page = browser.open("/totp").await;
@@ -101,7 +101,7 @@ on_each_store! {
         assert!(other.open("/phone").await.texts(".digits").is_empty());
     }
 
-    async fn outside_the_demo_its_pages_and_forms_are_not_there(backend: Backend) {
+    async fn demo_routes_return_404_outside_demo_mode(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         for path in ["/outbox", "/phone"] {
@@ -116,17 +116,17 @@ on_each_store! {
         }
     }
 
-    async fn a_note_is_shown_on_its_own_page_and_to_its_own_session(backend: Backend) {
+    async fn flash_message_is_scoped_to_page_and_session(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let page = browser.open("/email-code").await;
         let refused = browser.post(&page, forms::SEND, &[("address", "\"><b>no</b>")]).await;
         assert_eq!(refused.location().as_deref(), Some("/email-code"));
         assert!(browser.open("/totp").await.note().is_none(), "another page leaves it alone");
-        let told = browser.open("/email-code").await;
-        assert!(told.note().is_some());
-        assert_eq!(told.attribute("input[name='address']", "value").as_deref(), Some("\"><b>no</b>"), "typed again");
-        assert!(!told.body.contains("<b>no</b>"));
+        let with_error = browser.open("/email-code").await;
+        assert!(with_error.note().is_some());
+        assert_eq!(with_error.attribute("input[name='address']", "value").as_deref(), Some("\"><b>no</b>"), "typed again");
+        assert!(!with_error.body.contains("<b>no</b>"));
 
         let mut other = visitor(&app).await;
         browser.post(&page, forms::SEND, &[("address", "")]).await;
@@ -134,7 +134,7 @@ on_each_store! {
         assert!(browser.open("/email-code").await.note().is_some());
     }
 
-    async fn a_code_that_was_typed_is_never_shown_again(backend: Backend) {
+    async fn submitted_code_is_never_echoed(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = begin_totp(&mut browser).await;
@@ -146,10 +146,10 @@ on_each_store! {
         assert!(page.note().is_some() && !page.body.contains("12345678901"));
     }
 
-    async fn the_secret_stands_where_it_is_shown_and_nowhere_else(backend: Backend) {
+    async fn totp_secret_appears_only_on_enrolment_page(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        prove_address(&app, &mut browser, 1).await;
+        verify_address(&app, &mut browser, 1).await;
         let phone = begin_totp(&mut browser).await;
         let page = browser.open("/totp").await;
         let bare = page.body.replace(' ', "").replace("<spanclass=\"key-group\">", "").replace("</span>", "");
@@ -165,12 +165,12 @@ on_each_store! {
         assert_eq!(session.json()["level"], json!(2));
     }
 
-    async fn the_overview_says_what_is_passed_and_what_is_next(backend: Backend) {
+    async fn overview_shows_level_and_next_step(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let next = |page: &Answer| page.attributes("main a.button", "href");
         assert_eq!(next(&browser.open("/").await), ["/email-code"]);
-        prove_address(&app, &mut browser, 1).await;
+        verify_address(&app, &mut browser, 1).await;
         assert_eq!(next(&browser.open("/").await), ["/totp", "/account/keep"], "and an account may be made of it");
         enrol_totp(&app, &mut browser).await;
         let page = browser.open("/").await;

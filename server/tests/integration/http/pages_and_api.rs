@@ -1,4 +1,4 @@
-//! One engine behind two doors: what is begun on a page is finished by API, and the reverse.
+//! Pages and API share one engine, so a flow can start in one and finish in the other.
 
 use reqwest::Method;
 use serde_json::json;
@@ -6,10 +6,10 @@ use testkit::app::TestApp;
 use testkit::on_each_store;
 use testkit::phone::Phone;
 
-use crate::http::journey::{ADDRESS, ask_for_code, begin_totp, forms, level, verify_totp, visitor};
+use crate::http::helpers::{ADDRESS, request_email_code, begin_totp, forms, level, verify_totp, visitor};
 
 on_each_store! {
-    async fn a_person_passes_both_doors_by_pages_alone(backend: Backend) {
+    async fn email_and_totp_are_verified_through_pages(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let page = browser.open("/email-code").await;
@@ -23,8 +23,8 @@ on_each_store! {
         let page = browser.open("/totp").await;
         let page = browser.submit(&page, forms::BEGIN_TOTP, &[]).await;
         let phone = Phone::scan(&page.attribute("a[href^='otpauth:']", "href").expect("a link for phones"));
-        let shown = page.texts("#key").concat().replace(' ', "");
-        assert_eq!(shown, phone.secret(), "the key shown is the key in the link");
+        let shown_key = page.texts("#key").concat().replace(' ', "");
+        assert_eq!(shown_key, phone.secret(), "the key shown is the key in the link");
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &phone.code_at(app.unix_time()))]).await;
         page.page(200, "Your authenticator app is set up");
         assert_eq!(level(&mut browser).await, 2);
@@ -32,15 +32,15 @@ on_each_store! {
         app.advance(30);
         let code = phone.code_at(app.unix_time());
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await;
-        assert!(page.note().expect("a note").contains("Code accepted."));
+        assert!(page.note().expect("a message").contains("Code accepted."));
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &code)]).await;
-        assert!(page.note().expect("a note").contains("That code has already been used."));
+        assert!(page.note().expect("a message").contains("That code has already been used."));
     }
 
-    async fn another_address_makes_the_code_before_worthless_by_either_door(backend: Backend) {
+    async fn switching_address_on_page_invalidates_code_for_api(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        let code = ask_for_code(&app, &mut browser, 1).await;
+        let code = request_email_code(&app, &mut browser, 1).await;
         let page = browser.open("/email-code").await;
         let page = browser.submit(&page, forms::ANOTHER, &[]).await;
         assert!(page.has_form(forms::SEND));
@@ -53,7 +53,7 @@ on_each_store! {
         assert_eq!(browser.api_get("/session").await.expect(200)["factors"][0]["name"], "grace@example.org");
     }
 
-    async fn what_a_page_began_the_api_finishes(backend: Backend) {
+    async fn enrolment_started_on_page_completes_through_api(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let page = browser.open("/email-code").await;
@@ -71,13 +71,13 @@ on_each_store! {
         browser.open("/totp").await.page(200, "Your authenticator app is set up");
         let refused = browser.post_form(forms::CHECK_TOTP, &[("code", &code)]).await;
         let page = browser.follow(refused).await;
-        assert!(page.note().expect("a note").contains("That code has already been used."), "burned by the other door");
+        assert!(page.note().expect("a message").contains("That code has already been used."), "consumed through the API");
     }
 
-    async fn what_the_api_began_a_page_finishes(backend: Backend) {
+    async fn enrolment_started_through_api_completes_on_page(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        let code = ask_for_code(&app, &mut browser, 1).await;
+        let code = request_email_code(&app, &mut browser, 1).await;
         let page = browser.open("/email-code").await;
         let page = browser.submit(&page, forms::CHECK, &[("code", &code)]).await;
         page.page(200, "Email address confirmed");
@@ -92,7 +92,7 @@ on_each_store! {
         assert_eq!(level(&mut browser).await, 2);
     }
 
-    async fn both_doors_count_wrong_codes_together(backend: Backend) {
+    async fn pages_and_api_share_the_attempt_limit(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = begin_totp(&mut browser).await;
@@ -109,11 +109,11 @@ on_each_store! {
         verify_totp(&mut browser, &right).await.problem(429, "throttled");
         let page = browser.open("/totp").await;
         let page = browser.submit(&page, forms::CHECK_TOTP, &[("code", &right)]).await;
-        assert!(page.note().expect("a note").contains("Too many wrong codes."), "{:?}", page.note());
+        assert!(page.note().expect("a message").contains("Too many wrong codes."), "{:?}", page.note());
         assert_eq!(level(&mut browser).await, 0);
     }
 
-    async fn a_name_given_on_the_page_is_the_name_the_api_tells(backend: Backend) {
+    async fn rename_on_page_is_visible_in_api(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
         let phone = begin_totp(&mut browser).await;
@@ -124,20 +124,20 @@ on_each_store! {
         let session = browser.api_get("/session").await.expect(200);
         assert_eq!(session["factors"][0]["name"], "Old <phone>");
         let removed = browser.submit(&page, forms::REMOVE_TOTP, &[]).await;
-        assert!(removed.note().expect("a note").contains("Authenticator app removed."));
+        assert!(removed.note().expect("a message").contains("Authenticator app removed."));
         browser.api(Method::DELETE, "/totp", serde_json::Value::Null).await.problem(404, "not-enrolled");
     }
 
-    async fn what_was_begun_outlives_a_restart(backend: Backend) {
+    async fn verification_state_survives_restart(backend: Backend) {
         let mut app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        let code = ask_for_code(&app, &mut browser, 1).await;
+        let code = request_email_code(&app, &mut browser, 1).await;
         let phone = begin_totp(&mut browser).await;
         let totp = phone.code_at(app.unix_time());
         assert_eq!(verify_totp(&mut browser, &totp).await.expect(200)["status"], true);
         app.restart().await;
         let mut browser = browser.at(app.address);
-        assert_eq!(verify_totp(&mut browser, &totp).await.expect(200)["status"], false, "burned before the restart");
+        assert_eq!(verify_totp(&mut browser, &totp).await.expect(200)["status"], false, "consumed before the restart");
         assert_eq!(browser.api_post("/otp/verify", json!({ "otp": code })).await.expect(200)["status"], true);
         assert_eq!(level(&mut browser).await, 2);
     }

@@ -1,4 +1,4 @@
-//! Signing in with a passkey alone, from a page and from a program, and what password managers are told.
+//! Passkey sign-in through the page and the API, and the well-known URLs for password managers.
 
 use postern_core::testing::Authenticator;
 use reqwest::Method;
@@ -9,42 +9,42 @@ use testkit::on_each_store;
 
 use crate::http::accounts::{ADA, Owner, forms};
 use crate::http::accounts_step_up::add_key;
-use crate::http::journey::level;
+use crate::http::helpers::level;
 
 const AUTHENTICATION: &str = "/passkeys/authentication";
 const FORM: &str = "/forms/sign-in/passkey";
 
-async fn signed(browser: &mut Browser, key: &mut Authenticator) -> Value {
+async fn get_assertion(browser: &mut Browser, key: &mut Authenticator) -> Value {
     let options = browser.api_post(AUTHENTICATION, json!({})).await.expect(200);
     key.get(&options, &browser.origin, |_| {})
 }
 
-async fn put(browser: &mut Browser, answer: Value) -> Answer {
-    browser.api(Method::PUT, AUTHENTICATION, answer).await
+async fn put(browser: &mut Browser, response: Value) -> Answer {
+    browser.api(Method::PUT, AUTHENTICATION, response).await
 }
 
 on_each_store! {
-    async fn program_without_a_session_signs_in_with_a_passkey(backend: Backend) {
+    async fn api_client_without_session_signs_in_with_passkey(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut owner, mut key) = (Owner::of(&app, ADA).await, Authenticator::new(1));
+        let (mut owner, mut key) = (Owner::sign_up(&app, ADA).await, Authenticator::new(1));
         add_key(&mut owner.browser, &mut key).await;
         let mut browser = app.browser();
-        let answer = signed(&mut browser, &mut key).await;
+        let response = get_assertion(&mut browser, &mut key).await;
         let before = browser.session_id().to_owned();
-        put(&mut app.browser(), answer.clone()).await.problem(401, "no-session");
-        let passed = put(&mut browser, answer.clone()).await;
-        let told = passed.expect(200);
-        assert_eq!((&told["status"], told["id"].as_str().map(str::len)), (&json!(true), Some(22)));
+        put(&mut app.browser(), response.clone()).await.problem(401, "no-session");
+        let passed = put(&mut browser, response.clone()).await;
+        let body = passed.expect(200);
+        assert_eq!((&body["status"], body["id"].as_str().map(str::len)), (&json!(true), Some(22)));
         assert_eq!(passed.cookies().len(), 2, "the session and the device");
         assert_ne!(browser.session_id(), before);
         assert_eq!(level(&mut browser).await, 3);
-        put(&mut browser, answer).await.problem(409, "signed-in");
+        put(&mut browser, response).await.problem(409, "signed-in");
         browser.api_post(AUTHENTICATION, json!({})).await.problem(409, "signed-in");
     }
 
-    async fn page_signs_in_with_a_passkey_and_says_why_it_does_not(backend: Backend) {
+    async fn sign_in_page_accepts_known_passkey_and_explains_unknown_one(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let (mut owner, mut key) = (Owner::of(&app, ADA).await, Authenticator::new(1));
+        let (mut owner, mut key) = (Owner::sign_up(&app, ADA).await, Authenticator::new(1));
         let page = owner.browser.open("/account").await;
         assert_eq!(page.attribute("template[data-passkeys]", "data-passkeys").as_deref(), Some(""));
         add_key(&mut owner.browser, &mut key).await;
@@ -56,21 +56,21 @@ on_each_store! {
         let page = browser.open("/sign-in").await;
         assert_eq!(page.attribute("#address", "autocomplete").as_deref(), Some("username webauthn"));
         let unknown = Authenticator { user_handle: Some("AAAA".to_owned()), ..Authenticator::new(2) };
-        let answer = signed(&mut browser, &mut unknown.clone()).await.to_string();
-        let refused = browser.submit(&page, FORM, &[("answer", &answer)]).await;
+        let response = get_assertion(&mut browser, &mut unknown.clone()).await.to_string();
+        let refused = browser.submit(&page, FORM, &[("answer", &response)]).await;
         assert!(refused.text().contains("No account has this passkey."), "{}", refused.text());
         assert_eq!(refused.texts("template[data-unknown-passkey]").len(), 1);
         let refused = browser.submit(&refused, FORM, &[("answer", "")]).await;
         assert!(refused.note().is_some() && refused.texts("template[data-unknown-passkey]").is_empty());
-        let answer = signed(&mut browser, &mut key).await.to_string();
-        browser.submit(&refused, FORM, &[("answer", &answer)]).await.page(200, "Your account");
+        let response = get_assertion(&mut browser, &mut key).await.to_string();
+        browser.submit(&refused, FORM, &[("answer", &response)]).await.page(200, "Your account");
     }
 
-    async fn browser_is_trusted_by_a_tick_and_distrusted_on_the_account_page(backend: Backend) {
+    async fn trusted_browser_skips_second_factor_until_revoked(backend: Backend) {
         let app = TestApp::open(backend).await;
-        let owner = Owner::of(&app, ADA).await;
+        let owner = Owner::sign_up(&app, ADA).await;
         let mut browser = app.browser();
-        crate::http::accounts::enter(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
+        crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
         let page = browser.open("/sign-in").await;
         let mut fields = page.form(forms::TOTP);
         fields.retain(|(name, _)| name != "code");
@@ -82,14 +82,14 @@ on_each_store! {
         assert!(account.text().contains("Trusted browsers"));
         browser.submit(&account, forms::OUT, &[]).await;
         app.advance(721);
-        let account = crate::http::accounts::enter(&app, &mut browser, ADA).await;
+        let account = crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await;
         account.page(200, "Your account");
         assert_eq!(level(&mut browser).await, 2);
         let account = browser.submit(&account, "/forms/account/distrust", &[]).await;
         assert!(account.text().contains("Trust ended.") && !account.text().contains("Trusted browsers"));
         browser.submit(&account, forms::OUT, &[]).await;
         app.advance(721);
-        crate::http::accounts::enter(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
+        crate::http::accounts::pass_email_step(&app, &mut browser, ADA).await.page(200, "Confirm your second factor");
     }
 }
 
@@ -97,8 +97,8 @@ on_each_store! {
 async fn well_known_addresses_lead_to_the_account_page() {
     let app = TestApp::open(Backend::Embedded).await;
     let mut browser = app.browser();
-    let told: Value = serde_json::from_str(&browser.get("/.well-known/passkey-endpoints").await.body).expect("JSON");
+    let body: Value = serde_json::from_str(&browser.get("/.well-known/passkey-endpoints").await.body).expect("JSON");
     let account = format!("{}/account", browser.origin);
-    assert_eq!(told, json!({ "enroll": account, "manage": account }));
+    assert_eq!(body, json!({ "enroll": account, "manage": account }));
     assert_eq!(browser.get("/.well-known/change-password").await.location().as_deref(), Some("/account"));
 }

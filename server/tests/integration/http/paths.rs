@@ -1,5 +1,4 @@
-//! Paths as monitors and programs ask for them: OPTIONS of the health routes, slashes at the end; and refusals that name
-//! the member as the route calls it.
+//! OPTIONS on health routes, trailing slashes, and field names in errors.
 
 use reqwest::Method;
 use serde_json::json;
@@ -9,13 +8,13 @@ use testkit::on_each_store;
 
 use crate::http::clients::service;
 use crate::http::headers::assert_headers;
-use crate::http::journey::visitor;
+use crate::http::helpers::visitor;
 
 async fn detail(browser: &mut Browser, path: &str, body: &str) -> String {
     let request = browser.request(Method::POST, &format!("/api/v1{path}")).header("content-type", "application/json");
     let request = browser.sent_from(request.body(body.to_owned()), "/");
     let problem = browser.send(request).await.problem(400, "malformed");
-    problem["detail"].as_str().expect("words").to_owned()
+    problem["detail"].as_str().expect("a string").to_owned()
 }
 
 on_each_store! {
@@ -24,20 +23,20 @@ on_each_store! {
         let mut browser = app.browser();
         "http://10.0.0.7:3000".clone_into(&mut browser.origin);
         for path in ["/healthz", "/readyz"] {
-            let answer = browser.send(browser.request(Method::OPTIONS, path)).await;
-            assert_eq!((answer.status, answer.body.as_str()), (204, ""), "{answer:?}");
-            assert_eq!(answer.header("allow"), Some("GET, HEAD, OPTIONS"));
-            assert_headers(&answer, path);
-            assert!(answer.cookies().is_empty());
+            let response = browser.send(browser.request(Method::OPTIONS, path)).await;
+            assert_eq!((response.status, response.body.as_str()), (204, ""), "{response:?}");
+            assert_eq!(response.header("allow"), Some("GET, HEAD, OPTIONS"));
+            assert_headers(&response, path);
+            assert!(response.cookies().is_empty());
             let refused = browser.send(browser.request(Method::POST, path)).await;
             assert_eq!((refused.status, refused.header("allow").is_some()), (405, true), "{refused:?}");
         }
     }
 
-    async fn slash_at_the_end_leads_to_the_path_without_it(backend: Backend) {
+    async fn trailing_slash_redirects_to_path_without_it(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        for (asked, led_to) in [
+        for (path, target) in [
             ("/totp/", "/totp"),
             ("/totp//?a=b", "/totp?a=b"),
             ("/account/address/", "/account/address"),
@@ -46,27 +45,27 @@ on_each_store! {
             ("/nowhere/", "/nowhere"),
         ] {
             for method in [Method::GET, Method::HEAD, Method::POST, Method::DELETE] {
-                let request = browser.sent_from(browser.request(method.clone(), asked), "/");
-                let answer = browser.send(request).await;
-                assert_eq!((answer.status, answer.location().as_deref()), (308, Some(led_to)), "{method} {asked}");
-                assert_headers(&answer, asked);
-                assert!(answer.cookies().is_empty(), "{method} {asked}");
+                let request = browser.sent_from(browser.request(method.clone(), path), "/");
+                let response = browser.send(request).await;
+                assert_eq!((response.status, response.location().as_deref()), (308, Some(target)), "{method} {path}");
+                assert_headers(&response, path);
+                assert!(response.cookies().is_empty(), "{method} {path}");
             }
         }
         browser.open("/totp/").await.page(200, "app");
-        for elsewhere in ["//evil.example/", "///evil.example/", "//"] {
-            let answer = browser.get(elsewhere).await;
-            assert_eq!((answer.status, answer.location()), (404, None), "{elsewhere}");
+        for external in ["//evil.example/", "///evil.example/", "//"] {
+            let response = browser.get(external).await;
+            assert_eq!((response.status, response.location()), (404, None), "{external}");
         }
-        // What another site sends is refused before anything is answered.
+        // The cross-site check comes before the redirect.
         let request = browser.request(Method::POST, "/api/v1/otp/").header("sec-fetch-site", "cross-site");
         assert_eq!(browser.send(request).await.status, 403);
     }
 
-    async fn refusals_name_the_member_as_the_route_calls_it(backend: Backend) {
+    async fn problem_detail_names_the_request_field(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut browser = visitor(&app).await;
-        for (path, body, named) in [
+        for (path, body, prefix) in [
             ("/otp/verify", "{}", "The member otp is missing"),
             ("/otp/verify", "{\"otp\":482913}", "The member otp is of the wrong type"),
             ("/otp/verify", "{\"otp\":\"1\",\"otp\":\"2\"}", "The member otp is repeated"),
@@ -75,17 +74,17 @@ on_each_store! {
             ("/otp", "null", "The body is of the wrong type"),
             ("/otp", "{", "The body is not valid JSON"),
         ] {
-            let told = detail(&mut browser, path, body).await;
-            assert!(told.starts_with(named), "{body}: {told}");
-            assert!(!told.contains("482913") && !told.contains("six"), "{told}");
+            let message = detail(&mut browser, path, body).await;
+            assert!(message.starts_with(prefix), "{body}: {message}");
+            assert!(!message.contains("482913") && !message.contains("six"), "{message}");
         }
         let interval = browser.api_post("/totp", json!({ "interval": 29 })).await.problem(400, "bad-setting");
-        assert!(interval["detail"].as_str().expect("words").starts_with("interval "), "{interval}");
+        assert!(interval["detail"].as_str().expect("a string").starts_with("interval "), "{interval}");
         let account = browser.api_post("/totp", json!({ "account": "a:b" })).await.problem(400, "bad-setting");
-        assert!(account["detail"].as_str().expect("words").starts_with("account "), "{account}");
+        assert!(account["detail"].as_str().expect("a string").starts_with("account "), "{account}");
 
         let mut service = service(&app).await;
-        for (body, named) in [
+        for (body, prefix) in [
             (json!({ "period": 29 }), "period"),
             (json!({ "digits": 7 }), "digits"),
             (json!({ "algorithm": "MD5" }), "algorithm"),
@@ -94,7 +93,7 @@ on_each_store! {
             (json!({ "label": "ada\u{202e}" }), "label"),
         ] {
             let problem = service.post("/totp", body).await.problem(400, "bad-setting");
-            assert!(problem["detail"].as_str().expect("words").starts_with(named), "{problem}");
+            assert!(problem["detail"].as_str().expect("a string").starts_with(prefix), "{problem}");
         }
     }
 }

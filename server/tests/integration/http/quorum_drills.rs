@@ -8,8 +8,8 @@ use testkit::on_each_store;
 
 use crate::http::quorum::KEY;
 
-/// Signs the challenge of a page, as its script does, and sends the signature from another one.
-async fn answer(browser: &mut Browser, (page, from): (&Answer, &Answer), share: &str) -> Answer {
+/// Signs the challenge on `page`, as its script does, and submits the form on `from`.
+async fn answer_drill(browser: &mut Browser, (page, from): (&Answer, &Answer), share: &str) -> Answer {
     let data = |name| page.attribute("[data-stage=drill]", name).expect("the page of a drill");
     let key = DrillKey::of(&share.parse::<Share>().expect("a share"));
     let signature = key.sign(&data("data-id").parse().expect("an id"), &data("data-challenge"));
@@ -17,7 +17,7 @@ async fn answer(browser: &mut Browser, (page, from): (&Answer, &Answer), share: 
     browser.post(from, &format!("{}/answers", from.path), &typed).await
 }
 
-fn answers(page: &Answer) -> Vec<String> {
+fn custodian_statuses(page: &Answer) -> Vec<String> {
     page.texts("[aria-labelledby=answers-title] dd")
 }
 
@@ -29,49 +29,49 @@ on_each_store! {
         let typed = [("key", KEY), ("size", "3"), ("threshold", "2"), ("names", "Ada\nByron")];
         let dealt = ada.post(&page, "/quorum", &typed).await;
         let shares = dealt.texts("article code[role=group]");
-        let begun = ada.submit(&dealt, "/quorum/drills", &[]).await;
-        begun.page(200, "Do you still have your share?");
-        assert_eq!(answers(&begun), ["Not yet"; 3]);
-        assert_eq!(begun.texts("[aria-labelledby=answers-title] dt"), ["Ada", "Byron", "Custodian 3"]);
+        let drill_page = ada.submit(&dealt, "/quorum/drills", &[]).await;
+        drill_page.page(200, "Do you still have your share?");
+        assert_eq!(custodian_statuses(&drill_page), ["Not yet"; 3]);
+        assert_eq!(drill_page.texts("[aria-labelledby=answers-title] dt"), ["Ada", "Byron", "Custodian 3"]);
 
-        let answered = answer(&mut byron, (&begun, &begun), &shares[1]).await;
+        let answered = answer_drill(&mut byron, (&drill_page, &drill_page), &shares[1]).await;
         let answered = byron.follow(answered).await;
-        assert!(answered.note().expect("a note").starts_with("Your answer was recorded."), "{answered:?}");
-        assert_eq!(answers(&answered), ["Not yet", "just now", "Not yet"]);
-        let seen = ada.get(&begun.path).await;
-        assert!(seen.text().contains("1 of 3 custodians"));
+        assert!(answered.note().expect("a message").starts_with("Your answer was recorded."), "{answered:?}");
+        assert_eq!(custodian_statuses(&answered), ["Not yet", "just now", "Not yet"]);
+        let reloaded = ada.get(&drill_page.path).await;
+        assert!(reloaded.text().contains("1 of 3 custodians"));
         let stored = app.stored();
         let part = &shares[1].trim().as_bytes()[90..];
         assert!(!stored.windows(part.len()).any(|window| window == part));
 
         // A signature is good for one drill and one custodian.
-        let restarted = ada.submit(&seen, &begun.path, &[]).await;
-        assert_eq!(answers(&restarted)[0], "Not yet");
-        assert!(answers(&restarted)[1].starts_with("Not yet. Last answer: "));
-        let late = answer(&mut byron, (&begun, &restarted), &shares[1]).await;
+        let restarted = ada.submit(&reloaded, &drill_page.path, &[]).await;
+        assert_eq!(custodian_statuses(&restarted)[0], "Not yet");
+        assert!(custodian_statuses(&restarted)[1].starts_with("Not yet. Last answer: "));
+        let late = answer_drill(&mut byron, (&drill_page, &restarted), &shares[1]).await;
         late.page(422, "Do you still have your share?");
-        assert!(late.note().expect("a note").starts_with("Your answer was not accepted."));
+        assert!(late.note().expect("a message").starts_with("Your answer was not accepted."));
 
-        let id = begun.path.rsplit('/').next().expect("an id").to_owned();
+        let id = drill_page.path.rsplit('/').next().expect("an id").to_owned();
         let mut program = app.browser();
-        let shown = program.api_get(&format!("/quorum/drills/{id}")).await.expect(200);
-        assert_eq!((&shown["custodians"][1]["answered"], &shown["threshold"]), (&json!(false), &json!(2)));
-        let forged = json!({ "public_key": shown["custodians"][0]["public_key"], "signature": "AAAA" });
+        let drill = program.api_get(&format!("/quorum/drills/{id}")).await.expect(200);
+        assert_eq!((&drill["custodians"][1]["answered"], &drill["threshold"]), (&json!(false), &json!(2)));
+        let forged = json!({ "public_key": drill["custodians"][0]["public_key"], "signature": "AAAA" });
         program.api_post(&format!("/quorum/drills/{id}/answers"), forged).await.problem(401, "wrong");
         program.api_post(&format!("/quorum/drills/{id}/restart"), json!({})).await.expect(200);
         app.advance(401 * 86_400);
         program.api_get(&format!("/quorum/drills/{id}")).await.problem(404, "no-drill");
-        ada.get(&begun.path).await.page(404, "Drill not found");
+        ada.get(&drill_page.path).await.page(404, "Drill not found");
     }
 
-    async fn what_is_no_group_of_custodians_is_refused_and_groups_are_bounded_by_network(backend: Backend) {
+    async fn drill_creation_is_validated_and_rate_limited_per_network(backend: Backend) {
         let app = TestApp::open(backend).await;
         let mut program = app.browser();
         let key = "11qYAYKxCrfVS_7TyWQHOg7hcvPapiMlrwIaaPcHURo";
         let body = |prefix: &str, threshold: u64, custodians: &[&str]| {
             json!({ "prefix": prefix, "threshold": threshold, "custodians": custodians })
         };
-        for (body, said) in [
+        for (body, message) in [
             (body("abc", 2, &[key, key]), "Prefix"),
             (body("K7QV3MZP", 3, &[key, key]), "threshold"),
             (body("K7QV3MZP", 2, &[key]), "threshold"),
@@ -79,7 +79,7 @@ on_each_store! {
             (body("K7QV3MZP", 2, &[key, &format!("{key} {}", "x".repeat(61))]), "Custodian 2"),
         ] {
             let refused = program.api_post("/quorum/drills", body).await.problem(400, "bad-setting");
-            assert!(refused["detail"].as_str().expect("words").contains(said), "{refused}");
+            assert!(refused["detail"].as_str().expect("a string").contains(message), "{refused}");
         }
         for _ in 0..5 {
             program.api_post("/quorum/drills", body("K7QV3MZP", 2, &[key, key])).await.expect(200);

@@ -8,25 +8,25 @@ use crate::http::quorum::{Custodian, KEY};
 
 on_each_store! {
     // With `encryption_keys` ignored, plain shares would be returned to somebody who wants encrypted ones.
-    async fn the_names_of_farmfa_are_understood(backend: Backend) {
+    async fn farmfa_field_names_are_accepted(backend: Backend) {
         let app = TestApp::open(backend).await;
         let key = "age1ql3z7hjy54pw3hyww5ayyfg7zqgvc7w3j2elw8zmrj2kg5sfn9aqmcac8p";
-        let named =
+        let body_with =
             |keys: Value| json!({ "totp_secret_key": KEY, "shares": 2, "threshold": 2, "encryption_keys": keys });
         for forms in [false, true] {
-            let mut ada = Custodian { forms, ..Custodian::of(&app) };
-            let dealt = ada.post("/shares", named(json!([key, key]))).await.expect(200);
+            let mut ada = Custodian { forms, ..Custodian::new(&app) };
+            let dealt = ada.post("/shares", body_with(json!([key, key]))).await.expect(200);
             for share in dealt["shares"].as_array().expect("a list") {
                 assert!(share.as_str().expect("text").starts_with("-----BEGIN AGE ENCRYPTED FILE-----"), "{share}");
             }
-            ada.post("/shares", named(json!([key]))).await.problem(400, "not-a-recipient");
-            ada.post("/shares", named(json!([""]))).await.problem(400, "not-a-recipient");
-            let mut both = named(json!([key, key]));
+            ada.post("/shares", body_with(json!([key]))).await.problem(400, "not-a-recipient");
+            ada.post("/shares", body_with(json!([""]))).await.problem(400, "not-a-recipient");
+            let mut both = body_with(json!([key, key]));
             both["recipients"] = json!([key, key]);
             ada.post("/shares", both).await.problem(400, "malformed");
         }
         for none in [json!(null), json!([])] {
-            let dealt = Custodian::of(&app).post("/shares", named(none)).await.expect(200);
+            let dealt = Custodian::new(&app).post("/shares", body_with(none)).await.expect(200);
             assert!(dealt["shares"][1].as_str().expect("text").contains("$2$"), "{dealt}");
         }
     }

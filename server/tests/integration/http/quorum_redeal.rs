@@ -8,10 +8,10 @@ use postern_core::model::Secret;
 use testkit::app::TestApp;
 use testkit::on_each_store;
 
-use crate::http::faulty::{Break, FaultyStore};
-use crate::http::quorum::{KEY, encrypted};
+use crate::http::faulty_store::{FailureMode, FaultyStore};
+use crate::http::quorum::{KEY, age_encrypt};
 use crate::http::quorum_pages::deal;
-use crate::http::wired::Wired;
+use crate::http::test_portal::TestPortal;
 
 /// The public keys of the new custodians.
 const KEYS: [&str; 2] = [
@@ -20,7 +20,7 @@ const KEYS: [&str; 2] = [
 ];
 
 on_each_store! {
-    async fn custodians_see_who_follows_them_before_they_agree(backend: Backend) {
+    async fn custodians_see_their_successors_before_approving(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut ada, mut byron) = (app.browser(), app.browser());
         let shares = deal(&mut ada, ("2", "2")).await;
@@ -31,23 +31,23 @@ on_each_store! {
         let bad = [&typed[..2], &[("ages", "age1nobody\nage1nobody"), ("threshold", "2")]].concat();
         let refused = ada.post(&page, "/quorum/redeal", &bad).await;
         refused.page(422, "Replace the custodians");
-        assert!(refused.note().expect("a note").starts_with("The key on line 1 isn’t valid."));
-        let asked = ada.submit(&page, "/quorum/redeal", &typed).await;
-        asked.page(200, "Your request for new custodians");
-        let (path, replace) = (asked.path.clone(), format!("{}/redeal", asked.path));
-        assert!(!asked.has_form(&replace));
+        assert!(refused.note().expect("a message").starts_with("The key on line 1 isn’t valid."));
+        let request_page = ada.submit(&page, "/quorum/redeal", &typed).await;
+        request_page.page(200, "Your request for new custodians");
+        let (path, replace) = (request_page.path.clone(), format!("{}/redeal", request_page.path));
+        assert!(!request_page.has_form(&replace));
 
-        let seen = byron.get(&path).await;
-        seen.page(200, "Someone wants to replace the custodians");
-        assert_eq!(seen.texts("[aria-labelledby=new-title] dt")[..2], ["Dora", "Emma"]);
-        assert_eq!(seen.texts("[aria-labelledby=new-title] dd code")[0].len(), 32, "a fingerprint");
-        // Programs show nobody's fingerprint, so nobody agrees by them.
+        let custodian_page = byron.get(&path).await;
+        custodian_page.page(200, "Someone wants to replace the custodians");
+        assert_eq!(custodian_page.texts("[aria-labelledby=new-title] dt")[..2], ["Dora", "Emma"]);
+        assert_eq!(custodian_page.texts("[aria-labelledby=new-title] dd code")[0].len(), 32, "a fingerprint");
+        // The API does not show the new custodians' fingerprints, so it cannot approve a redeal.
         let id = path.rsplit('/').next().expect("an id").to_owned();
         let share = serde_json::json!({ "share": shares[1] });
-        let blind = app.browser().api_post(&format!("/quorum/sessions/{id}/shares"), share).await;
-        blind.problem(409, "not-possible");
-        let tek = seen.texts("#tek").concat();
-        byron.submit(&seen, &format!("{path}/shares"), &[("share", &encrypted(&shares[1], &tek))]).await;
+        let via_api = app.browser().api_post(&format!("/quorum/sessions/{id}/shares"), share).await;
+        via_api.problem(409, "not-possible");
+        let tek = custodian_page.texts("#tek").concat();
+        byron.submit(&custodian_page, &format!("{path}/shares"), &[("share", &age_encrypt(&shares[1], &tek))]).await;
 
         let ready = ada.get(&path).await;
         let replaced = ada.submit(&ready, &replace, &[]).await;
@@ -60,52 +60,52 @@ on_each_store! {
         let old = ada.get("/quorum/ask").await;
         let old = ada.post(&old, "/quorum/ask", &[("share", &shares[0]), ("lasts", "600")]).await;
         old.page(422, "Request a code");
-        assert!(old.note().expect("a note").starts_with("This share was replaced."));
+        assert!(old.note().expect("a message").starts_with("This share was replaced."));
     }
 
-    async fn whoever_asked_is_told_of_a_forged_share(backend: Backend) {
+    async fn requester_sees_error_for_forged_share(backend: Backend) {
         let app = TestApp::open(backend).await;
         let (mut ada, mut byron) = (app.browser(), app.browser());
         let shares = deal(&mut ada, ("2", "2")).await;
         let page = ada.get("/quorum/redeal").await;
         let keys = KEYS.join("\n");
-        let asked = ada.submit(&page, "/quorum/redeal", &[("share", &shares[0]), ("ages", &keys), ("threshold", "2")]).await;
+        let request_page = ada.submit(&page, "/quorum/redeal", &[("share", &shares[0]), ("ages", &keys), ("threshold", "2")]).await;
         let mut forged: Share = shares[1].parse().expect("a share");
         forged.bytes = Secret::new(forged.bytes.expose().iter().map(|byte| !byte).collect());
-        let seen = byron.get(&asked.path).await;
-        byron.submit(&seen, &format!("{}/shares", asked.path), &[("share", forged.line().expose())]).await;
-        let told = ada.get(&asked.path).await;
-        assert!(told.note().expect("a note").starts_with("No code could be created."));
+        let custodian_page = byron.get(&request_page.path).await;
+        byron.submit(&custodian_page, &format!("{}/shares", request_page.path), &[("share", forged.line().expose())]).await;
+        let error_page = ada.get(&request_page.path).await;
+        assert!(error_page.note().expect("a message").starts_with("No code could be created."));
     }
 }
 
 /// The old shares are refused for ever, so the new ones must be there whatever fails.
 #[tokio::test]
 async fn slow_redeal_completes_after_a_store_failure_at_any_call() {
-    for how in [Break::Away, Break::AnswerLost] {
+    for mode in [FailureMode::Unavailable, FailureMode::ReplyLost] {
         for call in 0.. {
             let store = Arc::new(FaultyStore::default());
-            let wired = Wired::over(store.clone(), false).await;
-            let (mut ada, mut byron) = (wired.browser().await, wired.browser().await);
+            let portal = TestPortal::new(store.clone(), false).await;
+            let (mut ada, mut byron) = (portal.browser().await, portal.browser().await);
             let page = ada.get("/quorum").await;
             let dealt = ada.post(&page, "/quorum", &[("key", KEY), ("size", "2"), ("threshold", "2")]).await;
             let shares = dealt.texts("article code[role=group]");
             let page = ada.get("/quorum/redeal").await;
             let typed = [("share", &*shares[0]), ("ages", &*KEYS.join("\n")), ("threshold", "2")];
-            let asked = ada.submit(&page, "/quorum/redeal", &typed).await;
-            let (path, replace) = (asked.path.clone(), format!("{}/redeal", asked.path));
-            let seen = byron.get(&path).await;
-            byron.submit(&seen, &format!("{path}/shares"), &[("share", &shares[1])]).await;
+            let request_page = ada.submit(&page, "/quorum/redeal", &typed).await;
+            let (path, replace) = (request_page.path.clone(), format!("{}/redeal", request_page.path));
+            let custodian_page = byron.get(&path).await;
+            byron.submit(&custodian_page, &format!("{path}/shares"), &[("share", &shares[1])]).await;
             let ready = ada.get(&path).await;
-            store.break_at(call, how);
+            store.fail_at(call, mode);
             ada.post(&ready, &replace, &[]).await;
-            let broke = store.mend();
+            let triggered = store.disarm();
             let mut page = ada.get(&path).await;
             if page.has_form(&replace) {
                 page = ada.submit(&page, &replace, &[]).await;
             }
             page.page(200, "The shares were replaced");
-            if !broke {
+            if !triggered {
                 break;
             }
         }

@@ -1,5 +1,4 @@
-//! No refusal is silent. Every form is sent in each way in which it is refused, also from a page that was left open too
-//! long, and the page that follows says so: each refusal of a form in words of its own.
+//! Submits every form with each kind of invalid or stale input. The next page must show a distinct error for each.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,12 +7,12 @@ use testkit::app::{Backend, TestApp};
 use testkit::browser::Browser;
 use testkit::phone::Phone;
 
-use crate::http::accounts::{ADA, GRACE, Owner, code_after, factor, pending, signed_in};
-use crate::http::journey::{enrol_totp, visitor};
+use crate::http::accounts::{ADA, GRACE, Owner, wait_for_code, factor_id, pending_sign_in, signed_in};
+use crate::http::helpers::{enrol_totp, visitor};
 
 type Row<'a> = (&'a str, &'static str, &'a [(&'a str, &'a str)]);
 
-/// Forms that go back, begin anew or end something. They are refused to nobody whose session is valid and fresh.
+/// Forms that always succeed in a valid, recently verified session.
 const NEVER_REFUSED: [&str; 15] = [
     "/forms/account/address/another",
     "/forms/account/distrust",
@@ -32,58 +31,58 @@ const NEVER_REFUSED: [&str; 15] = [
     "/forms/totp/start-over",
 ];
 
-const LONG: &str = "0123456789012345678901234567890123456789!";
+const OVERLONG_NAME: &str = "0123456789012345678901234567890123456789!";
 
-/// What pages said of each form, by its path and the reason.
+/// The error messages seen for each form, with their causes.
 #[derive(Default)]
-struct Walk {
-    said: BTreeMap<String, BTreeMap<String, &'static str>>,
+struct ErrorCollector {
+    messages: BTreeMap<String, BTreeMap<String, &'static str>>,
     failures: Vec<String>,
 }
 
-impl Walk {
-    async fn refused(&mut self, browser: &mut Browser, rows: &[Row<'_>]) {
-        for (form, why, fields) in rows {
-            let answer = browser.post_form(form, fields).await;
-            if answer.status != 303 {
-                self.failures.push(format!("{form}, {why}: answered with {}", answer.status));
+impl ErrorCollector {
+    async fn expect_errors(&mut self, browser: &mut Browser, rows: &[Row<'_>]) {
+        for (form, reason, fields) in rows {
+            let response = browser.post_form(form, fields).await;
+            if response.status != 303 {
+                self.failures.push(format!("{form}, {reason}: answered with {}", response.status));
                 continue;
             }
-            let page = browser.follow(answer).await;
-            let mut said = page.texts(".note:not(.done)").concat();
+            let page = browser.follow(response).await;
+            let mut messages = page.texts(".note:not(.done)").concat();
             if form.starts_with("/forms/not-me") || *form == "/forms/recover" {
-                said = page.texts("h1").concat();
+                messages = page.texts("h1").concat();
             }
-            if said.is_empty() {
-                self.failures.push(format!("{form}, {why}: {} says nothing: {}", page.path, page.text()));
+            if messages.is_empty() {
+                self.failures.push(format!("{form}, {reason}: {} says nothing: {}", page.path, page.text()));
             }
-            let of_form = self.said.entry((*form).to_owned()).or_default();
-            if let Some(other) = of_form.insert(said.clone(), *why).filter(|other| other != why) {
-                self.failures.push(format!("{form}: {why} and {other} are told alike: {said}"));
+            let form_messages = self.messages.entry((*form).to_owned()).or_default();
+            if let Some(other) = form_messages.insert(messages.clone(), *reason).filter(|other| other != reason) {
+                self.failures.push(format!("{form}: {reason} and {other} have the same message: {messages}"));
             }
         }
     }
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn every_refusal_of_every_form_is_told_on_the_page_that_follows() {
+async fn every_form_rejection_shows_a_distinct_message() {
     let app = TestApp::open(Backend::Embedded).await;
-    let mut walk = Walk::default();
-    nothing_begun(&app, &mut walk).await;
-    codes_sent(&app, &mut walk).await;
-    factors_of_a_visit(&app, &mut walk).await;
-    account_with_email_alone(&app, &mut walk).await;
+    let mut collector = ErrorCollector::default();
+    check_new_visitor(&app, &mut collector).await;
+    check_pending_codes(&app, &mut collector).await;
+    check_visitor_factors(&app, &mut collector).await;
+    check_email_only_account(&app, &mut collector).await;
     app.advance(3600);
-    account_with_an_app(&app, &mut walk).await;
-    assert!(walk.failures.is_empty(), "{:#?}", walk.failures);
+    check_totp_account(&app, &mut collector).await;
+    assert!(collector.failures.is_empty(), "{:#?}", collector.failures);
 
-    let all = super::wired::session_forms().await;
-    let seen: BTreeSet<String> = walk.said.into_keys().chain(NEVER_REFUSED.map(str::to_owned)).collect();
+    let all = super::test_portal::session_forms().await;
+    let seen: BTreeSet<String> = collector.messages.into_keys().chain(NEVER_REFUSED.map(str::to_owned)).collect();
     assert_eq!(all, seen);
 }
 
-/// A visitor who has begun nothing, or whose pages are from before something was removed.
-async fn nothing_begun(app: &TestApp, walk: &mut Walk) {
+/// Covers a visitor with no factors and no pending codes.
+async fn check_new_visitor(app: &TestApp, collector: &mut ErrorCollector) {
     let mut browser = visitor(app).await;
     for form in ["/forms/email-code/send", "/forms/sign-in/send", "/forms/clients/send"] {
         let rows: [Row<'_>; 4] = [
@@ -92,15 +91,15 @@ async fn nothing_begun(app: &TestApp, walk: &mut Walk) {
             (form, "not ASCII", &[("address", "\u{e9}va@example.org")]),
             (form, "too long", &[("address", &format!("{}@example.org", "a".repeat(65)))]),
         ];
-        walk.refused(&mut browser, &rows).await;
+        collector.expect_errors(&mut browser, &rows).await;
     }
     for form in ["/forms/email-code", "/forms/sign-in", "/forms/clients"] {
         let (check, resend) = (format!("{form}/check"), format!("{form}/resend"));
-        walk.refused(&mut browser, &[(&check, "no code", &[("code", "123456")]), (&resend, "no code", &[])]).await;
+        collector.expect_errors(&mut browser, &[(&check, "no code", &[("code", "123456")]), (&resend, "no code", &[])]).await;
     }
     let both = [("code", "123456"), ("next_code", "123456")];
     let pairs = [("old_key", "a"), ("old_secret", "b"), ("new_key", "c"), ("new_secret", "d")];
-    walk.refused(
+    collector.expect_errors(
         &mut browser,
         &[
             ("/forms/totp/begin", "setting", &[("algorithm", "MD5")]),
@@ -112,7 +111,7 @@ async fn nothing_begun(app: &TestApp, walk: &mut Walk) {
             ("/forms/hotp/resync", "gone", &both),
             ("/forms/hotp/rename", "gone", &[("name", "Token")]),
             ("/forms/hotp/remove", "gone", &[]),
-            ("/forms/security-keys/register", "name", &[("name", LONG), ("answer", "")]),
+            ("/forms/security-keys/register", "name", &[("name", OVERLONG_NAME), ("answer", "")]),
             ("/forms/security-keys/register", "missing", &[("name", "Key"), ("answer", "")]),
             ("/forms/security-keys/register", "malformed", &[("name", "Key"), ("answer", "{}")]),
             ("/forms/security-keys/authenticate", "missing", &[("answer", "")]),
@@ -141,14 +140,14 @@ async fn nothing_begun(app: &TestApp, walk: &mut Walk) {
     .await;
 }
 
-/// While a code is on its way, and once it was answered wrongly too often.
-async fn codes_sent(app: &TestApp, walk: &mut Walk) {
+/// Covers a pending email code, before and after too many wrong attempts.
+async fn check_pending_codes(app: &TestApp, collector: &mut ErrorCollector) {
     for (page, address) in [("email-code", "a@example.org"), ("sign-in", "b@example.org"), ("clients", "c@example.org")]
     {
         let mut browser = visitor(app).await;
         let [send, check, resend] = ["send", "check", "resend"].map(|form| format!("/forms/{page}/{form}"));
         browser.post_form(&send, &[("address", address)]).await;
-        let code = code_after(app, address, 0).await;
+        let code = wait_for_code(app, address, 0).await;
         let wrong = if code == "000000" { "000001" } else { "000000" };
         let rows: [Row<'_>; 5] = [
             (&send, "too soon", &[("address", address)]),
@@ -157,19 +156,19 @@ async fn codes_sent(app: &TestApp, walk: &mut Walk) {
             (&check, "malformed", &[("code", "12345")]),
             (&check, "wrong", &[("code", wrong)]),
         ];
-        walk.refused(&mut browser, &rows).await;
+        collector.expect_errors(&mut browser, &rows).await;
         for _ in 0..4 {
             browser.post_form(&check, &[("code", wrong)]).await;
         }
-        walk.refused(&mut browser, &[(&check, "too many", &[("code", &code)])]).await;
+        collector.expect_errors(&mut browser, &[(&check, "too many", &[("code", &code)])]).await;
     }
 }
 
-async fn factors_of_a_visit(app: &TestApp, walk: &mut Walk) {
+async fn check_visitor_factors(app: &TestApp, collector: &mut ErrorCollector) {
     let mut browser = visitor(app).await;
     let phone = enrol_totp(app, &mut browser).await;
-    let begun = browser.api_post("/hotp", json!({})).await.expect(201);
-    let token = Phone::scan(begun["uri"].as_str().expect("a link"));
+    let enrolment = browser.api_post("/hotp", json!({})).await.expect(201);
+    let token = Phone::scan(enrolment["uri"].as_str().expect("a link"));
     let first = token.code_of(token.counter());
     assert_eq!(browser.api_post("/hotp/verify", json!({ "otp": first })).await.expect(200)["status"], true);
     let (used, wrong) = (phone.code_at(app.unix_time()), phone.wrong_code_at(app.unix_time()));
@@ -177,24 +176,24 @@ async fn factors_of_a_visit(app: &TestApp, walk: &mut Walk) {
         let [begin, check, rename] = ["begin", "check", "rename"].map(|form| format!("/forms/{kind}/{form}"));
         let rows: [Row<'_>; 6] = [
             (&begin, "exists", &[]),
-            (&rename, "name", &[("name", LONG)]),
+            (&rename, "name", &[("name", OVERLONG_NAME)]),
             (&check, "missing", &[("code", "")]),
             (&check, "malformed", &[("code", "12345")]),
             (&check, "used", &[("code", used)]),
             (&check, "wrong", &[("code", &wrong)]),
         ];
-        walk.refused(&mut browser, &rows).await;
+        collector.expect_errors(&mut browser, &rows).await;
         for _ in 0..4 {
             browser.post_form(&check, &[("code", &wrong)]).await;
         }
-        // Nor where a page was open since before the wait began.
-        walk.refused(&mut browser, &[(&check, "throttled", &[("code", &wrong)])]).await;
+        // A page loaded before the rate limit began also gets an error.
+        collector.expect_errors(&mut browser, &[(&check, "throttled", &[("code", &wrong)])]).await;
     }
 }
 
-async fn account_with_email_alone(app: &TestApp, walk: &mut Walk) {
+async fn check_email_only_account(app: &TestApp, collector: &mut ErrorCollector) {
     let mut browser = signed_in(app, GRACE).await;
-    walk.refused(
+    collector.expect_errors(
         &mut browser,
         &[
             ("/forms/account/recovery-codes", "no second factor", &[]),
@@ -206,16 +205,16 @@ async fn account_with_email_alone(app: &TestApp, walk: &mut Walk) {
     .await;
 }
 
-async fn account_with_an_app(app: &TestApp, walk: &mut Walk) {
-    let mut owner = Owner::of(app, ADA).await;
-    let (email, id) = (factor(&mut owner.browser, "email").await, factor(&mut owner.browser, "totp").await);
+async fn check_totp_account(app: &TestApp, collector: &mut ErrorCollector) {
+    let mut owner = Owner::sign_up(app, ADA).await;
+    let (email, id) = (factor_id(&mut owner.browser, "email").await, factor_id(&mut owner.browser, "totp").await);
     app.advance(31);
     let wrong = owner.phone.wrong_code_at(app.unix_time());
     let browser = &mut owner.browser;
-    walk.refused(
+    collector.expect_errors(
         browser,
         &[
-            ("/forms/account/rename", "name", &[("factor", &id), ("name", LONG)]),
+            ("/forms/account/rename", "name", &[("factor", &id), ("name", OVERLONG_NAME)]),
             ("/forms/account/rename", "gone", &[("factor", "x"), ("name", "Phone")]),
             ("/forms/account/rename", "email", &[("factor", &email), ("name", "Phone")]),
             ("/forms/account/remove", "gone", &[("factor", "x")]),
@@ -226,7 +225,7 @@ async fn account_with_an_app(app: &TestApp, walk: &mut Walk) {
             ("/forms/recover", "invalid", &[("ticket", "x")]),
             ("/forms/account/keep-codes", "not the newest", &[("set", "x")]),
             ("/forms/account/app-password", "duration", &[("name", "Calendar"), ("lasts", "1")]),
-            ("/forms/account/app-password", "name", &[("name", LONG), ("lasts", "30")]),
+            ("/forms/account/app-password", "name", &[("name", OVERLONG_NAME), ("lasts", "30")]),
             ("/forms/account/app-password", "application", &[("name", "Calendar"), ("lasts", "30")]),
             ("/forms/account/delete", "missing", &[("address", "")]),
             ("/forms/account/delete", "other address", &[("address", GRACE)]),
@@ -246,9 +245,9 @@ async fn account_with_an_app(app: &TestApp, walk: &mut Walk) {
         ],
     )
     .await;
-    let mut waiting = pending(app, ADA).await;
-    walk.refused(
-        &mut waiting,
+    let mut pending_browser = pending_sign_in(app, ADA).await;
+    collector.expect_errors(
+        &mut pending_browser,
         &[
             ("/forms/sign-in/totp", "missing", &[("code", "")]),
             ("/forms/sign-in/totp", "malformed", &[("code", "12345")]),

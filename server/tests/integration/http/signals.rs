@@ -1,4 +1,4 @@
-//! The real process, told things by signals, and with a log that nobody reads.
+//! Signal handling and blocked log output of the real process.
 
 use std::process::{Child, Command, Stdio};
 use std::time::Duration;
@@ -9,9 +9,9 @@ use testkit::browser::Browser;
 use testkit::process::{MASTER_KEY, Process};
 use testkit::smtp::SmtpServer;
 
-use crate::http::journey::forms;
+use crate::http::helpers::forms;
 
-/// Requests in the test of a log that nobody reads: far more than a pipe holds lines.
+/// Enough requests for their log lines to fill a pipe.
 const REQUESTS: usize = 2_000;
 
 fn send(signal: &str, pid: u32) {
@@ -20,7 +20,7 @@ fn send(signal: &str, pid: u32) {
 }
 
 #[tokio::test]
-async fn hang_up_reads_the_configuration_again_and_user_signals_end_nothing() {
+async fn sighup_reloads_configuration_and_sigusr_does_not_terminate() {
     let folder = tempfile::tempdir().expect("a folder");
     let file = folder.path().join("postern.toml");
     std::fs::write(&file, "log = \"info\"\n").expect("a file");
@@ -43,19 +43,19 @@ async fn hang_up_reads_the_configuration_again_and_user_signals_end_nothing() {
 }
 
 #[tokio::test]
-async fn letters_go_by_the_mail_server_that_the_configuration_names_after_a_hang_up() {
+async fn sighup_switches_smtp_server() {
     let (before, after) = (SmtpServer::start().await, SmtpServer::start().await);
     let folder = tempfile::tempdir().expect("a folder");
     let file = folder.path().join("postern.toml");
-    let naming = |server: &SmtpServer| format!("smtp.url = \"{}\"\nmail.from = \"mfa@example.org\"\n", server.url());
-    std::fs::write(&file, naming(&before)).expect("a file");
+    let config_for = |server: &SmtpServer| format!("smtp.url = \"{}\"\nmail.from = \"mfa@example.org\"\n", server.url());
+    std::fs::write(&file, config_for(&before)).expect("a file");
     let name = file.to_string_lossy().into_owned();
     let mut process = Process::start(&[("POSTERN_CONFIG", &name)]);
     let mut browser = Browser::new(process.address, &process.origin());
     let page = browser.open("/email-code").await;
     browser.submit(&page, forms::SEND, &[("address", "ada@example.org")]).await;
     assert_eq!(before.wait_for(1).await.len(), 1);
-    std::fs::write(&file, naming(&after)).expect("a file");
+    std::fs::write(&file, config_for(&after)).expect("a file");
     send("-HUP", process.pid());
     assert!(process.line_with("configuration reloaded").contains("\"needs_restart\":\"\""));
     let mut other = Browser::new(process.address, &process.origin());
@@ -96,15 +96,15 @@ async fn sighup_replaces_gate_rules_and_keeps_them_if_the_new_ones_are_invalid()
 }
 
 #[test]
-fn start_that_waits_for_redis_ends_in_good_order_when_it_is_told_to() {
+fn sigterm_while_waiting_for_redis_exits_cleanly() {
     let settings = [
         ("POSTERN_REDIS_URL", "redis://127.0.0.1:1"),
         ("POSTERN_REDIS_START_WAIT", "600"),
         ("POSTERN_MASTER_KEY", "QUJDREVGR0hJSktMTU5PUFFSU1RVVldYWVphYmNkZWY="),
     ];
     let mut process = Process::start_until(&settings, "Redis is not available");
-    let said = process.stop();
-    assert!(said.iter().any(|line| line.contains("stopping during startup")), "{said:?}");
+    let log = process.stop();
+    assert!(log.iter().any(|line| line.contains("stopping during startup")), "{log:?}");
 }
 
 #[tokio::test]
@@ -113,11 +113,11 @@ async fn process_that_drains_serves_while_readyz_says_503_and_a_second_signal_en
     let mut browser = Browser::new(process.address, &process.origin());
     assert_eq!(browser.get("/readyz").await.expect(200)["draining"], false);
     send("-TERM", process.pid());
-    let mut answer = browser.get("/readyz").await;
-    while answer.status == 200 {
-        answer = browser.get("/readyz").await;
+    let mut response = browser.get("/readyz").await;
+    while response.status == 200 {
+        response = browser.get("/readyz").await;
     }
-    assert_eq!(answer.expect(503)["draining"], true);
+    assert_eq!(response.expect(503)["draining"], true);
     assert_eq!(browser.get("/healthz").await.status, 200);
     browser.with_new_connections().get("/").await.page(200, "Four ways to prove it’s you");
     let log = process.stop();
@@ -140,11 +140,11 @@ async fn process_writes_no_core_dumps_and_may_use_all_descriptors() {
 }
 
 #[tokio::test]
-async fn operators_command_is_an_event_with_the_user_who_gave_it() {
+async fn operator_command_is_logged_with_its_os_user() {
     let mut process = Process::start(&[]);
     let invite = ["accounts", "invite", "ada@example.org", "--json"];
-    let asked = process.command(&invite).stderr(Stdio::null()).output().expect("the binary is built");
-    assert!(asked.status.success());
+    let output = process.command(&invite).stderr(Stdio::null()).output().expect("the binary is built");
+    assert!(output.status.success());
     let line = process.line_with("postern::operator");
     let event: serde_json::Value = serde_json::from_str(&line).expect("JSON");
     assert_eq!((&event["command"], &event["result"]), (&"accounts invite".into(), &"done".into()), "{line}");
@@ -154,9 +154,9 @@ async fn operators_command_is_an_event_with_the_user_who_gave_it() {
 }
 
 /// Ends the process when the test ends.
-struct Running(Child);
+struct KillOnDrop(Child);
 
-impl Drop for Running {
+impl Drop for KillOnDrop {
     fn drop(&mut self) {
         let _ = self.0.kill();
         let _ = self.0.wait();
@@ -168,7 +168,7 @@ async fn slow_blocked_log_output_does_not_block_requests() {
     let process = Process::new(&[]);
     // Both ends are open, and nobody reads.
     let child = process.command(&[]).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
-    let mut running = Running(child.expect("the binary is built"));
+    let mut running = KillOnDrop(child.expect("the binary is built"));
     postern::platform::prepare_tls();
     let client = Client::new();
     let url = format!("http://{}/healthz", process.address);
@@ -176,11 +176,11 @@ async fn slow_blocked_log_output_does_not_block_requests() {
         tokio::time::sleep(Duration::from_millis(20)).await;
     }
     for n in 0..REQUESTS {
-        let answer = client.get(&url).send().await.expect("it answers");
-        assert_eq!(answer.status(), 200, "{n}");
-        answer.bytes().await.expect("a body");
+        let response = client.get(&url).send().await.expect("it answers");
+        assert_eq!(response.status(), 200, "{n}");
+        response.bytes().await.expect("a body");
     }
-    // Nor does the end of the process wait for a reader.
+    // Shutdown does not block on the log either.
     send("-TERM", running.0.id());
-    assert!(running.0.wait().expect("it ran").success());
+    assert!(running.0.wait().expect("the command finishes").success());
 }

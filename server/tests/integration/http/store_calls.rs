@@ -1,5 +1,4 @@
-//! How often a request asks the store. Each call is a round trip where the store is elsewhere, so the table is a budget: a
-//! route that asks more often fails here, and one that asks less often lowers its line.
+//! Store call budgets per request. Each call is a round trip with Redis. Lower a budget when its route needs fewer.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -12,10 +11,10 @@ use testkit::service::Service;
 
 use crate::http::accounts::{ADA, forms};
 use crate::http::accounts_step_up::add_key;
-use crate::http::journey::{begin_totp, verify_totp};
-use crate::http::wired::Wired;
+use crate::http::helpers::{begin_totp, verify_totp};
+use crate::http::test_portal::TestPortal;
 
-/// What is asked, and how many calls of the store it takes, the session's own included.
+/// Store calls per request, including those for the session.
 const BUDGET: [(&str, u64); 12] = [
     ("GET / first visit", 3),
     ("GET /totp of a visitor", 4),
@@ -31,101 +30,101 @@ const BUDGET: [(&str, u64); 12] = [
     ("POST /api/v1/mfa/totp/{uuid}/validate, throttled", 2),
 ];
 
-/// The calls of one step after the other.
+/// Counts store calls per step.
 struct Meter {
     store: Arc<MemoryStore>,
-    read: u64,
-    found: Vec<(&'static str, u64)>,
+    last_total: u64,
+    counts: Vec<(&'static str, u64)>,
 }
 
 impl Meter {
-    /// What was asked since the last reading belongs to this step.
-    fn note(&mut self, step: &'static str) {
+    /// Attributes the calls since the last reading to `step`.
+    fn record(&mut self, step: &'static str) {
         let calls = self.store.calls();
-        self.found.push((step, calls - self.read));
-        self.read = calls;
+        self.counts.push((step, calls - self.last_total));
+        self.last_total = calls;
     }
 
-    /// What was asked since the last reading belongs to no step.
+    /// Discards the calls since the last reading.
     fn skip(&mut self) {
-        self.read = self.store.calls();
+        self.last_total = self.store.calls();
     }
 }
 
 #[tokio::test]
-async fn no_route_asks_the_store_more_often_than_its_budget() {
+async fn store_calls_per_route_match_budget() {
     let store = Arc::new(MemoryStore::default());
-    let wired = Wired::over(store.clone(), true).await;
-    let mut meter = Meter { store, read: 0, found: Vec::new() };
+    let portal = TestPortal::new(store.clone(), true).await;
+    let mut meter = Meter { store, last_total: 0, counts: Vec::new() };
 
-    let mut visitor = wired.browser().await;
+    let mut visitor = portal.browser().await;
     meter.skip();
     visitor.open("/").await;
-    meter.note("GET / first visit");
+    meter.record("GET / first visit");
     let phone = begin_totp(&mut visitor).await;
     meter.skip();
     visitor.open("/totp").await;
-    meter.note("GET /totp of a visitor");
-    verify_totp(&mut visitor, &phone.wrong_code_at(wired.now())).await.expect(200);
-    meter.note("POST /api/v1/totp/verify, wrong");
-    verify_totp(&mut visitor, &phone.code_at(wired.now())).await.expect(200);
-    meter.note("POST /api/v1/totp/verify, right");
+    meter.record("GET /totp of a visitor");
+    verify_totp(&mut visitor, &phone.wrong_code_at(portal.now())).await.expect(200);
+    meter.record("POST /api/v1/totp/verify, wrong");
+    verify_totp(&mut visitor, &phone.code_at(portal.now())).await.expect(200);
+    meter.record("POST /api/v1/totp/verify, right");
     let mut key = Authenticator::new(1);
     add_key(&mut visitor, &mut key).await;
     let options = visitor.api_post("/security-keys/authentication", json!({})).await.expect(200);
-    let answer = key.get(&options, &visitor.origin, |_| {});
+    let response = key.get(&options, &visitor.origin, |_| {});
     meter.skip();
-    visitor.api(Method::PUT, "/security-keys/authentication", answer).await.expect(200);
-    meter.note("PUT /api/v1/security-keys/authentication");
+    visitor.api(Method::PUT, "/security-keys/authentication", response).await.expect(200);
+    meter.record("PUT /api/v1/security-keys/authentication");
 
-    let mut owner = wired.browser().await;
+    let mut owner = portal.browser().await;
     owner.open("/sign-in").await;
     owner.post_form(forms::SEND, &[("address", ADA)]).await;
-    let code = wired.next_code().await;
+    let code = portal.next_code().await;
     meter.skip();
-    let answer = owner.post_form(forms::CHECK, &[("code", &code)]).await;
-    assert_eq!(answer.location().as_deref(), Some("/account"));
-    meter.note("first account by a code by mail");
+    let response = owner.post_form(forms::CHECK, &[("code", &code)]).await;
+    assert_eq!(response.location().as_deref(), Some("/account"));
+    meter.record("first account by a code by mail");
     owner.open("/account").await;
     meter.skip();
     owner.open("/account").await;
-    meter.note("GET /account");
+    meter.record("GET /account");
     let phone = begin_totp(&mut owner).await;
-    verify_totp(&mut owner, &phone.code_at(wired.now())).await.expect(200);
+    verify_totp(&mut owner, &phone.code_at(portal.now())).await.expect(200);
     meter.skip();
     owner.open("/totp").await;
-    meter.note("GET /totp of an account");
+    meter.record("GET /totp of an account");
 
-    wired.clock.advance(Duration::from_secs(721));
-    let mut back = wired.browser().await;
-    back.open("/sign-in").await;
-    back.post_form(forms::SEND, &[("address", ADA)]).await;
-    let code = wired.next_code().await;
-    back.post_form(forms::CHECK, &[("code", &code)]).await;
+    portal.clock.advance(Duration::from_secs(721));
+    let mut second_browser = portal.browser().await;
+    second_browser.open("/sign-in").await;
+    second_browser.post_form(forms::SEND, &[("address", ADA)]).await;
+    let code = portal.next_code().await;
+    second_browser.post_form(forms::CHECK, &[("code", &code)]).await;
     meter.skip();
-    let answer = back.post_form(forms::TOTP, &[("code", &phone.code_at(wired.now()))]).await;
-    assert_eq!(answer.location().as_deref(), Some("/account"));
-    meter.note("sign-in by TOTP");
+    let response = second_browser.post_form(forms::TOTP, &[("code", &phone.code_at(portal.now()))]).await;
+    assert_eq!(response.location().as_deref(), Some("/account"));
+    meter.record("sign-in by TOTP");
 
-    let (key, secret) = wired.client().await;
-    let mut service = Service { program: wired.browser().await, key, secret, network: None };
-    let begun = service.post("/totp", json!({})).await.expect(200);
-    let phone = Phone::scan(begun["otpAuthUrl"].as_str().expect("a link"));
-    let validate = format!("/totp/{}/validate", begun["uuid"].as_str().expect("an id"));
-    let wrong = json!({ "code": phone.wrong_code_at(wired.now()) });
-    // The client's last use is noted by its first call.
-    service.post(&validate, json!({ "code": phone.code_at(wired.now()) })).await.expect(200);
-    wired.clock.advance(Duration::from_secs(30));
+    let (key, secret) = portal.client().await;
+    let mut service = Service { program: portal.browser().await, key, secret, network: None };
+    let enrolment = service.post("/totp", json!({})).await.expect(200);
+    let phone = Phone::scan(enrolment["otpAuthUrl"].as_str().expect("a link"));
+    let validate = format!("/totp/{}/validate", enrolment["uuid"].as_str().expect("an id"));
+    let wrong = json!({ "code": phone.wrong_code_at(portal.now()) });
+    // A client's first call also writes its last-used time.
+    service.post(&validate, json!({ "code": phone.code_at(portal.now()) })).await.expect(200);
+    portal.clock.advance(Duration::from_secs(30));
     meter.skip();
     service.post(&validate, wrong.clone()).await.problem(401, "wrong");
-    meter.note("POST /api/v1/mfa/totp/{uuid}/validate, wrong");
-    service.post(&validate, json!({ "code": phone.code_at(wired.now()) })).await.expect(200);
-    meter.note("POST /api/v1/mfa/totp/{uuid}/validate, right");
+    meter.record("POST /api/v1/mfa/totp/{uuid}/validate, wrong");
+    service.post(&validate, json!({ "code": phone.code_at(portal.now()) })).await.expect(200);
+    meter.record("POST /api/v1/mfa/totp/{uuid}/validate, right");
     for _ in 0..5 {
         service.post(&validate, wrong.clone()).await;
     }
     meter.skip();
     service.post(&validate, wrong).await.problem(429, "throttled");
-    meter.note("POST /api/v1/mfa/totp/{uuid}/validate, throttled");
-    assert_eq!(meter.found, BUDGET);
+    meter.record("POST /api/v1/mfa/totp/{uuid}/validate, throttled");
+    assert_eq!(meter.counts, BUDGET);
 }

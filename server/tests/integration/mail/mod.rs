@@ -1,4 +1,4 @@
-//! Letters on their way out, to a real mail server.
+//! Email delivery to a real SMTP server.
 
 mod lanes;
 mod queue;
@@ -20,7 +20,7 @@ use postern_core::port::{Clock, DeliveryError, Mailer};
 use postern_core::testing::{InlinePool, MemoryStore, SeededEntropy, StoppedClock};
 use testkit::smtp::{Received, SmtpBehavior, SmtpEncryption, SmtpServer};
 
-fn letter(clock: &StoppedClock) -> Letter {
+fn email(clock: &StoppedClock) -> Letter {
     Letter {
         to: "Ada.Byron@b\u{fc}cher.example".parse().expect("an address"),
         subject: Secret::new("482913 ist Ihr Code \u{2014} Postern".to_owned()),
@@ -32,7 +32,7 @@ fn letter(clock: &StoppedClock) -> Letter {
     }
 }
 
-/// As an operator would set it up; `None` when configuration refuses.
+/// Loads a configuration for this SMTP URL. Returns `None` if it is invalid.
 fn configure(server: &SmtpServer, url: &str) -> Option<Config> {
     static NEXT: AtomicU32 = AtomicU32::new(0);
     let name = format!("ca-{}-{}.pem", std::process::id(), NEXT.fetch_add(1, Ordering::Relaxed));
@@ -50,12 +50,12 @@ fn configure(server: &SmtpServer, url: &str) -> Option<Config> {
 }
 
 fn connect(server: &SmtpServer, url: &str) -> Option<Smtp> {
-    let Mail::Smtp(settings) = configure(server, url)?.mail else { panic!("no demo") };
+    let Mail::Smtp(settings) = configure(server, url)?.mail else { panic!("expected SMTP settings") };
     Some(Smtp::new(&settings).expect("usable"))
 }
 
 fn transport(server: &SmtpServer) -> Smtp {
-    connect(server, &server.url()).expect("right settings")
+    connect(server, &server.url()).expect("valid settings")
 }
 
 fn assert_arrived(received: &Received) {
@@ -70,19 +70,19 @@ fn wire_address() -> [String; 1] {
 }
 
 #[tokio::test]
-async fn a_letter_arrives_with_both_parts_by_every_way_that_is_allowed() {
+async fn multipart_email_arrives_with_every_encryption_and_login_mode() {
     let clock = StoppedClock::default();
-    for (privacy, login) in [
+    for (encryption, login) in [
         (SmtpEncryption::None, false),
         (SmtpEncryption::None, true),
         (SmtpEncryption::StartTls, false),
         (SmtpEncryption::StartTls, true),
         (SmtpEncryption::Tls, true),
     ] {
-        let server = SmtpServer::start_with(privacy, login).await;
+        let server = SmtpServer::start_with(encryption, login).await;
         let transport = transport(&server);
-        transport.probe().await.expect("it answers");
-        transport.deliver(&letter(&clock), "a-letter").await.unwrap_or_else(|e| panic!("{privacy:?} {login}: {e}"));
+        transport.probe().await.expect("a response");
+        transport.deliver(&email(&clock), "email-id").await.unwrap_or_else(|e| panic!("{encryption:?} {login}: {e}"));
         let received = server.received();
         assert_eq!(received.len(), 1);
         assert_arrived(&received[0]);
@@ -102,45 +102,45 @@ async fn a_letter_arrives_with_both_parts_by_every_way_that_is_allowed() {
 async fn nothing_is_sent_where_starttls_is_not_offered_or_the_certificate_is_not_trusted() {
     let clock = StoppedClock::default();
     let plain = SmtpServer::start().await;
-    let wants_tls = connect(&plain, &format!("smtp://localhost:{}?tls=required", plain.address.port())).expect("right");
+    let wants_tls = connect(&plain, &format!("smtp://localhost:{}?tls=required", plain.address.port())).expect("valid settings");
     let trusts_another =
-        connect(&plain, &SmtpServer::start_with(SmtpEncryption::Tls, false).await.url()).expect("right");
+        connect(&plain, &SmtpServer::start_with(SmtpEncryption::Tls, false).await.url()).expect("valid settings");
     for transport in [wants_tls, trusts_another] {
-        let refused = transport.deliver(&letter(&clock), "a-letter").await.expect_err("not in the clear");
-        assert!(matches!(refused, DeliveryError::Transient(_)), "{refused}");
+        let failure = transport.deliver(&email(&clock), "email-id").await.expect_err("not in the clear");
+        assert!(matches!(failure, DeliveryError::Transient(_)), "{failure}");
     }
     let tls = SmtpServer::start_with(SmtpEncryption::StartTls, false).await;
-    let stranger = connect(&plain, &tls.url()).expect("right");
-    stranger.deliver(&letter(&clock), "a-letter").await.expect_err("an unknown certificate");
+    let untrusting = connect(&plain, &tls.url()).expect("valid settings");
+    untrusting.deliver(&email(&clock), "email-id").await.expect_err("an unknown certificate");
     assert!(plain.received().is_empty() && tls.received().is_empty());
-    assert!(connect(&plain, "smtp://mail.example.org").is_none(), "plain goes to this machine only");
+    assert!(connect(&plain, "smtp://mail.example.org").is_none(), "plaintext is allowed only to localhost");
 }
 
 #[tokio::test]
-async fn wrong_credentials_are_an_operators_matter_and_refusals_quote_no_address() {
+async fn smtp_errors_are_classified_and_omit_the_recipient() {
     let clock = StoppedClock::default();
     let server = SmtpServer::start_with(SmtpEncryption::None, true).await;
     let url = format!("smtp://postern:wrong@127.0.0.1:{}", server.address.port());
-    let refused = connect(&server, &url).expect("right").deliver(&letter(&clock), "a-letter").await;
-    assert!(matches!(&refused, Err(DeliveryError::SenderRefused(why)) if why.contains("535")), "{refused:?}");
+    let failure = connect(&server, &url).expect("valid settings").deliver(&email(&clock), "email-id").await;
+    assert!(matches!(&failure, Err(DeliveryError::SenderRefused(reason)) if reason.contains("535")), "{failure:?}");
 
-    for (code, for_good) in [(451, false), (550, true)] {
+    for (code, is_permanent) in [(451, false), (550, true)] {
         server.set_behavior(SmtpBehavior::Answers(code));
-        let refused = transport(&server).deliver(&letter(&clock), "a-letter").await.expect_err("refused");
-        assert_eq!(matches!(refused, DeliveryError::Permanent(_)), for_good);
-        assert_eq!(matches!(refused, DeliveryError::ReaderDeferred(_)), !for_good);
-        let said = refused.to_string();
-        assert!(said.contains(&format!("{code} 5.1.1")) && said.contains("not wanted"), "{said}");
-        assert!(!said.contains("Ada") && !said.contains("xn--"), "{said}");
+        let failure = transport(&server).deliver(&email(&clock), "email-id").await.expect_err("refused");
+        assert_eq!(matches!(failure, DeliveryError::Permanent(_)), is_permanent);
+        assert_eq!(matches!(failure, DeliveryError::ReaderDeferred(_)), !is_permanent);
+        let message = failure.to_string();
+        assert!(message.contains(&format!("{code} 5.1.1")) && message.contains("not wanted"), "{message}");
+        assert!(!message.contains("Ada") && !message.contains("xn--"), "{message}");
     }
 }
 
 #[tokio::test]
-async fn refusal_of_our_sender_is_no_refusal_of_the_letter_and_names_the_setting() {
+async fn rejected_sender_is_not_a_permanent_failure_and_names_the_setting() {
     let clock = StoppedClock::default();
     let server = SmtpServer::start().await;
     let transport = transport(&server);
-    for (mood, is_seen_without_a_letter) in [
+    for (behavior, fails_probe) in [
         (
             SmtpBehavior::RefusesSender(550, "5.7.60 SMTP; Client does not have permissions to send as this sender"),
             true,
@@ -152,20 +152,20 @@ async fn refusal_of_our_sender_is_no_refusal_of_the_letter_and_names_the_setting
             false,
         ),
     ] {
-        server.set_behavior(mood);
-        let refused = transport.deliver(&letter(&clock), "a-letter").await.expect_err("refused");
-        assert!(matches!(refused, DeliveryError::SenderRefused(_)), "{mood:?}: {refused:?}");
+        server.set_behavior(behavior);
+        let failure = transport.deliver(&email(&clock), "email-id").await.expect_err("refused");
+        assert!(matches!(failure, DeliveryError::SenderRefused(_)), "{behavior:?}: {failure:?}");
         let port = server.address.port();
         for part in [&format!("127.0.0.1:{port}"), "smtp.url", "mail.from"] {
-            assert!(refused.to_string().contains(part), "{part} in {refused}");
+            assert!(failure.to_string().contains(part), "{part} in {failure}");
         }
-        assert_eq!(transport.probe().await.is_err(), is_seen_without_a_letter, "{mood:?}");
+        assert_eq!(transport.probe().await.is_err(), fails_probe, "{behavior:?}");
     }
     server.set_behavior(SmtpBehavior::RefusesContent(554, "5.7.1 spam"));
-    let refused = transport.deliver(&letter(&clock), "a-letter").await.expect_err("refused");
-    assert!(matches!(refused, DeliveryError::Permanent(_)), "{refused:?}");
+    let failure = transport.deliver(&email(&clock), "email-id").await.expect_err("refused");
+    assert!(matches!(failure, DeliveryError::Permanent(_)), "{failure:?}");
     server.set_behavior(SmtpBehavior::Takes);
-    transport.deliver(&letter(&clock), "a-letter").await.expect("the connection is a new one");
+    transport.deliver(&email(&clock), "email-id").await.expect("the connection is a new one");
 }
 
 #[tokio::test]
@@ -173,21 +173,21 @@ async fn connection_that_is_refused_names_host_port_and_setting() {
     let clock = StoppedClock::default();
     let mut server = SmtpServer::start().await;
     server.stop().await;
-    let refused = transport(&server).deliver(&letter(&clock), "a-letter").await.expect_err("nobody listens");
-    assert!(matches!(refused, DeliveryError::Transient(_)), "{refused:?}");
+    let failure = transport(&server).deliver(&email(&clock), "email-id").await.expect_err("nobody listens");
+    assert!(matches!(failure, DeliveryError::Transient(_)), "{failure:?}");
     let port = server.address.port();
     for part in [&format!("127.0.0.1:{port}"), "smtp.url", "refused"] {
-        assert!(refused.to_string().contains(part), "{part} in {refused}");
+        assert!(failure.to_string().contains(part), "{part} in {failure}");
     }
 }
 
 #[tokio::test]
-async fn letters_one_after_the_other_go_through_one_connection() {
+async fn consecutive_emails_reuse_one_connection() {
     let clock = StoppedClock::default();
     let server = SmtpServer::start_with(SmtpEncryption::StartTls, true).await;
     let transport = transport(&server);
     for n in 1..=3 {
-        transport.deliver(&letter(&clock), &format!("letter-{n}")).await.expect("it goes");
+        transport.deliver(&email(&clock), &format!("letter-{n}")).await.expect("delivery succeeds");
     }
     assert_eq!(server.visits(), 1);
     for (n, received) in server.received().iter().enumerate() {
@@ -196,43 +196,43 @@ async fn letters_one_after_the_other_go_through_one_connection() {
 }
 
 #[tokio::test]
-async fn a_silent_server_holds_a_letter_no_longer_than_is_bearable() {
+async fn delivery_to_a_silent_server_times_out() {
     let clock = StoppedClock::default();
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Silent);
     let transport = transport(&server).with_timeout(Duration::from_millis(300));
-    let refused =
-        testkit::wait::within("a delivery without an answer", transport.deliver(&letter(&clock), "a-letter")).await;
-    assert!(matches!(refused, Err(DeliveryError::Transient(_))), "{refused:?}");
+    let failure =
+        testkit::wait::within("a delivery without an answer", transport.deliver(&email(&clock), "email-id")).await;
+    assert!(matches!(failure, Err(DeliveryError::Transient(_))), "{failure:?}");
 }
 
 #[tokio::test]
-async fn an_operator_sends_a_test_email_in_either_language() {
+async fn test_email_is_sent_in_every_language() {
     let (clock, entropy) = (StoppedClock::default(), SeededEntropy::new(1));
     let server = SmtpServer::start_with(SmtpEncryption::StartTls, true).await;
-    let config = configure(&server, &server.url()).expect("right");
+    let config = configure(&server, &server.url()).expect("valid settings");
     let to: MailAddress = "ada@example.org".parse().expect("an address");
-    mail::probe(&config).await.expect("it answers");
+    mail::probe(&config).await.expect("a response");
     for language in Language::ALL {
-        mail::send_test_email(&config, to.clone(), language, clock.now(), &entropy).await.expect("it goes");
+        mail::send_test_email(&config, to.clone(), language, clock.now(), &entropy).await.expect("delivery succeeds");
     }
     let received = server.received();
-    let subjects: Vec<_> = received.iter().map(|email| email.subject.as_str()).collect();
+    let subjects: Vec<_> = received.iter().map(|message| message.subject.as_str()).collect();
     assert_eq!(subjects.len(), Language::ALL.len());
     assert_eq!(subjects[..2], ["Postern: Test email", "Postern: Test-E-Mail"]);
     assert!(received[0].text.contains("http://localhost:3000"));
 
     let demo = Config::load(&ConfigSources::default()).expect("the defaults");
-    let refused = mail::send_test_email(&demo, to, Language::English, clock.now(), &entropy)
+    let failure = mail::send_test_email(&demo, to, Language::English, clock.now(), &entropy)
         .await
         .expect_err("nowhere to send it");
-    assert!(refused.to_string().contains("smtp.url is not set"));
+    assert!(failure.to_string().contains("smtp.url is not set"));
 }
 
 #[tokio::test]
-async fn the_demos_outbox_shows_a_session_its_own_letters_newest_first_for_an_hour() {
+async fn demo_outbox_shows_own_emails_newest_first_for_an_hour() {
     let clock = Arc::new(StoppedClock::default());
-    let outside = Adapters {
+    let adapters = Adapters {
         store: Arc::new(MemoryStore::default()),
         clock: clock.clone(),
         entropy: Arc::new(SeededEntropy::new(1)),
@@ -240,18 +240,18 @@ async fn the_demos_outbox_shows_a_session_its_own_letters_newest_first_for_an_ho
         on_email_queued: Arc::new(|| {}),
     };
     let settings = Settings::default();
-    let portal = Services::open(outside, &[Secret::new([7; 32])], settings, factors::built_in(1).methods())
+    let portal = Services::open(adapters, &[Secret::new([7; 32])], settings, factors::built_in(1).methods())
         .await
         .expect("an empty store");
     let portal = Arc::new(portal);
     let outbox = Outbox(portal.demo.clone());
-    let mut letter = letter(&clock);
+    let mut email = email(&clock);
     for subject in ["first", "second"] {
-        letter.subject = Secret::new(subject.to_owned());
-        outbox.deliver(&letter, "a-letter").await.expect("the store is up");
+        email.subject = Secret::new(subject.to_owned());
+        outbox.deliver(&email, "email-id").await.expect("the store is up");
     }
-    letter.asked_by = None;
-    outbox.deliver(&letter, "a-letter").await.expect("dropped");
+    email.asked_by = None;
+    outbox.deliver(&email, "email-id").await.expect("dropped");
     let visit = |handle| Visit {
         session: Session {
             handle: SessionHandle::from([handle; 16]),
@@ -266,12 +266,12 @@ async fn the_demos_outbox_shows_a_session_its_own_letters_newest_first_for_an_ho
         elevation: postern_core::model::Elevation::default(),
     };
     let subjects = async |visit: Visit| {
-        let Ok(letters) = portal.demo.outbox(&visit).await else { panic!("the store is up") };
-        letters.iter().map(|letter| letter.subject.expose().clone()).collect::<Vec<_>>()
+        let Ok(emails) = portal.demo.outbox(&visit).await else { panic!("the store is up") };
+        emails.iter().map(|email| email.subject.expose().clone()).collect::<Vec<_>>()
     };
     assert_eq!(subjects(visit(7)).await, ["second", "first"]);
     assert!(subjects(visit(8)).await.is_empty());
-    let mine = visit(7);
+    let own_visit = visit(7);
     clock.advance(Duration::from_hours(1));
-    assert!(subjects(mine).await.is_empty());
+    assert!(subjects(own_visit).await.is_empty());
 }

@@ -1,4 +1,4 @@
-//! The worker behind the letter queue.
+//! The email queue worker.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -16,9 +16,9 @@ use tokio::sync::Notify;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
-use crate::mail::{assert_arrived, letter, transport};
+use crate::mail::{assert_arrived, email, transport};
 
-/// A worker at a test's options. Its clock stands; retries are due when the test says so.
+/// A queue worker on a stopped clock, so that the test decides when retries are due.
 pub struct Worker {
     pub wake: Arc<Notify>,
     pub health: Arc<MailHealth>,
@@ -26,11 +26,11 @@ pub struct Worker {
     pub running: JoinHandle<()>,
 }
 
-/// Letters as JSON, which is enough where nobody looks into the store.
-pub struct PlainLetters;
+/// Reads queued emails as unencrypted JSON.
+pub struct JsonEmails;
 
 #[async_trait]
-impl EmailSource for PlainLetters {
+impl EmailSource for JsonEmails {
     async fn open(&self, job: &LeasedJob) -> Result<Option<Letter>, OpenEmailError> {
         serde_json::from_slice(&job.value).map(Some).map_err(|error| OpenEmailError::Unreadable(error.to_string()))
     }
@@ -64,7 +64,7 @@ impl Worker {
         options: QueueOptions,
     ) -> Self {
         let (wake, stop) = (Arc::new(Notify::new()), CancellationToken::new());
-        let queue = Queue::new(store.clone(), Arc::new(transport), clock.clone(), PlainLetters, wake.clone(), options);
+        let queue = Queue::new(store.clone(), Arc::new(transport), clock.clone(), JsonEmails, wake.clone(), options);
         Self { wake, health: queue.health(), running: tokio::spawn(queue.run(stop.clone())), stop }
     }
 
@@ -74,21 +74,21 @@ impl Worker {
     }
 }
 
-pub async fn enqueue(store: &dyn Store, letter: &Letter, clock: &StoppedClock) {
-    enqueue_in(store, Lane::Urgent, letter, clock).await;
+pub async fn enqueue(store: &dyn Store, email: &Letter, clock: &StoppedClock) {
+    enqueue_in(store, Lane::Urgent, email, clock).await;
 }
 
-pub async fn enqueue_in(store: &dyn Store, lane: Lane, letter: &Letter, clock: &StoppedClock) {
-    let value = serde_json::to_vec(letter).expect("plain data");
-    let job = NewJob { lane, value, due: clock.now(), ends: letter.ends };
-    store.enqueue(job, clock.now()).await.expect("it is up");
+pub async fn enqueue_in(store: &dyn Store, lane: Lane, email: &Letter, clock: &StoppedClock) {
+    let value = serde_json::to_vec(email).expect("serialisable");
+    let job = NewJob { lane, value, due: clock.now(), ends: email.ends };
+    store.enqueue(job, clock.now()).await.expect("the store is up");
 }
 
-/// Nothing is due, not even after every lease and pause.
+/// Returns whether no job is due, even after all leases and back-offs have ended.
 pub async fn is_empty(store: &dyn Store, clock: &StoppedClock) -> bool {
     let later = clock.now() + Duration::from_secs(90);
     for lane in Lane::ALL {
-        if store.lease(lane, later, later).await.expect("it is up").is_some() {
+        if store.lease(lane, later, later).await.expect("the store is up").is_some() {
             return false;
         }
     }
@@ -96,12 +96,12 @@ pub async fn is_empty(store: &dyn Store, clock: &StoppedClock) -> bool {
 }
 
 #[tokio::test]
-async fn a_letter_goes_at_once_and_once_with_two_workers_on_one_queue() {
+async fn two_workers_deliver_each_email_exactly_once() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let server = SmtpServer::start().await;
     let workers = [(); 2].map(|()| Worker::start(&store, transport(&server), &clock));
     for _ in 0..20 {
-        enqueue(&*store, &letter(&clock), &clock).await;
+        enqueue(&*store, &email(&clock), &clock).await;
         workers[0].wake.notify_one();
     }
     server.wait_for(20).await;
@@ -114,20 +114,20 @@ async fn a_letter_goes_at_once_and_once_with_two_workers_on_one_queue() {
 }
 
 #[tokio::test]
-async fn a_letter_waits_for_a_mail_server_that_is_away_and_arrives_when_it_is_back() {
+async fn email_is_delivered_after_an_smtp_outage() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let mut server = SmtpServer::start().await;
     server.stop().await;
     let worker = Worker::start(&store, transport(&server), &clock);
-    enqueue(&*store, &letter(&clock), &clock).await;
+    enqueue(&*store, &email(&clock), &clock).await;
     until("mail is known to be down", async || !worker.health.is_up()).await;
     assert!(worker.health.state().last_failure.is_some());
 
-    // Restarted in between: the queue is the store's, not the worker's.
+    // The queue is in the store, so it survives a restart of the worker.
     worker.stop().await;
     server.start_again().await;
     let worker = Worker::start(&store, transport(&server), &clock);
-    assert_eq!(server.visits(), 0, "not before its pause is over");
+    assert_eq!(server.visits(), 0, "no retry during the back-off");
     clock.advance(Duration::from_secs(1));
     assert_arrived(&server.wait_for(1).await[0]);
     until("mail is known to be up", async || worker.health.is_up()).await;
@@ -135,10 +135,10 @@ async fn a_letter_waits_for_a_mail_server_that_is_away_and_arrives_when_it_is_ba
     assert!(is_empty(&*store, &clock).await);
 }
 
-/// Waits until the worker has asked the store for letters after this moment.
-pub async fn look_again(store: &MemoryStore) {
+/// Waits until the worker has polled the store again.
+pub async fn wait_for_polls(store: &MemoryStore) {
     let before = store.calls();
-    until("the worker looks again", async || store.calls() > before + 4).await;
+    until("the worker polls again", async || store.calls() > before + 4).await;
 }
 
 #[tokio::test]
@@ -149,39 +149,39 @@ async fn retry_delay_doubles_up_to_its_limit_until_the_email_expires() {
     // Probes run in real time, and a failed one would look like a retry.
     let options = QueueOptions { probe_interval: Duration::MAX, ..OPTIONS };
     let worker = Worker::with_options(&store, transport(&server), &clock, options);
-    let letter = letter(&clock);
-    enqueue(&*store, &letter, &clock).await;
+    let email = email(&clock);
+    enqueue(&*store, &email, &clock).await;
     let tried_now = || worker.health.state().last_failure.is_some_and(|(at, _)| at == clock.now());
-    for pause in [1, 2, 4, 8, 15, 15].into_iter().chain([15; 16]).map(Duration::from_secs) {
-        until("it is tried when its pause is over", async || tried_now()).await;
-        clock.set(clock.now() + pause - Duration::from_millis(1));
-        look_again(&store).await;
-        assert!(!tried_now(), "not before, after {pause:?}");
+    for delay in [1, 2, 4, 8, 15, 15].into_iter().chain([15; 16]).map(Duration::from_secs) {
+        until("a retry after the back-off", async || tried_now()).await;
+        clock.set(clock.now() + delay - Duration::from_millis(1));
+        wait_for_polls(&store).await;
+        assert!(!tried_now(), "not before, after {delay:?}");
         clock.advance(Duration::from_millis(1));
     }
     until("the last try", async || tried_now()).await;
-    assert_eq!(clock.now() + Duration::from_secs(15), letter.ends);
+    assert_eq!(clock.now() + Duration::from_secs(15), email.ends);
     worker.stop().await;
-    assert!(is_empty(&*store, &clock).await, "with no try left in its life it is gone");
+    assert!(is_empty(&*store, &clock).await, "dropped, as it would expire before the next retry");
     assert!(server.received().is_empty());
 }
 
 #[tokio::test]
-async fn a_letter_whose_time_was_over_while_nobody_worked_is_dropped_unsent() {
+async fn expired_email_is_dropped_unsent() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let server = SmtpServer::start().await;
-    let old = letter(&clock);
-    // The job outlives its letter here, so that it is the worker who decides.
-    let value = serde_json::to_vec(&old).expect("plain data");
-    let ends = old.ends + Duration::from_hours(1);
-    let job = NewJob { lane: Lane::Urgent, value, due: clock.now(), ends };
-    store.enqueue(job, clock.now()).await.expect("it is up");
+    let old = email(&clock);
+    // The job expires after its email, so that the worker drops it rather than the store.
+    let value = serde_json::to_vec(&old).expect("serialisable");
+    let expires_at = old.ends + Duration::from_hours(1);
+    let job = NewJob { lane: Lane::Urgent, value, due: clock.now(), ends: expires_at };
+    store.enqueue(job, clock.now()).await.expect("the store is up");
     clock.set(old.ends);
     // The runtime has one thread, so the worker sees this thread's recorder.
     let recorder = PrometheusBuilder::new().build_recorder();
     let _guard = metrics::set_default_local_recorder(&recorder);
     let worker = Worker::start(&store, transport(&server), &clock);
-    look_again(&store).await;
+    wait_for_polls(&store).await;
     worker.stop().await;
     assert!(is_empty(&*store, &clock).await);
     assert_eq!((server.visits(), server.received().len()), (0, 0));
@@ -189,36 +189,36 @@ async fn a_letter_whose_time_was_over_while_nobody_worked_is_dropped_unsent() {
 }
 
 #[tokio::test]
-async fn what_is_refused_for_good_or_cannot_be_opened_is_given_up_at_once() {
+async fn permanently_rejected_or_unreadable_email_is_not_retried() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Answers(550));
-    let job = NewJob { lane: Lane::Urgent, value: b"not ours".to_vec(), due: clock.now(), ends: letter(&clock).ends };
-    store.enqueue(job, clock.now()).await.expect("it is up");
-    enqueue(&*store, &letter(&clock), &clock).await;
+    let job = NewJob { lane: Lane::Urgent, value: b"not ours".to_vec(), due: clock.now(), ends: email(&clock).ends };
+    store.enqueue(job, clock.now()).await.expect("the store is up");
+    enqueue(&*store, &email(&clock), &clock).await;
     let worker = Worker::start(&store, transport(&server), &clock);
     server.wait_for_visits(1).await;
-    look_again(&store).await;
-    assert!(worker.health.is_up(), "a refusal is an answer");
+    wait_for_polls(&store).await;
+    assert!(worker.health.is_up(), "a rejection shows that the server is up");
     worker.stop().await;
     assert!(is_empty(&*store, &clock).await);
     assert!(server.received().is_empty());
 }
 
 #[tokio::test]
-async fn a_stopping_worker_finishes_what_it_has_in_hand_but_does_not_wait_for_ever() {
+async fn shutdown_abandons_a_stalled_delivery_and_another_worker_retries_it() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Silent);
-    enqueue(&*store, &letter(&clock), &clock).await;
+    enqueue(&*store, &email(&clock), &clock).await;
     let worker = Worker::start(&store, transport(&server), &clock);
     server.wait_for_visits(1).await;
-    within("a worker with a letter in hand", worker.stop()).await;
+    within("shutdown during a delivery", worker.stop()).await;
 
     // The lease runs out, and another worker sends what the first could not.
     server.set_behavior(SmtpBehavior::Takes);
     let worker = Worker::start(&store, transport(&server), &clock);
-    look_again(&store).await;
+    wait_for_polls(&store).await;
     assert!(server.received().is_empty(), "leased");
     clock.advance(OPTIONS.lease);
     assert_arrived(&server.wait_for(1).await[0]);
@@ -226,13 +226,13 @@ async fn a_stopping_worker_finishes_what_it_has_in_hand_but_does_not_wait_for_ev
 }
 
 #[tokio::test]
-async fn a_letter_outlives_a_store_that_is_away_for_a_while() {
+async fn email_is_delivered_after_a_store_outage() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let server = SmtpServer::start().await;
-    enqueue(&*store, &letter(&clock), &clock).await;
+    enqueue(&*store, &email(&clock), &clock).await;
     store.set_down(true);
     let worker = Worker::start(&store, transport(&server), &clock);
-    look_again(&store).await;
+    wait_for_polls(&store).await;
     assert_eq!(server.visits(), 0);
     store.set_down(false);
     server.wait_for(1).await;
@@ -241,14 +241,14 @@ async fn a_letter_outlives_a_store_that_is_away_for_a_while() {
 }
 
 #[tokio::test]
-async fn mail_that_was_away_is_known_to_be_back_without_a_letter() {
+async fn probe_restores_health_without_sending_an_email() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let mut server = SmtpServer::start().await;
     server.stop().await;
     let worker = Worker::start(&store, transport(&server), &clock);
-    enqueue(&*store, &letter(&clock), &clock).await;
+    enqueue(&*store, &email(&clock), &clock).await;
     until("mail is known to be down", async || !worker.health.is_up()).await;
-    clock.set(letter(&clock).ends);
+    clock.set(email(&clock).ends);
     server.start_again().await;
     until("mail is known to be up", async || worker.health.is_up()).await;
     worker.stop().await;
@@ -256,13 +256,13 @@ async fn mail_that_was_away_is_known_to_be_back_without_a_letter() {
 }
 
 #[tokio::test]
-async fn a_letter_in_the_embedded_store_outlives_the_process() {
+async fn email_in_the_embedded_store_survives_a_restart() {
     let folder = tempfile::tempdir().expect("a folder");
     let clock = Arc::new(StoppedClock::default());
     let mut server = SmtpServer::start().await;
     server.stop().await;
     let store = Arc::new(EmbeddedStore::open(folder.path()).expect("a new store"));
-    enqueue(&*store, &letter(&clock), &clock).await;
+    enqueue(&*store, &email(&clock), &clock).await;
     let worker = Worker::start(&store, transport(&server), &clock);
     until("mail is known to be down", async || !worker.health.is_up()).await;
     worker.stop().await;
@@ -279,23 +279,23 @@ async fn a_letter_in_the_embedded_store_outlives_the_process() {
 }
 
 #[tokio::test]
-async fn refused_sender_turns_health_until_a_letter_goes_and_loses_none() {
-    for mood in [
+async fn rejected_sender_marks_mail_down_until_a_retry_succeeds() {
+    for behavior in [
         SmtpBehavior::RefusesSender(550, "5.7.60 Client does not have permissions to send as this sender"),
         SmtpBehavior::RefusesContent(554, "Message rejected: Email address is not verified."),
     ] {
         let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
         let server = SmtpServer::start().await;
-        server.set_behavior(mood);
+        server.set_behavior(behavior);
         let worker = Worker::start(&store, transport(&server), &clock);
-        enqueue(&*store, &letter(&clock), &clock).await;
+        enqueue(&*store, &email(&clock), &clock).await;
         until("mail is known to be down", async || !worker.health.is_up()).await;
         let visits = server.visits();
-        // No probe may say that mail goes out: there are enough looks for several.
+        // Waits for several probe intervals: no probe may mark mail as healthy.
         for _ in 0..10 {
-            look_again(&store).await;
+            wait_for_polls(&store).await;
         }
-        assert_eq!((worker.health.is_up(), server.visits()), (false, visits), "{mood:?}");
+        assert_eq!((worker.health.is_up(), server.visits()), (false, visits), "{behavior:?}");
         server.set_behavior(SmtpBehavior::Takes);
         clock.advance(OPTIONS.initial_backoff);
         assert_arrived(&server.wait_for(1).await[0]);
@@ -306,14 +306,14 @@ async fn refused_sender_turns_health_until_a_letter_goes_and_loses_none() {
 }
 
 #[tokio::test]
-async fn reader_whose_server_says_450_is_tried_again_and_turns_no_health() {
+async fn recipient_deferred_with_450_is_retried_and_mail_stays_healthy() {
     let (store, clock) = (Arc::new(MemoryStore::default()), Arc::new(StoppedClock::default()));
     let server = SmtpServer::start().await;
     server.set_behavior(SmtpBehavior::Answers(450));
     let worker = Worker::start(&store, transport(&server), &clock);
-    enqueue(&*store, &letter(&clock), &clock).await;
+    enqueue(&*store, &email(&clock), &clock).await;
     server.wait_for_visits(1).await;
-    look_again(&store).await;
+    wait_for_polls(&store).await;
     assert!(worker.health.is_up() && worker.health.state().last_failure.is_none());
     server.set_behavior(SmtpBehavior::Takes);
     clock.advance(OPTIONS.initial_backoff);

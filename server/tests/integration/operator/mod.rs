@@ -1,5 +1,4 @@
-//! `postern accounts …`, `postern clients …` and `postern quorum …`, as the real binary does it: over both stores, beside a
-//! running portal and by itself.
+//! Operator commands of the real binary, on both stores, with and without a running portal.
 
 mod backup;
 mod check;
@@ -17,8 +16,8 @@ use postern_core::port::{Clock, Expect, Key, Write};
 use serde_json::json;
 use testkit::operator::{ADA, Postern};
 
-/// Everything there is to do with one account, from the first look to its end.
-fn walk(postern: &Postern) {
+/// Runs the `accounts` subcommands on one account, ending with its deletion.
+fn exercise_commands(postern: &Postern) {
     let list = postern.json(&["list"]);
     assert_eq!(list[0]["address"], ADA);
     assert_eq!((&list[0]["factors"], &list[0]["sessions"]), (&json!(["totp"]), &json!(1)));
@@ -27,12 +26,12 @@ fn walk(postern: &Postern) {
 
     let shown = postern.accounts(&["show", "ADA@EXAMPLE.ORG"]).expect("an account");
     assert!(shown.contains("  totp: ") && shown.contains("Firefox on Linux, 127.0.0.1"), "{shown}");
-    let why = postern.json(&["why", ADA]);
-    assert_eq!((&why["reasons"][0]["reason"], &why["reasons"][0]["factor"]), (&json!("factor-waits"), &json!("totp")));
-    let why = postern.accounts(&["why", ADA]).expect("an answer");
-    assert!(why.contains("totp: too many wrong answers"), "{why}");
+    let output = postern.json(&["why", ADA]);
+    assert_eq!((&output["reasons"][0]["reason"], &output["reasons"][0]["factor"]), (&json!("factor-waits"), &json!("totp")));
+    let output = postern.accounts(&["why", ADA]).expect("a response");
+    assert!(output.contains("totp: too many wrong answers"), "{output}");
 
-    assert_eq!(postern.accounts(&["unblock", ADA]).expect("done"), "Done.\n");
+    assert_eq!(postern.accounts(&["unblock", ADA]).expect("the command succeeds"), "Done.\n");
     assert_eq!(postern.json(&["why", ADA])["reasons"], json!([]));
     let activity = &postern.json(&["show", ADA])["activity"];
     assert_eq!(
@@ -41,67 +40,67 @@ fn walk(postern: &Postern) {
     );
 
     assert_eq!(postern.json(&["group", "add", ADA, "Staff"]), json!({ "done": true }));
-    postern.accounts(&["group", "add", ADA, "admins"]).expect("done");
+    postern.accounts(&["group", "add", ADA, "admins"]).expect("the command succeeds");
     assert_eq!(postern.json(&["list"])[0]["groups"], json!(["admins", "staff"]));
-    postern.accounts(&["group", "remove", ADA, "admins"]).expect("done");
+    postern.accounts(&["group", "remove", ADA, "admins"]).expect("the command succeeds");
     assert_eq!(postern.json(&["group", "list"]), json!({ "staff": ["Ada@example.org"] }));
     let groups = postern.accounts(&["group", "list"]).expect("a list");
     assert_eq!(groups, "GROUP  ACCOUNT\nstaff  Ada@example.org\n");
     postern.accounts(&["group", "add", "bob@example.org", "staff"]).expect_err("there is no account");
 
-    let refused = postern.accounts(&["reset-factors", ADA]).expect_err("nobody is there to be asked");
-    assert!(refused.contains("--yes"), "{refused}");
+    let error = postern.accounts(&["reset-factors", ADA]).expect_err("confirmation needs a terminal");
+    assert!(error.contains("--yes"), "{error}");
     assert_eq!(postern.json(&["list"])[0]["factors"], json!(["totp"]));
     let id = postern.json(&["show", ADA])["factors"][0]["id"].as_str().expect("an id").to_owned();
-    postern.accounts(&["remove-factor", ADA, &id]).expect("done");
+    postern.accounts(&["remove-factor", ADA, &id]).expect("the command succeeds");
     assert_eq!(postern.json(&["why", ADA])["reasons"][0]["reason"], "recovery-link-needed");
     assert!(postern.accounts(&["recovery-link", ADA]).expect("a link").contains("/recover?ticket="));
     assert!(postern.accounts(&["approve-key", ADA, "0"]).expect_err("no key").contains("unknown fingerprint"));
-    postern.accounts(&["set-address", ADA, "eve@example.org"]).expect("done");
-    postern.accounts(&["set-address", "eve@example.org", ADA]).expect("done");
+    postern.accounts(&["set-address", ADA, "eve@example.org"]).expect("the command succeeds");
+    postern.accounts(&["set-address", "eve@example.org", ADA]).expect("the command succeeds");
     assert_eq!(postern.json(&["why", "eve@example.org"])["reasons"][0]["reason"], "address-reserved");
-    postern.accounts(&["release-address", "eve@example.org"]).expect("done");
+    postern.accounts(&["release-address", "eve@example.org"]).expect("the command succeeds");
     assert_eq!(postern.json(&["reset-factors", ADA, "--yes"]), json!({ "done": true }));
     let account = postern.json(&["show", ADA]);
     assert_eq!((&account["factors"], &account["sessions"]), (&json!([]), &json!([])));
-    postern.accounts(&["end-sessions", ADA]).expect("none is left, which is as good");
+    postern.accounts(&["end-sessions", ADA]).expect("succeeds without sessions");
 
     let invited = postern.accounts(&["invite", ADA]).expect_err("there is an account");
     assert!(invited.contains("this address has an account already"), "{invited}");
     let invited = postern.json(&["invite", "bob@example.org"]);
     assert_eq!(postern.json(&["why", "bob@example.org"])["reasons"][0]["until"], invited["until"]);
 
-    postern.accounts(&["delete", ADA]).expect_err("nobody is there to be asked");
-    postern.accounts(&["delete", ADA, "--yes"]).expect("done");
+    postern.accounts(&["delete", ADA]).expect_err("confirmation needs a terminal");
+    postern.accounts(&["delete", ADA, "--yes"]).expect("the command succeeds");
     assert_eq!(postern.json(&["list"]), json!([]));
-    let gone = postern.accounts(&["show", ADA]).expect_err("it is gone");
-    assert!(gone.contains("no account has this address"), "{gone}");
-    let gone = postern.accounts(&["show", ADA, "--json"]).expect_err("it is gone");
-    assert!(gone.contains(r#"{"error":"no account has this address"}"#), "{gone}");
+    let error = postern.accounts(&["show", ADA]).expect_err("already deleted");
+    assert!(error.contains("no account has this address"), "{error}");
+    let error = postern.accounts(&["show", ADA, "--json"]).expect_err("already deleted");
+    assert!(error.contains(r#"{"error":"no account has this address"}"#), "{error}");
 }
 
 #[tokio::test]
-async fn an_operator_helps_beside_a_portal_that_runs_over_the_embedded_store() {
-    walk(&Postern::embedded().await.with_ada().await.running());
+async fn account_commands_work_with_a_running_portal_on_the_embedded_store() {
+    exercise_commands(&Postern::embedded().await.with_ada().await.running());
 }
 
 #[tokio::test]
-async fn an_operator_helps_over_the_embedded_store_while_no_portal_runs() {
-    walk(&Postern::embedded().await.with_ada().await);
+async fn account_commands_work_on_the_embedded_store_while_no_portal_runs() {
+    exercise_commands(&Postern::embedded().await.with_ada().await);
 }
 
 #[tokio::test]
-async fn an_operator_helps_beside_a_portal_that_runs_over_redis() {
-    walk(&Postern::redis().with_ada().await.running());
+async fn account_commands_work_with_a_running_portal_on_redis() {
+    exercise_commands(&Postern::redis().with_ada().await.running());
 }
 
 #[tokio::test]
-async fn an_operator_helps_over_redis_while_no_portal_runs() {
-    walk(&Postern::redis().with_ada().await);
+async fn account_commands_work_on_redis_while_no_portal_runs() {
+    exercise_commands(&Postern::redis().with_ada().await);
 }
 
 #[tokio::test]
-async fn the_socket_is_its_owners_alone_and_goes_when_the_portal_stops() {
+async fn socket_is_owner_only_and_removed_at_shutdown() {
     let mut postern = Postern::embedded().await.with_ada().await.running();
     let mode = std::fs::metadata(postern.socket()).expect("a socket").permissions().mode();
     assert_eq!(mode & 0o777, 0o600);
@@ -112,70 +111,70 @@ async fn the_socket_is_its_owners_alone_and_goes_when_the_portal_stops() {
 }
 
 #[tokio::test]
-async fn a_socket_that_a_power_cut_left_is_in_nobodys_way() {
+async fn stale_socket_blocks_neither_commands_nor_startup() {
     let mut postern = Postern::embedded().await.with_ada().await.running();
     postern.process.kill();
     assert!(postern.socket().exists());
-    assert_eq!(postern.json(&["list"])[0]["address"], ADA, "by itself");
+    assert_eq!(postern.json(&["list"])[0]["address"], ADA, "without a portal");
     postern.process.start_again();
     assert_eq!(postern.json(&["list"])[0]["address"], ADA, "by the new portal");
     assert_eq!(postern.files(), ["operator.sock", "postern.redb", "store-id"]);
 }
 
 #[test]
-fn where_there_is_no_store_none_is_made() {
+fn command_does_not_create_a_missing_store() {
     let postern = Postern::nowhere();
-    let why = postern.accounts(&["list"]).expect_err("nothing is there");
-    assert!(why.contains("there is no store in"), "{why}");
+    let output = postern.accounts(&["list"]).expect_err("no store exists");
+    assert!(output.contains("there is no store in"), "{output}");
     assert!(postern.files().is_empty(), "{:?}", postern.files());
 }
 
 #[test]
-fn a_command_leaves_an_empty_redis_empty() {
+fn command_leaves_an_empty_redis_empty() {
     let postern = Postern::redis();
-    let why = postern.accounts(&["list"]).expect_err("no portal has run over it");
-    assert!(why.contains("the store is empty"), "{why}");
+    let output = postern.accounts(&["list"]).expect_err("the store is uninitialised");
+    assert!(output.contains("the store is empty"), "{output}");
     assert_eq!(postern.redis_keys(), "0");
 }
 
-/// Processes of the older version may still run over it, and would be shut out.
+/// An upgrade would lock out older instances that still use the store.
 #[tokio::test]
-async fn a_command_does_not_upgrade_a_store_of_an_older_version() {
+async fn command_does_not_upgrade_a_store_of_an_older_version() {
     let postern = Postern::redis().with_ada().await;
     let version = Key::new("postern", "version");
     let store = postern.process.store().await;
     let older = Write::new(version.clone(), Expect::Anything, b"1".to_vec(), None);
     store.write(older, SystemClock.now()).await.expect("a store");
-    let why = postern.accounts(&["list"]).expect_err("another version");
-    assert!(why.contains("the store has version 1"), "{why}");
+    let output = postern.accounts(&["list"]).expect_err("another version");
+    assert!(output.contains("the store has version 1"), "{output}");
     let found = store.load(&version, SystemClock.now()).await.expect("a store").expect("a version");
     assert_eq!(found.value, b"1");
 }
 
 #[tokio::test]
-async fn a_folder_that_everybody_can_write_in_gets_no_socket() {
+async fn world_writable_folder_gets_no_socket() {
     let mut postern = Postern::embedded().await.with_ada().await;
-    std::fs::set_permissions(postern.process.folder(), std::fs::Permissions::from_mode(0o777)).expect("our folder");
+    std::fs::set_permissions(postern.process.folder(), std::fs::Permissions::from_mode(0o777)).expect("a writable folder");
     postern.process.start_again();
     let log = postern.process.seen();
     assert!(log.iter().any(|line| line.contains("can be written by everybody")), "{log:?}");
     assert!(!postern.socket().exists());
-    let why = postern.accounts(&["list"]).expect_err("no way in");
-    assert!(why.contains("another process has it open"), "{why}");
+    let output = postern.accounts(&["list"]).expect_err("no socket, and the store is locked");
+    assert!(output.contains("another process has it open"), "{output}");
 }
 
-/// What the portal says to these bytes.
-fn say(socket: &Path, bytes: &[u8]) -> String {
+/// Sends bytes to the operator socket and returns the response.
+fn send_raw(socket: &Path, bytes: &[u8]) -> String {
     let mut stream = UnixStream::connect(socket).expect("a portal that listens");
-    // It may hang up before it has heard all of it.
+    // The server may close the connection before reading everything.
     let _ = stream.write_all(bytes);
-    let mut answer = Vec::new();
-    let _ = stream.read_to_end(&mut answer);
-    String::from_utf8(answer).expect("text")
+    let mut response = Vec::new();
+    let _ = stream.read_to_end(&mut response);
+    String::from_utf8(response).expect("UTF-8")
 }
 
 #[tokio::test]
-async fn what_is_no_request_is_refused_and_changes_nothing() {
+async fn malformed_socket_request_is_rejected_and_changes_nothing() {
     let postern = Postern::embedded().await.with_ada().await.running();
     let socket = postern.socket();
     for line in [
@@ -186,17 +185,17 @@ async fn what_is_no_request_is_refused_and_changes_nothing() {
         "{\"command\":\"drop\"}\n",
         "{\"command\":\"accounts\",\"args\":1}\n",
     ] {
-        let answer = say(&socket, line.as_bytes());
-        assert!(answer.starts_with("{\"failed\":\"invalid request"), "{line:?}: {answer:?}");
+        let response = send_raw(&socket, line.as_bytes());
+        assert!(response.starts_with("{\"failed\":\"invalid request"), "{line:?}: {response:?}");
     }
-    let answer = say(&socket, &vec![b'['; 1 << 20]);
-    assert!(answer.is_empty() || answer.contains("invalid request"), "{answer:?}");
-    say(&socket, &[0xff, 0xfe, b'\n']);
+    let response = send_raw(&socket, &vec![b'['; 1 << 20]);
+    assert!(response.is_empty() || response.contains("invalid request"), "{response:?}");
+    send_raw(&socket, &[0xff, 0xfe, b'\n']);
     assert_eq!(postern.json(&["list"])[0]["address"], ADA);
 }
 
 #[tokio::test]
-async fn those_who_connect_and_say_nothing_keep_nobody_out_for_long() {
+async fn idle_socket_connections_do_not_block_commands() {
     let postern = Postern::embedded().await.with_ada().await.running();
     let silent: Vec<_> =
         (0..8).map(|_| UnixStream::connect(postern.socket()).expect("a portal that listens")).collect();
@@ -205,15 +204,15 @@ async fn those_who_connect_and_say_nothing_keep_nobody_out_for_long() {
 }
 
 #[tokio::test]
-async fn twenty_at_once_are_all_answered() {
+async fn concurrent_socket_requests_all_succeed() {
     let postern = Postern::embedded().await.with_ada().await.running();
     let socket = postern.socket();
     let list = b"{\"command\":\"accounts\",\"args\":{\"command\":\"list\"}}\n";
-    let answers: Vec<_> = std::thread::scope(|scope| {
-        let asking: Vec<_> = (0..20).map(|_| scope.spawn(|| say(&socket, list))).collect();
-        asking.into_iter().map(|thread| thread.join().expect("an answer")).collect()
+    let responses: Vec<_> = std::thread::scope(|scope| {
+        let threads: Vec<_> = (0..20).map(|_| scope.spawn(|| send_raw(&socket, list))).collect();
+        threads.into_iter().map(|thread| thread.join().expect("a response")).collect()
     });
-    for answer in answers {
-        assert!(answer.starts_with("{\"accounts\":[{\"address\":\"Ada@example.org\""), "{answer}");
+    for response in responses {
+        assert!(response.starts_with("{\"accounts\":[{\"address\":\"Ada@example.org\""), "{response}");
     }
 }

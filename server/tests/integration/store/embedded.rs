@@ -1,4 +1,4 @@
-//! The embedded store: the suite, and what a file on a disk adds to it.
+//! The store conformance suite against the embedded store, and tests of its file handling.
 
 use std::future::{Ready, ready};
 use std::path::Path;
@@ -28,11 +28,11 @@ fn make_store() -> Ready<(Arc<dyn Store>, TempDir)> {
 
 postern_core::store_suite!(make_store);
 
-fn record(name: impl std::fmt::Display, ends: Option<Timestamp>) -> Write {
-    Write::new(Key::new("slot", name), Expect::Absent, b"value".to_vec(), ends)
+fn record(name: impl std::fmt::Display, expires_at: Option<Timestamp>) -> Write {
+    Write::new(Key::new("slot", name), Expect::Absent, b"value".to_vec(), expires_at)
 }
 
-/// One of everything that ends a minute after [`NOW`], the queue included.
+/// Writes one value of each kind, including a job. All expire a minute after [`NOW`].
 async fn write_one_of_each(store: &EmbeddedStore) {
     let policy = Policy {
         free_attempts: 1,
@@ -43,18 +43,18 @@ async fn write_one_of_each(store: &EmbeddedStore) {
         blocked_at: 9,
         memory: MINUTE,
     };
-    let same = Key::new("slot", "name");
-    store.write(record("name", Some(NOW + MINUTE)), NOW).await.expect("an answer");
-    store.attempt(&same, &policy, &same, NOW).await.expect("an answer");
-    store.count(&same, &Window { limit: 1, span: MINUTE }, NOW).await.expect("an answer");
+    let shared_key = Key::new("slot", "name");
+    store.write(record("name", Some(NOW + MINUTE)), NOW).await.expect("the store responds");
+    store.attempt(&shared_key, &policy, &shared_key, NOW).await.expect("the store responds");
+    store.count(&shared_key, &Window { limit: 1, span: MINUTE }, NOW).await.expect("the store responds");
     for value in [1, 2] {
-        let entry = LogEntry { log: same.clone(), value: vec![value], most: 2, ends: Some(NOW + MINUTE) };
-        store.append(entry, NOW).await.expect("an answer");
+        let entry = LogEntry { log: shared_key.clone(), value: vec![value], most: 2, ends: Some(NOW + MINUTE) };
+        store.append(entry, NOW).await.expect("the store responds");
     }
     store
         .enqueue(NewJob { lane: Lane::Bulk, value: vec![1], due: NOW, ends: NOW + MINUTE }, NOW)
         .await
-        .expect("an answer");
+        .expect("the store responds");
 }
 
 fn job(value: u8) -> NewJob {
@@ -62,42 +62,42 @@ fn job(value: u8) -> NewJob {
 }
 
 #[tokio::test]
-async fn what_was_answered_is_there_after_reopening() {
+async fn acknowledged_writes_survive_reopening() {
     let folder = tempfile::tempdir().expect("a folder");
     let store = open(folder.path());
     write_one_of_each(&store).await;
-    let before = store.load(&Key::new("slot", "name"), NOW).await.expect("an answer");
+    let before = store.load(&Key::new("slot", "name"), NOW).await.expect("the store responds");
     drop(store);
     let store = open(folder.path());
-    assert_eq!(store.load(&Key::new("slot", "name"), NOW).await.expect("an answer"), before);
-    assert_eq!(store.throttle_state(&Key::new("slot", "name"), NOW).await.expect("an answer").failures, 1);
-    assert_eq!(store.recent(&Key::new("slot", "name"), 9, NOW).await.expect("an answer"), [[2], [1]]);
-    assert_eq!(store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("an answer").expect("a job").value, [1]);
+    assert_eq!(store.load(&Key::new("slot", "name"), NOW).await.expect("the store responds"), before);
+    assert_eq!(store.throttle_state(&Key::new("slot", "name"), NOW).await.expect("the store responds").failures, 1);
+    assert_eq!(store.recent(&Key::new("slot", "name"), 9, NOW).await.expect("the store responds"), [[2], [1]]);
+    assert_eq!(store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job").value, [1]);
 }
 
 #[tokio::test]
-async fn a_revision_is_not_used_again_after_reopening() {
+async fn revisions_are_not_reused_after_reopening() {
     let folder = tempfile::tempdir().expect("a folder");
     let mut seen = std::collections::HashSet::new();
     for _ in 0..4 {
         let store = open(folder.path());
-        let WriteOutcome::Done(revision) = store.write(record("a", None), NOW).await.expect("an answer") else {
+        let WriteOutcome::Done(revision) = store.write(record("a", None), NOW).await.expect("the store responds") else {
             panic!("the record was deleted");
         };
         assert!(seen.insert(revision.0));
-        assert!(store.delete(&Key::new("slot", "a"), Expect::Anything, NOW).await.expect("an answer"));
+        assert!(store.delete(&Key::new("slot", "a"), Expect::Anything, NOW).await.expect("the store responds"));
     }
 }
 
 /// A copy of the file under a running store is what a power cut leaves on the disk.
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn what_was_answered_survives_a_power_cut() {
+async fn acknowledged_writes_survive_a_power_cut() {
     let (before, after) = (tempfile::tempdir().expect("a folder"), tempfile::tempdir().expect("a folder"));
     let store = Arc::new(open(before.path()));
     let writers: Vec<_> = (0..50)
         .map(|name| {
             let store = store.clone();
-            tokio::spawn(async move { store.write(record(name, None), NOW).await.expect("an answer") })
+            tokio::spawn(async move { store.write(record(name, None), NOW).await.expect("the store responds") })
         })
         .collect();
     for writer in writers {
@@ -106,33 +106,33 @@ async fn what_was_answered_survives_a_power_cut() {
     std::fs::copy(before.path().join("postern.redb"), after.path().join("postern.redb")).expect("a copy");
     let store = open(after.path());
     for name in 0..50 {
-        assert!(store.load(&Key::new("slot", name), NOW).await.expect("an answer").is_some(), "{name}");
+        assert!(store.load(&Key::new("slot", name), NOW).await.expect("the store responds").is_some(), "{name}");
     }
 }
 
 #[test]
-fn a_second_process_is_refused_in_words() {
+fn opening_a_locked_store_fails_with_an_explanation() {
     let folder = tempfile::tempdir().expect("a folder");
     let first = open(folder.path());
-    let refusal = EmbeddedStore::open(folder.path()).err().expect("a refusal").to_string();
-    assert!(refusal.contains("postern.redb"), "{refusal}");
-    assert!(refusal.contains("another process has it open"), "{refusal}");
+    let error = EmbeddedStore::open(folder.path()).err().expect("an error").to_string();
+    assert!(error.contains("postern.redb"), "{error}");
+    assert!(error.contains("another process has it open"), "{error}");
     drop(first);
     open(folder.path());
 }
 
 #[test]
-fn what_is_no_store_of_ours_is_refused_in_words() {
+fn missing_folder_or_invalid_file_fails_to_open() {
     let folder = tempfile::tempdir().expect("a folder");
-    let missing = EmbeddedStore::open(&folder.path().join("missing")).err().expect("a refusal").to_string();
+    let missing = EmbeddedStore::open(&folder.path().join("missing")).err().expect("an error").to_string();
     assert!(missing.contains("cannot be opened"), "{missing}");
     std::fs::write(folder.path().join("postern.redb"), vec![7; 8192]).expect("a file");
-    let garbage = EmbeddedStore::open(folder.path()).err().expect("a refusal").to_string();
+    let garbage = EmbeddedStore::open(folder.path()).err().expect("an error").to_string();
     assert!(garbage.contains("cannot be opened"), "{garbage}");
 }
 
 #[test]
-fn a_file_of_a_newer_layout_is_refused_and_left_alone() {
+fn newer_layout_version_is_rejected() {
     let folder = tempfile::tempdir().expect("a folder");
     drop(open(folder.path()));
     let path = folder.path().join("postern.redb");
@@ -145,8 +145,8 @@ fn a_file_of_a_newer_layout_is_refused_and_left_alone() {
         .expect("a version");
     write.commit().expect("a commit");
     drop(newer);
-    let refusal = EmbeddedStore::open(folder.path()).err().expect("a refusal").to_string();
-    assert!(refusal.contains("layout version 99"), "{refusal}");
+    let error = EmbeddedStore::open(folder.path()).err().expect("an error").to_string();
+    assert!(error.contains("layout version 99"), "{error}");
 }
 
 #[cfg(unix)]
@@ -160,33 +160,33 @@ fn only_its_owner_may_read_the_file() {
 }
 
 #[tokio::test]
-async fn a_sweep_removes_what_has_ended_and_nothing_else() {
+async fn sweep_removes_only_expired_values() {
     let folder = tempfile::tempdir().expect("a folder");
     let store = open(folder.path());
     write_one_of_each(&store).await;
-    store.write(record("stays", None), NOW).await.expect("an answer");
-    store.write(record("later", Some(NOW + MINUTE * 2)), NOW).await.expect("an answer");
-    assert_eq!(store.sweep(NOW + MINUTE - Duration::from_millis(1)).await.expect("an answer"), 0);
-    assert_eq!(store.sweep(NOW + MINUTE).await.expect("an answer"), 5);
-    assert_eq!(store.sweep(NOW + MINUTE).await.expect("an answer"), 0);
-    assert_eq!(store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("an answer"), None, "the queue forgot it, too");
+    store.write(record("stays", None), NOW).await.expect("the store responds");
+    store.write(record("later", Some(NOW + MINUTE * 2)), NOW).await.expect("the store responds");
+    assert_eq!(store.sweep(NOW + MINUTE - Duration::from_millis(1)).await.expect("the store responds"), 0);
+    assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 5);
+    assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 0);
+    assert_eq!(store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("the store responds"), None, "the queue forgot it, too");
     for name in ["stays", "later"] {
-        assert!(store.load(&Key::new("slot", name), NOW + MINUTE).await.expect("an answer").is_some());
+        assert!(store.load(&Key::new("slot", name), NOW + MINUTE).await.expect("the store responds").is_some());
     }
-    let drained = store.sweep(NOW + MINUTE * 2).await.expect("an answer");
+    let drained = store.sweep(NOW + MINUTE * 2).await.expect("the store responds");
     assert_eq!(drained, 1);
 }
 
 #[tokio::test]
-async fn a_record_that_was_written_again_is_swept_by_its_new_end() {
+async fn rewritten_record_is_swept_at_its_new_expiry() {
     let folder = tempfile::tempdir().expect("a folder");
     let store = open(folder.path());
-    for ends in [Some(NOW + MINUTE), None, Some(NOW + MINUTE * 3)] {
-        let again = Write { expect: Expect::Anything, ..record("a", ends) };
-        store.write(again, NOW).await.expect("an answer");
+    for expires_at in [Some(NOW + MINUTE), None, Some(NOW + MINUTE * 3)] {
+        let rewrite = Write { expect: Expect::Anything, ..record("a", expires_at) };
+        store.write(rewrite, NOW).await.expect("the store responds");
     }
-    assert_eq!(store.sweep(NOW + MINUTE * 2).await.expect("an answer"), 0);
-    assert_eq!(store.sweep(NOW + MINUTE * 3).await.expect("an answer"), 1);
+    assert_eq!(store.sweep(NOW + MINUTE * 2).await.expect("the store responds"), 0);
+    assert_eq!(store.sweep(NOW + MINUTE * 3).await.expect("the store responds"), 1);
 }
 
 type Rows = redb::TableDefinition<'static, &'static [u8], &'static [u8]>;
@@ -212,25 +212,25 @@ fn damage(folder: &Path, kind: u8) {
 }
 
 #[tokio::test]
-async fn damaged_job_is_set_aside_and_blocks_no_other() {
+async fn corrupt_job_is_quarantined_and_does_not_block_the_queue() {
     let folder = tempfile::tempdir().expect("a folder");
     let store = open(folder.path());
-    store.enqueue(job(1), NOW).await.expect("an answer");
-    let id = store.lease(Lane::Urgent, NOW, NOW).await.expect("an answer").expect("a job").id;
+    store.enqueue(job(1), NOW).await.expect("the store responds");
+    let id = store.lease(Lane::Urgent, NOW, NOW).await.expect("the store responds").expect("a job").id;
     drop(store);
     damage(folder.path(), b'j');
     let store = open(folder.path());
-    store.enqueue(job(2), NOW).await.expect("an answer");
-    assert_eq!(store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("an answer").expect("the second").value, [2]);
+    store.enqueue(job(2), NOW).await.expect("the store responds");
+    assert_eq!(store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("the second").value, [2]);
     store.finish(id).await.expect("it is gone");
     store.postpone(id, NOW).await.expect("it is gone");
     let month = NOW + Duration::from_hours(31 * 24);
-    assert!(store.sweep(month).await.expect("an answer") >= 2, "what was set aside ends, too");
-    assert_eq!(store.sweep(month).await.expect("an answer"), 0);
+    assert!(store.sweep(month).await.expect("the store responds") >= 2, "quarantined jobs expire too");
+    assert_eq!(store.sweep(month).await.expect("the store responds"), 0);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn damaged_row_is_a_fault_of_its_own_key_alone() {
+async fn corrupt_row_affects_only_its_own_key() {
     let folder = tempfile::tempdir().expect("a folder");
     let store = open(folder.path());
     write_one_of_each(&store).await;
@@ -252,65 +252,65 @@ async fn damaged_row_is_a_fault_of_its_own_key_alone() {
     let event = LogEntry { log: key.clone(), value: b"event".to_vec(), most: 3, ends: None };
     let write = record("other", None).effects(SideEffects::event(Some(event)));
     // Together, so that they share a commit.
-    let again = Write { expect: Expect::Anything, ..record("third", None) };
-    let (fault, attempt, done, third, taken) = tokio::join!(
+    let rewrite = Write { expect: Expect::Anything, ..record("third", None) };
+    let (error, attempt, done, third, taken) = tokio::join!(
         store.write(record("name", None), NOW),
         store.attempt(&key, &policy, &other, NOW),
         store.write(write, NOW),
-        store.write(again, NOW),
+        store.write(rewrite, NOW),
         store.take(&key, NOW),
     );
-    for fault in [fault.err(), attempt.err(), taken.err()] {
-        let fault = fault.expect("a fault").to_string();
-        assert!(fault.contains("corrupt"), "{fault}");
+    for error in [error.err(), attempt.err(), taken.err()] {
+        let error = error.expect("an error").to_string();
+        assert!(error.contains("corrupt"), "{error}");
     }
-    assert!(matches!(done.expect("an answer"), WriteOutcome::Done(_)));
-    assert!(matches!(third.expect("an answer"), WriteOutcome::Done(_)));
-    assert_eq!(store.recent(&key, 3, NOW).await.expect("an answer"), [b"event".to_vec()]);
-    assert_eq!(store.slots("name", NOW).await.expect("an answer"), [] as [&str; 0]);
-    store.sweep(NOW + MINUTE * 2).await.expect("an answer");
+    assert!(matches!(done.expect("the store responds"), WriteOutcome::Done(_)));
+    assert!(matches!(third.expect("the store responds"), WriteOutcome::Done(_)));
+    assert_eq!(store.recent(&key, 3, NOW).await.expect("the store responds"), [b"event".to_vec()]);
+    assert_eq!(store.slots("name", NOW).await.expect("the store responds"), [] as [&str; 0]);
+    store.sweep(NOW + MINUTE * 2).await.expect("the store responds");
 }
 
 #[tokio::test]
-async fn data_file_that_was_removed_or_replaced_is_told_and_not_made_anew() {
+async fn removed_or_replaced_data_file_is_reported_and_not_recreated() {
     let folder = tempfile::tempdir().expect("a folder");
     let path = folder.path().join("postern.redb");
     let store = open(folder.path());
     assert_eq!(store.loss(), None);
-    let aside = folder.path().join("aside");
-    std::fs::rename(&path, &aside).expect("a rename");
+    let moved_path = folder.path().join("aside");
+    std::fs::rename(&path, &moved_path).expect("a rename");
     let loss = store.loss().expect("it is gone");
     assert!(loss.contains("removed"), "{loss}");
     store.ping().await.expect_err("it is gone");
-    std::fs::copy(&aside, &path).expect("a copy");
+    std::fs::copy(&moved_path, &path).expect("a copy");
     let loss = store.loss().expect("it is another file");
     assert!(loss.contains("replaced"), "{loss}");
-    std::fs::rename(&aside, &path).expect("a rename");
+    std::fs::rename(&moved_path, &path).expect("a rename");
     assert_eq!(store.loss(), None, "it is the same again");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn compaction_gives_free_room_back_and_keeps_the_rest() {
+async fn compaction_shrinks_the_file_and_keeps_live_records() {
     let folder = tempfile::tempdir().expect("a folder");
     let store = open(folder.path());
     let size = || std::fs::metadata(folder.path().join("postern.redb")).expect("a file").len();
     for name in 0..40 {
-        let ends = (name >= 4).then_some(NOW + MINUTE);
-        store.write(Write { value: vec![7; 1 << 20], ..record(name, ends) }, NOW).await.expect("an answer");
+        let expires_at = (name >= 4).then_some(NOW + MINUTE);
+        store.write(Write { value: vec![7; 1 << 20], ..record(name, expires_at) }, NOW).await.expect("the store responds");
     }
-    assert_eq!(store.compact().await.expect("an answer"), 0, "there is no room to give back");
-    store.sweep(NOW + MINUTE).await.expect("an answer");
+    assert_eq!(store.compact().await.expect("the store responds"), 0, "no space to reclaim");
+    store.sweep(NOW + MINUTE).await.expect("the store responds");
     let before = size();
-    let given_back = store.compact().await.expect("an answer");
-    assert!(given_back > 16 << 20 && size() + given_back == before, "{given_back} of {before}, now {}", size());
+    let freed_bytes = store.compact().await.expect("the store responds");
+    assert!(freed_bytes > 16 << 20 && size() + freed_bytes == before, "{freed_bytes} of {before}, now {}", size());
     for name in 0..4 {
-        assert!(store.load(&Key::new("slot", name), NOW).await.expect("an answer").is_some(), "{name}");
+        assert!(store.load(&Key::new("slot", name), NOW).await.expect("the store responds").is_some(), "{name}");
     }
-    store.write(record("after", None), NOW).await.expect("an answer");
+    store.write(record("after", None), NOW).await.expect("the store responds");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn a_sweep_of_many_rows_ends() {
+async fn sweep_removes_a_large_backlog() {
     let folder = tempfile::tempdir().expect("a folder");
     let store = Arc::new(open(folder.path()));
     let writers: Vec<_> = (0..1_200)
@@ -320,13 +320,13 @@ async fn a_sweep_of_many_rows_ends() {
         })
         .collect();
     for writer in writers {
-        writer.await.expect("no writer panics").expect("an answer");
+        writer.await.expect("no writer panics").expect("the store responds");
     }
-    assert_eq!(store.sweep(NOW + MINUTE).await.expect("an answer"), 1_200);
+    assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 1_200);
 }
 
 #[tokio::test]
-async fn file_reuses_the_room_of_what_has_ended() {
+async fn file_reuses_the_space_of_expired_records() {
     let folder = tempfile::tempdir().expect("a folder");
     let store = open(folder.path());
     let mut sizes = Vec::new();
@@ -335,8 +335,8 @@ async fn file_reuses_the_room_of_what_has_ended() {
             key: Key::new(format_args!("{round}-{number}"), "session"),
             content: Content::Record(LoadedRecord { value: vec![7; 400], revision: Revision(0) }, Some(NOW + MINUTE)),
         });
-        store.import(values.collect(), NOW).await.expect("room");
-        assert_eq!(store.sweep(NOW + MINUTE).await.expect("an answer"), 5_000);
+        store.import(values.collect(), NOW).await.expect("the import succeeds");
+        assert_eq!(store.sweep(NOW + MINUTE).await.expect("the store responds"), 5_000);
         sizes.push(std::fs::metadata(folder.path().join("postern.redb")).expect("a file").len());
     }
     assert!(sizes[2..].iter().all(|size| *size <= sizes[1]), "{sizes:?}");

@@ -1,4 +1,4 @@
-//! What a process accepted stays accepted, also by a store that went back in time.
+//! `FailOverStore` reapplies acknowledged writes that a fail-over rolled back.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -26,24 +26,24 @@ fn make_store() -> std::future::Ready<(Arc<dyn Store>, ())> {
 
 postern_core::store_suite!(make_store);
 
-/// A store that can go back, and the process's view of it.
-struct Bed {
-    under: Arc<MemoryStore>,
+/// A `FailOverStore` around a store that can be rolled back.
+struct Fixture {
+    inner: Arc<MemoryStore>,
     store: FailOverStore,
     key: Key,
 }
 
-impl Bed {
+impl Fixture {
     fn new() -> Self {
-        let under = Arc::new(MemoryStore::default());
-        Self { store: FailOverStore::new(under.clone()), under, key: Key::new("slot", "record") }
+        let inner = Arc::new(MemoryStore::default());
+        Self { store: FailOverStore::new(inner.clone()), inner, key: Key::new("slot", "record") }
     }
 
     async fn write(&self, expect: Expect, value: &[u8]) -> WriteOutcome {
-        self.store.write(Write::new(self.key.clone(), expect, value.to_vec(), None), NOW).await.expect("an answer")
+        self.store.write(Write::new(self.key.clone(), expect, value.to_vec(), None), NOW).await.expect("the store responds")
     }
 
-    async fn done(&self, expect: Expect, value: &[u8]) -> Revision {
+    async fn write_ok(&self, expect: Expect, value: &[u8]) -> Revision {
         match self.write(expect, value).await {
             WriteOutcome::Done(revision) => revision,
             other @ WriteOutcome::Conflict => panic!("{other:?}"),
@@ -51,127 +51,127 @@ impl Bed {
     }
 
     async fn value(&self) -> Option<Vec<u8>> {
-        self.store.load(&self.key, NOW).await.expect("an answer").map(|stored| stored.value)
+        self.store.load(&self.key, NOW).await.expect("the store responds").map(|stored| stored.value)
     }
 }
 
 #[tokio::test]
-async fn replaced_record_that_comes_back_is_replaced_again_before_it_is_read() {
-    let bed = Bed::new();
-    let first = bed.done(Expect::Absent, b"1").await;
-    let snapshot = bed.under.snapshot();
-    let second = bed.done(Expect::Revision(first), b"2").await;
-    bed.done(Expect::Revision(second), b"3").await;
-    bed.under.restore_snapshot(&snapshot);
-    assert_eq!(bed.value().await, Some(b"3".to_vec()));
-    bed.under.restore_snapshot(&snapshot);
-    let (attempt, found) = bed.store.attempt(&bed.key, &POLICY, &bed.key, NOW).await.expect("an answer");
+async fn rolled_back_write_is_reapplied_before_a_read() {
+    let fixture = Fixture::new();
+    let first = fixture.write_ok(Expect::Absent, b"1").await;
+    let snapshot = fixture.inner.snapshot();
+    let second = fixture.write_ok(Expect::Revision(first), b"2").await;
+    fixture.write_ok(Expect::Revision(second), b"3").await;
+    fixture.inner.restore_snapshot(&snapshot);
+    assert_eq!(fixture.value().await, Some(b"3".to_vec()));
+    fixture.inner.restore_snapshot(&snapshot);
+    let (attempt, found) = fixture.store.attempt(&fixture.key, &POLICY, &fixture.key, NOW).await.expect("the store responds");
     assert_eq!((attempt, found.map(|stored| stored.value)), (Attempt::Go(1), Some(b"3".to_vec())));
 }
 
 #[tokio::test]
-async fn lost_writes_of_which_only_some_were_made_again_are_made_again_to_the_last() {
-    let bed = Bed::new();
-    let first = bed.done(Expect::Absent, b"1").await;
-    let snapshot = bed.under.snapshot();
-    let second = bed.done(Expect::Revision(first), b"2").await;
-    let third = bed.done(Expect::Revision(second), b"3").await;
-    bed.under.restore_snapshot(&snapshot);
-    // As far as whoever was about it came.
-    let again = Write::new(bed.key.clone(), Expect::Revision(first), b"2".to_vec(), None);
-    let again = Write { revision: Some(second), ..again };
-    assert_eq!(bed.under.write(again, NOW).await.expect("an answer"), WriteOutcome::Done(second));
-    let found = bed.store.load(&bed.key, NOW).await.expect("an answer").expect("a record");
+async fn partly_reapplied_writes_are_completed() {
+    let fixture = Fixture::new();
+    let first = fixture.write_ok(Expect::Absent, b"1").await;
+    let snapshot = fixture.inner.snapshot();
+    let second = fixture.write_ok(Expect::Revision(first), b"2").await;
+    let third = fixture.write_ok(Expect::Revision(second), b"3").await;
+    fixture.inner.restore_snapshot(&snapshot);
+    // Simulates a recovery that stopped after the first lost write.
+    let rewrite = Write::new(fixture.key.clone(), Expect::Revision(first), b"2".to_vec(), None);
+    let rewrite = Write { revision: Some(second), ..rewrite };
+    assert_eq!(fixture.inner.write(rewrite, NOW).await.expect("the store responds"), WriteOutcome::Done(second));
+    let found = fixture.store.load(&fixture.key, NOW).await.expect("the store responds").expect("a record");
     assert_eq!((found.value, found.revision), (b"3".to_vec(), third));
-    assert_eq!(bed.write(Expect::Revision(second), b"a replay").await, WriteOutcome::Conflict);
+    assert_eq!(fixture.write(Expect::Revision(second), b"a replay").await, WriteOutcome::Conflict);
 }
 
 #[tokio::test]
-async fn write_over_a_record_that_came_back_is_a_conflict() {
-    let bed = Bed::new();
-    let first = bed.done(Expect::Absent, b"1").await;
-    let snapshot = bed.under.snapshot();
-    bed.done(Expect::Revision(first), b"2").await;
-    bed.under.restore_snapshot(&snapshot);
-    assert_eq!(bed.write(Expect::Revision(first), b"again").await, WriteOutcome::Conflict);
-    assert!(!bed.store.delete(&bed.key, Expect::Revision(first), NOW).await.expect("an answer"));
+async fn write_expecting_a_rolled_back_revision_conflicts() {
+    let fixture = Fixture::new();
+    let first = fixture.write_ok(Expect::Absent, b"1").await;
+    let snapshot = fixture.inner.snapshot();
+    fixture.write_ok(Expect::Revision(first), b"2").await;
+    fixture.inner.restore_snapshot(&snapshot);
+    assert_eq!(fixture.write(Expect::Revision(first), b"again").await, WriteOutcome::Conflict);
+    assert!(!fixture.store.delete(&fixture.key, Expect::Revision(first), NOW).await.expect("the store responds"));
 }
 
 #[tokio::test]
-async fn deleted_record_that_comes_back_is_not_there() {
-    let bed = Bed::new();
-    let first = bed.done(Expect::Absent, b"1").await;
-    let snapshot = bed.under.snapshot();
-    assert!(bed.store.delete(&bed.key, Expect::Revision(first), NOW).await.expect("an answer"));
-    bed.under.restore_snapshot(&snapshot);
-    assert_eq!(bed.value().await, None);
-    assert_eq!(bed.under.load(&bed.key, NOW).await.expect("an answer"), None, "it was deleted again");
+async fn rolled_back_delete_is_reapplied() {
+    let fixture = Fixture::new();
+    let first = fixture.write_ok(Expect::Absent, b"1").await;
+    let snapshot = fixture.inner.snapshot();
+    assert!(fixture.store.delete(&fixture.key, Expect::Revision(first), NOW).await.expect("the store responds"));
+    fixture.inner.restore_snapshot(&snapshot);
+    assert_eq!(fixture.value().await, None);
+    assert_eq!(fixture.inner.load(&fixture.key, NOW).await.expect("the store responds"), None, "it was deleted again");
 }
 
 #[tokio::test]
-async fn record_that_was_taken_and_comes_back_is_not_taken_twice() {
-    let bed = Bed::new();
-    bed.done(Expect::Absent, b"1").await;
-    let snapshot = bed.under.snapshot();
-    assert!(bed.store.take(&bed.key, NOW).await.expect("an answer").is_some());
-    bed.under.restore_snapshot(&snapshot);
-    assert_eq!(bed.store.take(&bed.key, NOW).await.expect("an answer"), None);
+async fn record_cannot_be_taken_again_after_a_rollback() {
+    let fixture = Fixture::new();
+    fixture.write_ok(Expect::Absent, b"1").await;
+    let snapshot = fixture.inner.snapshot();
+    assert!(fixture.store.take(&fixture.key, NOW).await.expect("the store responds").is_some());
+    fixture.inner.restore_snapshot(&snapshot);
+    assert_eq!(fixture.store.take(&fixture.key, NOW).await.expect("the store responds"), None);
 }
 
 #[tokio::test]
-async fn lost_write_is_made_again_with_its_side_effects() {
-    let bed = Bed::new();
-    let first = bed.done(Expect::Absent, b"1").await;
-    let snapshot = bed.under.snapshot();
+async fn lost_write_is_reapplied_with_its_side_effects() {
+    let fixture = Fixture::new();
+    let first = fixture.write_ok(Expect::Absent, b"1").await;
+    let snapshot = fixture.inner.snapshot();
     let (log, other) = (Key::new("slot", "log"), Key::new("slot", "other"));
     let effects = SideEffects {
         event: Some(LogEntry { log: log.clone(), value: b"event".to_vec(), most: 5, ends: None }),
         records: vec![(other.clone(), Some(b"beside".to_vec()))],
         reset: None,
     };
-    let write = Write::new(bed.key.clone(), Expect::Revision(first), b"2".to_vec(), None).effects(effects);
-    assert!(matches!(bed.store.write(write, NOW).await.expect("an answer"), WriteOutcome::Done(_)));
-    bed.under.restore_snapshot(&snapshot);
-    assert_eq!(bed.value().await, Some(b"2".to_vec()));
-    assert_eq!(bed.store.recent(&log, 5, NOW).await.expect("an answer"), [b"event".to_vec()]);
-    assert!(bed.store.load(&other, NOW).await.expect("an answer").is_some());
+    let write = Write::new(fixture.key.clone(), Expect::Revision(first), b"2".to_vec(), None).effects(effects);
+    assert!(matches!(fixture.store.write(write, NOW).await.expect("the store responds"), WriteOutcome::Done(_)));
+    fixture.inner.restore_snapshot(&snapshot);
+    assert_eq!(fixture.value().await, Some(b"2".to_vec()));
+    assert_eq!(fixture.store.recent(&log, 5, NOW).await.expect("the store responds"), [b"event".to_vec()]);
+    assert!(fixture.store.load(&other, NOW).await.expect("the store responds").is_some());
 }
 
 #[tokio::test]
-async fn what_others_wrote_after_the_loss_stands() {
-    let bed = Bed::new();
-    let first = bed.done(Expect::Absent, b"1").await;
-    bed.done(Expect::Revision(first), b"2").await;
-    let write = Write::new(bed.key.clone(), Expect::Anything, b"by another process".to_vec(), None);
-    bed.under.write(write, NOW).await.expect("an answer");
-    assert_eq!(bed.value().await, Some(b"by another process".to_vec()));
+async fn newer_write_by_another_process_is_kept() {
+    let fixture = Fixture::new();
+    let first = fixture.write_ok(Expect::Absent, b"1").await;
+    fixture.write_ok(Expect::Revision(first), b"2").await;
+    let write = Write::new(fixture.key.clone(), Expect::Anything, b"by another process".to_vec(), None);
+    fixture.inner.write(write, NOW).await.expect("the store responds");
+    assert_eq!(fixture.value().await, Some(b"by another process".to_vec()));
 }
 
 #[tokio::test]
-async fn lost_write_that_was_too_large_to_keep_is_a_fault_and_no_replay() {
-    let bed = Bed::new();
-    let first = bed.done(Expect::Absent, b"1").await;
-    let snapshot = bed.under.snapshot();
-    bed.done(Expect::Revision(first), &vec![2; 100_000]).await;
-    bed.under.restore_snapshot(&snapshot);
-    bed.store.load(&bed.key, NOW).await.expect_err("the former value");
-    assert_eq!(bed.write(Expect::Revision(first), b"again").await, WriteOutcome::Conflict);
+async fn lost_write_too_large_to_reapply_fails_reads_and_prevents_replay() {
+    let fixture = Fixture::new();
+    let first = fixture.write_ok(Expect::Absent, b"1").await;
+    let snapshot = fixture.inner.snapshot();
+    fixture.write_ok(Expect::Revision(first), &vec![2; 100_000]).await;
+    fixture.inner.restore_snapshot(&snapshot);
+    fixture.store.load(&fixture.key, NOW).await.expect_err("the former value");
+    assert_eq!(fixture.write(Expect::Revision(first), b"again").await, WriteOutcome::Conflict);
 }
 
 #[tokio::test]
-async fn memory_ends_after_an_hour() {
-    let bed = Bed::new();
-    let first = bed.done(Expect::Absent, b"1").await;
-    let snapshot = bed.under.snapshot();
-    bed.done(Expect::Revision(first), b"2").await;
-    bed.under.restore_snapshot(&snapshot);
+async fn writes_older_than_an_hour_are_not_reapplied() {
+    let fixture = Fixture::new();
+    let first = fixture.write_ok(Expect::Absent, b"1").await;
+    let snapshot = fixture.inner.snapshot();
+    fixture.write_ok(Expect::Revision(first), b"2").await;
+    fixture.inner.restore_snapshot(&snapshot);
     let later = NOW + Duration::from_hours(1);
     let other = Write::new(Key::new("slot", "other"), Expect::Absent, b"1".to_vec(), None);
-    let WriteOutcome::Done(revision) = bed.store.write(other.clone(), later).await.expect("an answer") else {
+    let WriteOutcome::Done(revision) = fixture.store.write(other.clone(), later).await.expect("the store responds") else {
         panic!()
     };
     let other = Write { expect: Expect::Revision(revision), ..other };
-    bed.store.write(other, later).await.expect("an answer");
-    let found = bed.store.load(&bed.key, later).await.expect("an answer").expect("a record");
+    fixture.store.write(other, later).await.expect("the store responds");
+    let found = fixture.store.load(&fixture.key, later).await.expect("the store responds").expect("a record");
     assert_eq!(found.value, b"1");
 }

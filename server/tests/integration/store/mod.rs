@@ -1,11 +1,11 @@
-//! Every store passes the suite of its port, and keeps what only it can promise.
+//! Conformance and backend-specific tests of the stores.
 
-mod alike;
+mod differential;
 mod embedded;
 mod fail_over;
-mod flipped;
-mod lost;
+mod bit_flips;
+mod data_loss;
 mod outage;
 mod redis;
-mod session_bed;
+mod session_fixture;
 mod sessions;

@@ -1,4 +1,4 @@
-//! When Redis goes away: a fault, and everything as before once it is back, by itself.
+//! Redis outages: calls fail, and the store reconnects automatically.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
@@ -33,7 +33,7 @@ fn write(name: &str) -> Write {
 }
 
 /// Every call of the port must fail; none may hang.
-async fn faults(store: &RedisStore) {
+async fn assert_calls_fail(store: &RedisStore) {
     let count = Key::new("slot", "count");
     let calls = async {
         tokio::join!(
@@ -43,47 +43,46 @@ async fn faults(store: &RedisStore) {
             store.ping()
         )
     };
-    let (load, written, attempt, ping) = within("a call without an answer", calls).await;
+    let (load, written, attempt, ping) = within("calls during an outage", calls).await;
     assert!(load.is_err() && written.is_err() && attempt.is_err() && ping.is_err());
 }
 
-/// Asks until there is an answer.
-async fn comes_back(store: &RedisStore) {
+async fn wait_for_recovery(store: &RedisStore) {
     until("Redis is back", async || store.ping().await.is_ok()).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_redis_that_was_killed_is_a_fault_and_comes_back_by_itself() {
+async fn calls_fail_while_redis_is_down_and_succeed_after_restart() {
     let mut server = RedisServer::start_durable();
     let store = connect(&server).await;
-    store.write(write("kept"), NOW).await.expect("an answer");
+    store.write(write("kept"), NOW).await.expect("the store responds");
     server.stop();
     for _ in 0..3 {
-        faults(&store).await;
+        assert_calls_fail(&store).await;
     }
     server.start_again();
-    comes_back(&store).await;
-    let kept = store.load(&Key::new("slot", "kept"), NOW).await.expect("an answer");
-    assert_eq!(kept.expect("what was answered is durable").value, b"value");
+    wait_for_recovery(&store).await;
+    let record = store.load(&Key::new("slot", "kept"), NOW).await.expect("the store responds");
+    assert_eq!(record.expect("acknowledged writes are durable").value, b"value");
     // Its scripts are gone with the old process.
-    assert!(matches!(store.write(write("new"), NOW).await.expect("an answer"), WriteOutcome::Done(_)));
+    assert!(matches!(store.write(write("new"), NOW).await.expect("the store responds"), WriteOutcome::Done(_)));
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_redis_that_hangs_is_a_fault_and_comes_back_by_itself() {
+async fn calls_fail_while_redis_hangs_and_succeed_after_it_resumes() {
     let server = RedisServer::start();
     let store = connect(&server).await;
-    store.write(write("kept"), NOW).await.expect("an answer");
+    store.write(write("kept"), NOW).await.expect("the store responds");
     server.pause();
     for _ in 0..3 {
-        faults(&store).await;
+        assert_calls_fail(&store).await;
     }
     server.resume();
-    comes_back(&store).await;
-    assert!(store.load(&Key::new("slot", "kept"), NOW).await.expect("an answer").is_some());
+    wait_for_recovery(&store).await;
+    assert!(store.load(&Key::new("slot", "kept"), NOW).await.expect("the store responds").is_some());
 }
 
-/// A command whose answer was lost may have been carried out; sent again, it would count twice.
+/// A command whose reply was lost may have run, so a retry could count twice.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_attempt_is_counted_twice_over_an_outage() {
     let server = RedisServer::start();
@@ -92,64 +91,64 @@ async fn no_attempt_is_counted_twice_over_an_outage() {
     let mut calls = 0;
     for _ in 0..3 {
         calls += 1;
-        store.attempt(&count, &POLICY, &count, NOW).await.expect("an answer");
+        store.attempt(&count, &POLICY, &count, NOW).await.expect("the store responds");
     }
     server.pause();
     calls += 1;
-    store.attempt(&count, &POLICY, &count, NOW).await.expect_err("a fault");
+    store.attempt(&count, &POLICY, &count, NOW).await.expect_err("an error");
     server.resume();
-    comes_back(&store).await;
-    let answer = store.attempt(&count, &POLICY, &count, NOW).await.expect("an answer").0;
+    wait_for_recovery(&store).await;
+    let attempt = store.attempt(&count, &POLICY, &count, NOW).await.expect("the store responds").0;
     calls += 1;
-    assert!(matches!(answer, Attempt::Go(n) if n <= calls), "{answer:?} after {calls} calls");
+    assert!(matches!(attempt, Attempt::Go(n) if n <= calls), "{attempt:?} after {calls} calls");
 }
 
-/// Passes connections on to a server; one of them can be made to swallow everything.
+/// A TCP proxy that can drop all traffic of one connection.
 struct Proxy {
     url: String,
     accepted: Arc<AtomicUsize>,
-    swallows: watch::Sender<Option<usize>>,
+    blackhole: watch::Sender<Option<usize>>,
 }
 
 impl Proxy {
     async fn to(server: &RedisServer) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a port");
         let url = format!("redis://{}", listener.local_addr().expect("an address"));
-        let (accepted, (swallows, swallowed), port) =
+        let (accepted, (blackhole, blackholed), port) =
             (Arc::new(AtomicUsize::new(0)), watch::channel(None), server.port());
         let count = accepted.clone();
         tokio::spawn(async move {
-            while let Ok((mut near, _)) = listener.accept().await {
-                let (number, mut swallowed) = (count.fetch_add(1, Ordering::SeqCst), swallowed.clone());
+            while let Ok((mut client, _)) = listener.accept().await {
+                let (number, mut blackholed) = (count.fetch_add(1, Ordering::SeqCst), blackholed.clone());
                 tokio::spawn(async move {
-                    let mut far = TcpStream::connect(("127.0.0.1", port)).await.expect("the server");
+                    let mut upstream = TcpStream::connect(("127.0.0.1", port)).await.expect("the server");
                     tokio::select! {
-                        _ = tokio::io::copy_bidirectional(&mut near, &mut far) => return,
-                        _ = swallowed.wait_for(|swallowed| *swallowed == Some(number)) => {}
+                        _ = tokio::io::copy_bidirectional(&mut client, &mut upstream) => return,
+                        _ = blackholed.wait_for(|blackholed| *blackholed == Some(number)) => {}
                     }
-                    // Open, and silent for good.
+                    // Keeps both sockets open without forwarding.
                     std::future::pending::<()>().await;
-                    drop((near, far));
+                    drop((client, upstream));
                 });
             }
         });
-        Self { url, accepted, swallows }
+        Self { url, accepted, blackhole }
     }
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn one_connection_that_answers_nothing_has_all_of_them_replaced() {
+async fn one_unresponsive_connection_replaces_the_whole_pool() {
     let server = RedisServer::start();
     let proxy = Proxy::to(&server).await;
     let store = RedisStore::connect(&proxy.url).await.expect("a connection");
     let before = proxy.accepted.load(Ordering::SeqCst);
-    proxy.swallows.send_replace(Some(before - 1));
+    proxy.blackhole.send_replace(Some(before - 1));
     while proxy.accepted.load(Ordering::SeqCst) < 2 * before {
         tokio::task::yield_now().await;
     }
-    comes_back(&store).await;
+    wait_for_recovery(&store).await;
     for number in 0..2 * before {
         let write = Write { expect: Expect::Anything, ..write("again") };
-        store.write(write, NOW).await.unwrap_or_else(|fault| panic!("write {number}: {fault}"));
+        store.write(write, NOW).await.unwrap_or_else(|error| panic!("write {number}: {error}"));
     }
 }

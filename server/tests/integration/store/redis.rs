@@ -1,4 +1,4 @@
-//! Redis as a store: the suite against a real server, and what only Redis has to promise.
+//! The store conformance suite against a real Redis, and Redis-specific behaviour.
 
 use std::sync::atomic::{AtomicU16, Ordering};
 use std::sync::{Arc, LazyLock};
@@ -28,20 +28,20 @@ const POLICY: Policy = Policy {
 /// One server for all tests here; each has a database of its own.
 static SERVER: LazyLock<RedisServer> = LazyLock::new(RedisServer::start);
 
-async fn fresh() -> RedisStore {
+async fn empty_store() -> RedisStore {
     static DATABASES: AtomicU16 = AtomicU16::new(0);
     let database = DATABASES.fetch_add(1, Ordering::SeqCst);
     RedisStore::connect(&format!("{}/{database}", SERVER.url())).await.expect("a connection")
 }
 
 async fn make_store() -> (Arc<dyn Store>, ()) {
-    (Arc::new(fresh().await), ())
+    (Arc::new(empty_store().await), ())
 }
 
 postern_core::store_suite!(make_store);
 
-async fn refusal(url: &str) -> String {
-    RedisStore::connect(url).await.expect_err("a refusal").to_string()
+async fn connect_error(url: &str) -> String {
+    RedisStore::connect(url).await.expect_err("an error").to_string()
 }
 
 fn job(value: u8) -> NewJob {
@@ -49,26 +49,26 @@ fn job(value: u8) -> NewJob {
 }
 
 #[tokio::test]
-async fn what_ends_has_a_time_to_live_and_what_stays_has_none() {
-    let store = fresh().await;
-    let same = Key::new("slot", "name");
-    let event = LogEntry { log: same.clone(), value: b"event".to_vec(), most: 3, ends: Some(NOW + MINUTE) };
-    let write = Write::new(same.clone(), Expect::Absent, b"value".to_vec(), Some(NOW + MINUTE));
-    store.write(write.effects(SideEffects::event(Some(event.clone()))), NOW).await.expect("an answer");
-    store.attempt(&same, &POLICY, &same, NOW).await.expect("an answer");
-    store.count(&same, &Window { limit: 3, span: MINUTE }, NOW).await.expect("an answer");
-    store.append(LogEntry { log: Key::new("slot", "other"), ..event }, NOW).await.expect("an answer");
+async fn only_expiring_values_have_a_ttl() {
+    let store = empty_store().await;
+    let shared_key = Key::new("slot", "name");
+    let event = LogEntry { log: shared_key.clone(), value: b"event".to_vec(), most: 3, ends: Some(NOW + MINUTE) };
+    let write = Write::new(shared_key.clone(), Expect::Absent, b"value".to_vec(), Some(NOW + MINUTE));
+    store.write(write.effects(SideEffects::event(Some(event.clone()))), NOW).await.expect("the store responds");
+    store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("the store responds");
+    store.count(&shared_key, &Window { limit: 3, span: MINUTE }, NOW).await.expect("the store responds");
+    store.append(LogEntry { log: Key::new("slot", "other"), ..event }, NOW).await.expect("the store responds");
     store
         .enqueue(NewJob { lane: Lane::Urgent, value: vec![1], due: NOW, ends: NOW + MINUTE }, NOW)
         .await
-        .expect("an answer");
-    store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("an answer").expect("a job");
-    let stays = Write::new(Key::new("slot", "stays"), Expect::Absent, b"value".to_vec(), None).effects(SideEffects {
+        .expect("the store responds");
+    store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job");
+    let persistent = Write::new(Key::new("slot", "stays"), Expect::Absent, b"value".to_vec(), None).effects(SideEffects {
         records: vec![(Key::new("slot", "stays too"), Some(b"value".to_vec()))],
         ..SideEffects::default()
     });
-    store.write(stays, NOW).await.expect("an answer");
-    store.tally(&Tally { key: Key::new("slot", "stays"), by: 1, most: 1 }).await.expect("an answer");
+    store.write(persistent, NOW).await.expect("the store responds");
+    store.tally(&Tally { key: Key::new("slot", "stays"), by: 1, most: 1 }).await.expect("the store responds");
 
     let client = store.pool().expect("a pool").next().clone();
     let (_, keys): (String, Vec<String>) =
@@ -76,65 +76,65 @@ async fn what_ends_has_a_time_to_live_and_what_stays_has_none() {
     assert_eq!(keys.len(), 11, "{keys:?}");
     for key in keys {
         let ttl: i64 = client.pttl(&key).await.expect("a ttl");
-        let longest = if key.contains(":c:") { POLICY.memory } else { MINUTE };
-        let stays = key.contains(":stays");
-        assert_eq!(ttl == -1, stays, "{key}");
-        assert!(u128::try_from(ttl).unwrap_or(0) <= (longest + MINUTE).as_millis(), "{key} lives {ttl} ms");
+        let max_ttl = if key.contains(":c:") { POLICY.memory } else { MINUTE };
+        let persistent = key.contains(":stays");
+        assert_eq!(ttl == -1, persistent, "{key}");
+        assert!(u128::try_from(ttl).unwrap_or(0) <= (max_ttl + MINUTE).as_millis(), "{key} lives {ttl} ms");
     }
 }
 
 #[tokio::test]
-async fn what_ended_long_ago_by_the_clock_is_still_swept_by_redis() {
-    let store = fresh().await;
+async fn already_expired_record_gets_a_short_ttl() {
+    let store = empty_store().await;
     let write = Write::new(Key::new("slot", "a"), Expect::Absent, b"value".to_vec(), Some(NOW - MINUTE * 1_000));
-    store.write(write, NOW).await.expect("an answer");
+    store.write(write, NOW).await.expect("the store responds");
     let ttl: i64 = store.pool().expect("a pool").next().pttl("postern:{slot}:r:a").await.expect("a ttl");
     assert!((1..=60_000).contains(&ttl), "{ttl}");
 }
 
 #[tokio::test]
-async fn a_redis_that_may_drop_records_is_refused() {
+async fn redis_with_an_eviction_policy_is_rejected() {
     let server = RedisServer::start_with(&["--maxmemory-policy", "allkeys-lru"]);
-    let refusal = refusal(&server.url()).await;
-    assert!(refusal.contains("allkeys-lru") && refusal.contains("noeviction"), "{refusal}");
+    let error = connect_error(&server.url()).await;
+    assert!(error.contains("allkeys-lru") && error.contains("noeviction"), "{error}");
 }
 
 #[tokio::test]
-async fn a_redis_that_does_not_tell_its_policy_is_believed() {
+async fn redis_with_info_and_config_disabled_is_accepted() {
     let server = RedisServer::start_with(&["--rename-command", "INFO", "", "--rename-command", "CONFIG", ""]);
     let store = RedisStore::connect(&server.url()).await.expect("a connection");
-    store.ping().await.expect("an answer");
+    store.ping().await.expect("the store responds");
 }
 
 #[tokio::test]
-async fn what_cannot_be_reached_is_refused_without_its_password() {
+async fn connection_errors_omit_the_password() {
     let mut server = RedisServer::start_with(&["--requirepass", "s3cret"]);
     let port = server.port();
     RedisStore::connect(&format!("redis://:s3cret@127.0.0.1:{port}")).await.expect("a connection");
-    let wrong = refusal(&format!("redis://:pa55word@127.0.0.1:{port}")).await;
+    let wrong = connect_error(&format!("redis://:pa55word@127.0.0.1:{port}")).await;
     assert!(wrong.contains("WRONGPASS"), "{wrong}");
     server.stop();
-    let away = refusal(&format!("redis://:pa55word@127.0.0.1:{port}")).await;
-    let not_a_url = refusal("redis//:pa55word@").await;
+    let unreachable = connect_error(&format!("redis://:pa55word@127.0.0.1:{port}")).await;
+    let not_a_url = connect_error("redis//:pa55word@").await;
     assert!(not_a_url.contains("URL"), "{not_a_url}");
-    for refusal in [wrong, away, not_a_url] {
-        assert!(refusal.starts_with("Redis cannot be used: ") && !refusal.contains("pa55word"), "{refusal}");
+    for error in [wrong, unreachable, not_a_url] {
+        assert!(error.starts_with("Redis cannot be used: ") && !error.contains("pa55word"), "{error}");
     }
 }
 
 #[tokio::test]
-async fn an_instance_sees_what_another_wrote() {
+async fn writes_are_visible_to_other_instances() {
     let server = RedisServer::start();
     let one = RedisStore::connect(&server.url()).await.expect("a connection");
     let other = RedisStore::connect(&server.url()).await.expect("a connection");
     let key = Key::new("slot", "a");
-    one.write(Write::new(key.clone(), Expect::Absent, b"one".to_vec(), None), NOW).await.expect("an answer");
-    assert_eq!(other.take(&key, NOW).await.expect("an answer"), Some(b"one".to_vec()));
-    assert_eq!(one.load(&key, NOW).await.expect("an answer"), None);
+    one.write(Write::new(key.clone(), Expect::Absent, b"one".to_vec(), None), NOW).await.expect("the store responds");
+    assert_eq!(other.take(&key, NOW).await.expect("the store responds"), Some(b"one".to_vec()));
+    assert_eq!(one.load(&key, NOW).await.expect("the store responds"), None);
 }
 
 #[tokio::test]
-async fn sentinels_name_the_server_to_use() {
+async fn primary_is_discovered_through_sentinel() {
     let server = RedisServer::start();
     let folder = tempfile::tempdir().expect("a folder");
     let file = folder.path().join("sentinel.conf");
@@ -145,63 +145,63 @@ async fn sentinels_name_the_server_to_use() {
     store
         .write(Write::new(Key::new("slot", "a"), Expect::Absent, b"one".to_vec(), None), NOW)
         .await
-        .expect("an answer");
+        .expect("the store responds");
     assert_eq!(server.cli(&["exists", "postern:{slot}:r:a"]), "1");
 }
 
 #[tokio::test]
-async fn damaged_job_is_set_aside_and_blocks_no_other() {
+async fn corrupt_job_is_quarantined_and_does_not_block_the_queue() {
     let server = RedisServer::start();
     let store = RedisStore::connect(&server.url()).await.expect("a connection");
     for value in 1..=3 {
-        store.enqueue(job(value), NOW).await.expect("an answer");
+        store.enqueue(job(value), NOW).await.expect("the store responds");
     }
     let names = server.cli(&["zrange", "postern:{queue}:due", "0", "-1"]);
     let names: Vec<_> = names.lines().collect();
     assert_eq!(server.cli(&["set", &format!("postern:{{queue}}:job:{}", names[0]), "short", "keepttl"]), "OK");
     assert_eq!(server.cli(&["del", &format!("postern:{{queue}}:job:{}", names[1])]), "1");
     assert_eq!(server.cli(&["lpush", &format!("postern:{{queue}}:job:{}", names[1]), "a list"]), "1");
-    let leased = store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("an answer").expect("the third");
+    let leased = store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("the third");
     assert_eq!(leased.value, [3]);
-    let aside = server.cli(&["get", &format!("postern:{{queue}}:corrupt:{}", names[0])]);
-    assert_eq!(aside, "short", "it can be looked at");
-    assert_eq!(store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("an answer"), None);
+    let quarantined = server.cli(&["get", &format!("postern:{{queue}}:corrupt:{}", names[0])]);
+    assert_eq!(quarantined, "short", "kept for inspection");
+    assert_eq!(store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds"), None);
     assert_eq!(server.cli(&["set", "postern:{queue}:last", "no number"]), "OK");
-    store.enqueue(job(4), NOW).await.expect("an answer");
-    assert_eq!(store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("an answer").expect("a job").value, [4]);
+    store.enqueue(job(4), NOW).await.expect("the store responds");
+    assert_eq!(store.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").expect("a job").value, [4]);
 }
 
 #[tokio::test]
-async fn damaged_value_is_a_fault_of_its_own_key_alone() {
+async fn corrupt_value_affects_only_its_own_key() {
     let server = RedisServer::start();
     let store = RedisStore::connect(&server.url()).await.expect("a connection");
     let (key, other) = (Key::new("slot", "name"), Key::new("slot", "other"));
     for kind in ["r", "c", "l", "t"] {
         assert_eq!(server.cli(&["set", &format!("postern:{{slot}}:{kind}:name"), "short"]), "OK");
     }
-    let fault = store.load(&key, NOW).await.expect_err("a damaged record").to_string();
-    assert!(fault.contains("corrupt record"), "{fault}");
-    let fault = store.throttle_state(&key, NOW).await.expect_err("a damaged count").to_string();
-    assert!(fault.contains("corrupt count"), "{fault}");
-    let fault = store.attempt(&key, &POLICY, &other, NOW).await.expect_err("a damaged count").to_string();
-    assert!(fault.contains("corrupt"), "{fault}");
+    let error = store.load(&key, NOW).await.expect_err("a damaged record").to_string();
+    assert!(error.contains("corrupt record"), "{error}");
+    let error = store.throttle_state(&key, NOW).await.expect_err("a damaged count").to_string();
+    assert!(error.contains("corrupt count"), "{error}");
+    let error = store.attempt(&key, &POLICY, &other, NOW).await.expect_err("a damaged count").to_string();
+    assert!(error.contains("corrupt"), "{error}");
     store.attempt(&other, &POLICY, &key, NOW).await.expect_err("a damaged record");
-    // It is there: nothing is written in its place by mistake.
+    // A corrupt record counts as present, so that it is not overwritten by accident.
     let absent = Write::new(key.clone(), Expect::Absent, b"new".to_vec(), None);
-    assert_eq!(store.write(absent, NOW).await.expect("an answer"), WriteOutcome::Conflict);
-    // A damaged log holds up no write that appends to it.
+    assert_eq!(store.write(absent, NOW).await.expect("the store responds"), WriteOutcome::Conflict);
+    // A corrupt log does not block a write that appends to it.
     let event = LogEntry { log: key.clone(), value: b"event".to_vec(), most: 3, ends: None };
     let write =
         Write::new(other.clone(), Expect::Absent, b"value".to_vec(), None).effects(SideEffects::event(Some(event)));
-    assert!(matches!(store.write(write, NOW).await.expect("an answer"), WriteOutcome::Done(_)));
-    assert_eq!(store.recent(&key, 3, NOW).await.expect("an answer"), [b"event".to_vec()]);
-    let fault = store.tally(&Tally { key: key.clone(), by: 1, most: 9 }).await.expect_err("a damaged sum").to_string();
-    assert!(fault.contains("corrupt"), "{fault}");
-    assert!(store.delete(&key, Expect::Anything, NOW).await.expect("an answer"), "it can be removed");
+    assert!(matches!(store.write(write, NOW).await.expect("the store responds"), WriteOutcome::Done(_)));
+    assert_eq!(store.recent(&key, 3, NOW).await.expect("the store responds"), [b"event".to_vec()]);
+    let error = store.tally(&Tally { key: key.clone(), by: 1, most: 9 }).await.expect_err("a damaged sum").to_string();
+    assert!(error.contains("corrupt"), "{error}");
+    assert!(store.delete(&key, Expect::Anything, NOW).await.expect("the store responds"), "it can be removed");
 }
 
-/// Speaks as much of Redis as a connection needs, and says that it is of this version.
-async fn old_redis(version: &'static str) -> String {
+/// Starts a minimal fake Redis that reports this version. Returns its URL.
+async fn fake_redis(version: &'static str) -> String {
     use tokio::io::{AsyncReadExt, AsyncWriteExt};
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.expect("a port");
     let address = listener.local_addr().expect("an address");
@@ -212,13 +212,13 @@ async fn old_redis(version: &'static str) -> String {
                 while let Ok(length @ 1..) = socket.read(&mut request).await {
                     let text = String::from_utf8_lossy(&request[..length]).to_uppercase();
                     let info = format!("# Server\r\nredis_version:{version}\r\nmaxmemory_policy:noeviction\r\n");
-                    let answer = match () {
+                    let reply = match () {
                         () if text.contains("INFO") => format!("${}\r\n{info}\r\n", info.len()),
                         () if text.contains("ROLE") => "*3\r\n$6\r\nmaster\r\n:0\r\n*0\r\n".to_owned(),
                         () if text.contains("CLIENT") => ":1\r\n".to_owned(),
                         () => "+PONG\r\n".to_owned(),
                     };
-                    if socket.write_all(answer.as_bytes()).await.is_err() {
+                    if socket.write_all(reply.as_bytes()).await.is_err() {
                         return;
                     }
                 }
@@ -230,9 +230,9 @@ async fn old_redis(version: &'static str) -> String {
 
 #[tokio::test]
 async fn redis_before_6_2_is_refused_at_start() {
-    let refusal = refusal(&old_redis("6.0.16").await).await;
-    assert!(refusal.contains("6.0.16") && refusal.contains("6.2"), "{refusal}");
-    RedisStore::connect(&old_redis("6.2.0").await).await.expect("a connection");
+    let error = connect_error(&fake_redis("6.0.16").await).await;
+    assert!(error.contains("6.0.16") && error.contains("6.2"), "{error}");
+    RedisStore::connect(&fake_redis("6.2.0").await).await.expect("a connection");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -240,33 +240,33 @@ async fn redis_that_starts_after_postern_is_waited_for() {
     let mut server = RedisServer::start_with(&["--requirepass", "s3cret"]);
     let address = format!("redis://:s3cret@127.0.0.1:{}", server.port());
     let wrong = format!("redis://:wrong@127.0.0.1:{}", server.port());
-    let patient = RedisSettings { start_wait: MINUTE * 60, ..RedisSettings::default() };
-    let refusal = RedisStore::open(&wrong, patient.clone()).await.expect_err("a refusal").to_string();
-    assert!(refusal.contains("WRONGPASS"), "waiting does not help: {refusal}");
+    let settings = RedisSettings { start_wait: MINUTE * 60, ..RedisSettings::default() };
+    let error = RedisStore::open(&wrong, settings.clone()).await.expect_err("an error").to_string();
+    assert!(error.contains("WRONGPASS"), "waiting does not help: {error}");
     server.stop();
     let (opened, _server) = tokio::join!(
-        RedisStore::open(&address, patient),
+        RedisStore::open(&address, settings),
         tokio::task::spawn_blocking(move || {
             server.start_again();
             server
         })
     );
-    opened.expect("a connection").ping().await.expect("an answer");
+    opened.expect("a connection").ping().await.expect("the store responds");
 }
 
 #[tokio::test]
-async fn redis_that_is_full_or_may_drop_records_is_not_fit() {
+async fn ping_fails_if_redis_is_full_or_may_evict() {
     let server = RedisServer::start();
     let store = RedisStore::connect(&server.url()).await.expect("a connection");
-    store.ping().await.expect("it is fit");
+    store.ping().await.expect("healthy");
     assert_eq!(server.cli(&["config", "set", "maxmemory-policy", "allkeys-lru"]), "OK");
-    let fault = store.ping().await.expect_err("it may drop records").to_string();
-    assert!(fault.contains("allkeys-lru"), "{fault}");
+    let error = store.ping().await.expect_err("it may drop records").to_string();
+    assert!(error.contains("allkeys-lru"), "{error}");
     assert_eq!(server.cli(&["config", "set", "maxmemory-policy", "noeviction", "maxmemory", "100000"]), "OK");
-    let fault = store.ping().await.expect_err("it is full").to_string();
-    assert!(fault.contains("full"), "{fault}");
+    let error = store.ping().await.expect_err("it is full").to_string();
+    assert!(error.contains("full"), "{error}");
     assert_eq!(server.cli(&["config", "set", "maxmemory", "0"]), "OK");
-    store.ping().await.expect("it is fit again");
+    store.ping().await.expect("healthy again");
 }
 
 #[tokio::test]
@@ -279,38 +279,38 @@ async fn two_portals_with_prefixes_of_their_own_share_a_redis() {
     let (one, other) = (open("one:").await, open("o*e:").await);
     let key = Key::new("slot", "name");
     let write = Write::new(key.clone(), Expect::Absent, b"value".to_vec(), None);
-    one.write(write, NOW).await.expect("an answer");
+    one.write(write, NOW).await.expect("the store responds");
     let job = NewJob { lane: Lane::Urgent, value: vec![1], due: NOW, ends: NOW + MINUTE };
-    one.enqueue(job, NOW).await.expect("an answer");
-    assert_eq!(other.load(&key, NOW).await.expect("an answer"), None);
-    assert!(other.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("an answer").is_none());
-    assert!(other.is_vacant(&[], NOW).await.expect("an answer"));
-    assert_eq!(one.slots("name", NOW).await.expect("an answer"), ["slot"]);
+    one.enqueue(job, NOW).await.expect("the store responds");
+    assert_eq!(other.load(&key, NOW).await.expect("the store responds"), None);
+    assert!(other.lease(Lane::Urgent, NOW + MINUTE, NOW).await.expect("the store responds").is_none());
+    assert!(other.is_vacant(&[], NOW).await.expect("the store responds"));
+    assert_eq!(one.slots("name", NOW).await.expect("the store responds"), ["slot"]);
 }
 
 #[tokio::test]
-async fn user_with_rights_to_the_documented_keys_alone_is_enough() {
+async fn documented_acl_is_sufficient() {
     let server = RedisServer::start();
-    let of_sessions = format!("~{}", "?".repeat(22));
-    let rights = [
+    let session_pattern = format!("~{}", "?".repeat(22));
+    let acl = [
         "acl",
         "setuser",
         "postern",
         "on",
         ">secret",
         "~postern:*",
-        &of_sessions,
+        &session_pattern,
         "&*",
         "+@all",
         "-@dangerous",
         "+info",
         "+role",
     ];
-    assert_eq!(server.cli(&rights), "OK");
+    assert_eq!(server.cli(&acl), "OK");
     let url = server.url().replace("redis://", "redis://postern:secret@");
     let store = RedisStore::connect(&url).await.expect("a connection");
     let write = Write::new(Key::new("slot", "name"), Expect::Absent, b"value".to_vec(), None);
-    store.write(write, NOW).await.expect("an answer");
+    store.write(write, NOW).await.expect("the store responds");
     store.ping().await.expect("it is ready");
-    assert_eq!(store.slots("name", NOW).await.expect("an answer"), ["slot"]);
+    assert_eq!(store.slots("name", NOW).await.expect("the store responds"), ["slot"]);
 }

@@ -1,4 +1,4 @@
-//! Session records at rest, over both of the stores that keep them.
+//! Session storage and id rotation, on both stores.
 
 use std::time::Duration;
 
@@ -12,7 +12,7 @@ use time::OffsetDateTime;
 use tower_sessions::SessionStore;
 use tower_sessions::session::{Id, Record};
 
-use crate::store::session_bed::{Bed, Under, on_both, on_redis};
+use crate::store::session_fixture::{Fixture, Backend, on_both_stores, on_redis};
 
 const HOUR: Duration = Duration::from_hours(1);
 const TICK: Duration = Duration::from_millis(1);
@@ -27,70 +27,70 @@ fn date(at: Timestamp) -> OffsetDateTime {
     OffsetDateTime::from_unix_timestamp_nanos(i128::from(at.as_millis()) * 1_000_000).expect("a date")
 }
 
-async fn words(bed: &Bed, id: &Id) -> Option<Value> {
-    bed.sessions.load(id).await.expect("an answer").map(|record| record.data["words"].clone())
+async fn load_value(fixture: &Fixture, id: &Id) -> Option<Value> {
+    fixture.sessions.load(id).await.expect("the store responds").map(|record| record.data["words"].clone())
 }
 
 #[tokio::test]
-async fn a_session_reads_back_until_its_expiry_date_by_our_clock() {
-    on_both(async |bed| {
-        let mut record = record(&bed.clock);
-        bed.sessions.create(&mut record).await.expect("an answer");
-        assert_eq!(bed.sessions.load(&record.id).await.expect("an answer"), Some(record.clone()));
-        let end = bed.clock.now() + HOUR;
-        bed.clock.set(end - TICK);
-        assert_eq!(words(&bed, &record.id).await, Some(json!(SECRET)));
-        bed.clock.set(end);
-        assert_eq!(words(&bed, &record.id).await, None);
+async fn session_loads_until_it_expires_by_the_application_clock() {
+    on_both_stores(async |fixture| {
+        let mut record = record(&fixture.clock);
+        fixture.sessions.create(&mut record).await.expect("the store responds");
+        assert_eq!(fixture.sessions.load(&record.id).await.expect("the store responds"), Some(record.clone()));
+        let end = fixture.clock.now() + HOUR;
+        fixture.clock.set(end - TICK);
+        assert_eq!(load_value(&fixture, &record.id).await, Some(json!(SECRET)));
+        fixture.clock.set(end);
+        assert_eq!(load_value(&fixture, &record.id).await, None);
     })
     .await;
 }
 
 #[tokio::test]
-async fn neither_the_id_nor_what_is_in_a_session_stands_in_a_dump() {
-    on_both(async |bed| {
-        let mut record = record(&bed.clock);
-        bed.sessions.create(&mut record).await.expect("an answer");
-        bed.sessions.save(&record).await.expect("an answer");
-        let dump = bed.under.dump();
-        let holds = |bytes: &[u8]| dump.windows(bytes.len()).any(|window| window == bytes);
-        assert!(holds(b"sealed"), "the record is in it");
-        assert!(!holds(record.id.to_string().as_bytes()));
-        assert!(!holds(&record.id.0.to_le_bytes()) && !holds(&record.id.0.to_be_bytes()));
-        assert!(!holds(SECRET.as_bytes()));
-        assert!(!holds(&data_encoding::BASE64.encode(SECRET.as_bytes()).as_bytes()[..16]));
+async fn store_dump_contains_neither_session_id_nor_data() {
+    on_both_stores(async |fixture| {
+        let mut record = record(&fixture.clock);
+        fixture.sessions.create(&mut record).await.expect("the store responds");
+        fixture.sessions.save(&record).await.expect("the store responds");
+        let dump = fixture.backend.dump();
+        let contains = |bytes: &[u8]| dump.windows(bytes.len()).any(|window| window == bytes);
+        assert!(contains(b"sealed"), "the record is in it");
+        assert!(!contains(record.id.to_string().as_bytes()));
+        assert!(!contains(&record.id.0.to_le_bytes()) && !contains(&record.id.0.to_be_bytes()));
+        assert!(!contains(SECRET.as_bytes()));
+        assert!(!contains(&data_encoding::BASE64.encode(SECRET.as_bytes()).as_bytes()[..16]));
     })
     .await;
 }
 
 #[tokio::test]
-async fn a_session_that_was_deleted_stays_dead() {
-    on_both(async |bed| {
-        let mut record = record(&bed.clock);
-        bed.sessions.create(&mut record).await.expect("an answer");
-        bed.sessions.delete(&record.id).await.expect("an answer");
-        bed.sessions.save(&record).await.expect("a late save is no fault");
-        assert_eq!(words(&bed, &record.id).await, None);
-        assert!(!bed.sessions.remove(&record.id).await.expect("an answer"));
+async fn saving_a_deleted_session_does_not_recreate_it() {
+    on_both_stores(async |fixture| {
+        let mut record = record(&fixture.clock);
+        fixture.sessions.create(&mut record).await.expect("the store responds");
+        fixture.sessions.delete(&record.id).await.expect("the store responds");
+        fixture.sessions.save(&record).await.expect("a late save succeeds");
+        assert_eq!(load_value(&fixture, &record.id).await, None);
+        assert!(!fixture.sessions.remove(&record.id).await.expect("the store responds"));
     })
     .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn of_fifty_deletes_at_once_one_is_done() {
-    on_both(async |bed| {
-        let mut record = record(&bed.clock);
-        bed.sessions.create(&mut record).await.expect("an answer");
+async fn exactly_one_concurrent_delete_succeeds() {
+    on_both_stores(async |fixture| {
+        let mut record = record(&fixture.clock);
+        fixture.sessions.create(&mut record).await.expect("the store responds");
         let id = record.id;
         let racers: Vec<_> = (0..50)
             .map(|_| {
-                let sessions = bed.sessions.clone();
+                let sessions = fixture.sessions.clone();
                 tokio::spawn(async move { sessions.remove(&id).await })
             })
             .collect();
         let mut done = 0;
         for racer in racers {
-            done += usize::from(racer.await.expect("no racer panics").expect("an answer"));
+            done += usize::from(racer.await.expect("no racer panics").expect("the store responds"));
         }
         assert_eq!(done, 1);
     })
@@ -98,37 +98,37 @@ async fn of_fifty_deletes_at_once_one_is_done() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn saves_that_race_a_delete_bring_nothing_back() {
-    on_both(async |bed| {
-        let mut record = record(&bed.clock);
-        bed.sessions.create(&mut record).await.expect("an answer");
+async fn saves_racing_a_delete_do_not_recreate_the_session() {
+    on_both_stores(async |fixture| {
+        let mut record = record(&fixture.clock);
+        fixture.sessions.create(&mut record).await.expect("the store responds");
         let racers: Vec<_> = (0..50)
             .map(|racer| {
-                let (sessions, record) = (bed.sessions.clone(), record.clone());
+                let (sessions, record) = (fixture.sessions.clone(), record.clone());
                 tokio::spawn(async move {
                     if racer == 25 { sessions.delete(&record.id).await } else { sessions.save(&record).await }
                 })
             })
             .collect();
         for racer in racers {
-            racer.await.expect("no racer panics").expect("an answer");
+            racer.await.expect("no racer panics").expect("the store responds");
         }
-        assert_eq!(words(&bed, &record.id).await, None);
+        assert_eq!(load_value(&fixture, &record.id).await, None);
     })
     .await;
 }
 
 #[tokio::test]
-async fn an_id_that_is_taken_gives_way_to_another() {
-    on_both(async |bed| {
-        let mut first = record(&bed.clock);
-        bed.sessions.create(&mut first).await.expect("an answer");
+async fn colliding_session_id_is_regenerated() {
+    on_both_stores(async |fixture| {
+        let mut first = record(&fixture.clock);
+        fixture.sessions.create(&mut first).await.expect("the store responds");
         let mut second = Record { data: [("words".to_owned(), json!("other"))].into(), ..first.clone() };
-        bed.sessions.create(&mut second).await.expect("an answer");
+        fixture.sessions.create(&mut second).await.expect("the store responds");
         assert_ne!(first.id, second.id);
-        assert_eq!(words(&bed, &first.id).await, Some(json!(SECRET)));
-        assert_eq!(words(&bed, &second.id).await, Some(json!("other")));
-        if let Under::Redis(server) = &*bed.under {
+        assert_eq!(load_value(&fixture, &first.id).await, Some(json!(SECRET)));
+        assert_eq!(load_value(&fixture, &second.id).await, Some(json!("other")));
+        if let Backend::Redis(server) = &*fixture.backend {
             assert_eq!(server.cli(&["dbsize"]), "2", "nothing is left of the first try");
         }
     })
@@ -136,26 +136,26 @@ async fn an_id_that_is_taken_gives_way_to_another() {
 }
 
 #[tokio::test]
-async fn a_record_does_not_open_in_the_place_of_another() {
-    let bed = on_redis().await;
-    let Under::Redis(server) = &*bed.under else { panic!("not on Redis") };
-    let (mut first, mut second) = (record(&bed.clock), record(&bed.clock));
-    bed.sessions.create(&mut first).await.expect("an answer");
+async fn record_moved_to_another_key_does_not_decrypt() {
+    let fixture = on_redis().await;
+    let Backend::Redis(server) = &*fixture.backend else { panic!("not on Redis") };
+    let (mut first, mut second) = (record(&fixture.clock), record(&fixture.clock));
+    fixture.sessions.create(&mut first).await.expect("the store responds");
     let first_key = server.cli(&["keys", "*"]);
     assert_eq!(server.cli(&["rename", &first_key, "aside"]), "OK");
-    bed.sessions.create(&mut second).await.expect("an answer");
+    fixture.sessions.create(&mut second).await.expect("the store responds");
     let keys = server.cli(&["keys", "*"]);
     let second_key = keys.lines().find(|key| *key != "aside").expect("the second");
     assert_eq!(server.cli(&["rename", "aside", second_key]), "OK");
-    assert_eq!(words(&bed, &second.id).await, None);
+    assert_eq!(load_value(&fixture, &second.id).await, None);
 }
 
 #[tokio::test]
-async fn redis_forgets_a_session_soon_after_it_ended_whatever_our_clock_says() {
-    let bed = on_redis().await;
-    let Under::Redis(server) = &*bed.under else { panic!("not on Redis") };
-    let mut record = record(&bed.clock);
-    bed.sessions.create(&mut record).await.expect("an answer");
+async fn redis_ttl_follows_session_lifetime_despite_clock_skew() {
+    let fixture = on_redis().await;
+    let Backend::Redis(server) = &*fixture.backend else { panic!("not on Redis") };
+    let mut record = record(&fixture.clock);
+    fixture.sessions.create(&mut record).await.expect("the store responds");
     let ttl: u64 = server.cli(&["ttl", &server.cli(&["keys", "*"])]).parse().expect("seconds");
     assert!((3_600..=3_660).contains(&ttl), "{ttl}");
 }
@@ -164,8 +164,8 @@ fn cookie_header(ids: &[Id]) -> HeaderMap {
     ids.iter().map(|id| (header::COOKIE, format!("postern={id}").parse().expect("a header"))).collect()
 }
 
-async fn request(bed: &Bed, ids: &[Id]) -> CurrentSession {
-    bed.service.clone().load(&cookie_header(ids), Network::LOCAL).await.expect("a store")
+async fn request(fixture: &Fixture, ids: &[Id]) -> CurrentSession {
+    fixture.service.clone().load(&cookie_header(ids), Network::LOCAL).await.expect("a store")
 }
 
 /// Returns the id in the cookie that the response sets, if it sets one.
@@ -176,85 +176,85 @@ async fn commit(session: CurrentSession) -> Option<Id> {
     Some(cookie.split(['=', ';']).nth(1).expect("a value").parse().expect("an id"))
 }
 
-async fn begin(bed: &Bed) -> Id {
-    let session = request(bed, &[]).await;
+async fn begin(fixture: &Fixture) -> Id {
+    let session = request(fixture, &[]).await;
     session.begin().await.expect("a session");
     commit(session).await.expect("a cookie")
 }
 
-async fn elevated_request(bed: &Bed, id: Id) -> CurrentSession {
-    let session = request(bed, &[id]).await;
+async fn elevated_request(fixture: &Fixture, id: Id) -> CurrentSession {
+    let session = request(fixture, &[id]).await;
     session.visit().expect("a session").elevation.record(true);
     session
 }
 
-async fn stored(bed: &Bed, id: Id) -> Option<Session> {
-    request(bed, &[id]).await.visit().map(|visit| visit.session)
+async fn stored(fixture: &Fixture, id: Id) -> Option<Session> {
+    request(fixture, &[id]).await.visit().map(|visit| visit.session)
 }
 
-fn assert_record_count(bed: &Bed, expected: &str) {
-    if let Under::Redis(server) = &*bed.under {
+fn assert_record_count(fixture: &Fixture, expected: &str) {
+    if let Backend::Redis(server) = &*fixture.backend {
         assert_eq!(server.cli(&["dbsize"]), expected);
     }
 }
 
 #[tokio::test]
-async fn the_end_in_the_data_outlives_every_later_save() {
-    on_both(async |bed| {
-        let mut id = begin(&bed).await;
+async fn id_rotation_does_not_extend_the_session() {
+    on_both_stores(async |fixture| {
+        let mut id = begin(&fixture).await;
         for _ in 0..12 {
-            id = commit(elevated_request(&bed, id).await).await.expect("a new id");
-            bed.clock.advance(HOUR / 12);
+            id = commit(elevated_request(&fixture, id).await).await.expect("a new id");
+            fixture.clock.advance(HOUR / 12);
         }
-        assert_eq!(stored(&bed, id).await, None);
+        assert_eq!(stored(&fixture, id).await, None);
     })
     .await;
 }
 
 #[tokio::test]
-async fn the_old_id_of_a_session_lives_until_the_new_one_does_and_no_longer() {
-    on_both(async |bed| {
-        let old = begin(&bed).await;
-        let request = elevated_request(&bed, old).await;
-        let session = stored(&bed, old).await.expect("a crash here loses nothing");
+async fn old_session_id_is_valid_until_rotation_commits() {
+    on_both_stores(async |fixture| {
+        let old = begin(&fixture).await;
+        let request = elevated_request(&fixture, old).await;
+        let session = stored(&fixture, old).await.expect("a crash here loses nothing");
         let new = commit(request).await.expect("a new id");
-        assert_eq!((stored(&bed, old).await, stored(&bed, new).await), (None, Some(session)));
+        assert_eq!((stored(&fixture, old).await, stored(&fixture, new).await), (None, Some(session)));
     })
     .await;
 }
 
 #[tokio::test]
-async fn of_two_new_ids_for_one_session_one_lives_and_its_cookie_alone_leaves() {
-    on_both(async |bed| {
-        let old = begin(&bed).await;
-        let (one, other) = (elevated_request(&bed, old).await, elevated_request(&bed, old).await);
+async fn concurrent_rotations_yield_one_session_and_one_cookie() {
+    on_both_stores(async |fixture| {
+        let old = begin(&fixture).await;
+        let (one, other) = (elevated_request(&fixture, old).await, elevated_request(&fixture, old).await);
         let (one, other) = tokio::join!(commit(one), commit(other));
-        assert!(stored(&bed, one.xor(other).expect("exactly one cookie")).await.is_some());
-        assert_eq!(stored(&bed, old).await, None);
-        assert_record_count(&bed, "1");
+        assert!(stored(&fixture, one.xor(other).expect("exactly one cookie")).await.is_some());
+        assert_eq!(stored(&fixture, old).await, None);
+        assert_record_count(&fixture, "1");
     })
     .await;
 }
 
 #[tokio::test]
-async fn a_new_id_brings_back_no_session_that_was_ended_meanwhile() {
-    on_both(async |bed| {
-        let id = begin(&bed).await;
-        let (rotating, ending) = (elevated_request(&bed, id).await, request(&bed, &[id]).await);
+async fn rotation_does_not_revive_an_ended_session() {
+    on_both_stores(async |fixture| {
+        let id = begin(&fixture).await;
+        let (rotating, ending) = (elevated_request(&fixture, id).await, request(&fixture, &[id]).await);
         ending.end(&ending.visit().expect("a session")).await.expect("a store");
         assert_eq!(commit(rotating).await, None);
-        assert_record_count(&bed, "0");
+        assert_record_count(&fixture, "0");
     })
     .await;
 }
 
 #[tokio::test]
 async fn changing_the_holder_rotates_the_id() {
-    on_both(async |bed| {
-        let id = begin(&bed).await;
-        let session = stored(&bed, id).await.expect("a session");
+    on_both_stores(async |fixture| {
+        let id = begin(&fixture).await;
+        let session = stored(&fixture, id).await.expect("a session");
         for (holder, rotates) in [(session.holder, false), ([1; 16].into(), true)] {
-            let request = request(&bed, &[id]).await;
+            let request = request(&fixture, &[id]).await;
             request.update(&Session { holder, ..session.clone() }).await.expect("an update");
             assert_eq!(commit(request).await.is_some(), rotates);
         }
@@ -263,6 +263,6 @@ async fn changing_the_holder_rotates_the_id() {
 }
 
 #[tokio::test]
-async fn session_id_that_is_repeated_takes_the_place_of_one() {
+async fn duplicate_session_cookies_count_once() {
     assert_eq!(on_redis().await.service.ids(&cookie_header(&[7, 7, 7, 7, 9].map(Id))), [Id(7), Id(9)]);
 }

@@ -1,4 +1,4 @@
-//! `kill -9` at moments that nobody chose, under load: what was acknowledged is there afterwards, and no code opens twice.
+//! `kill -9` at random times under load: no acknowledged write is lost, and no code is accepted twice.
 
 mod rotation;
 mod visitor;
@@ -13,16 +13,15 @@ use testkit::process::Process;
 use testkit::redis::RedisServer;
 use tokio::task::JoinSet;
 
-use visitor::{Sums, Visitor};
+use visitor::{Totals, Visitor};
 
 const KILLS: usize = 20;
-/// Visitors at once.
-const LANES: usize = 6;
-/// How many steps are acknowledged before a kill, and how many milliseconds go by then: the kill is to hit other steps.
-const LOAD: std::ops::Range<usize> = 1..80;
-const LATER: std::ops::Range<u64> = 0..20;
+const CONCURRENCY: usize = 6;
+/// The step count and the delay are random, so that each kill interrupts different requests.
+const STEPS_BEFORE_KILL: std::ops::Range<usize> = 1..80;
+const KILL_DELAY_MS: std::ops::Range<u64> = 0..20;
 
-/// Postern, and where it keeps everything.
+/// The server process and its store.
 struct TestApp {
     postern: Process,
     redis: Option<RedisServer>,
@@ -38,19 +37,19 @@ impl TestApp {
         Self { postern: Process::start(&settings), redis, visitors: Arc::default(), steps: Arc::default() }
     }
 
-    /// Kills what keeps the data, the process in front of it, or both, and starts again what was killed.
+    /// Kills and restarts Redis, the server, or both.
     fn kill(&mut self, rng: &mut Rng) {
         let (postern, store) = [(true, false), (false, true), (true, true)][rng.usize(..3)];
         let store = self.redis.as_mut().filter(|_| store);
         if postern || store.is_none() {
             self.postern.kill();
         }
-        let starts = postern || store.is_none();
+        let needs_restart = postern || store.is_none();
         if let Some(redis) = store {
             redis.stop();
             redis.start_again();
         }
-        if starts {
+        if needs_restart {
             self.postern.start_again();
         }
     }
@@ -59,90 +58,89 @@ impl TestApp {
         Browser::new(self.postern.address, &self.postern.origin())
     }
 
-    async fn is_back(&self) {
+    async fn wait_until_ready(&self) {
         let mut browser = self.browser();
-        testkit::wait::until("it is back", async || browser.get("/readyz").await.status == 200).await;
+        testkit::wait::until("the portal is ready", async || browser.get("/readyz").await.status == 200).await;
     }
 
-    /// One visitor after the other, beginning with this one, until nobody answers or it is over. Answers who was here.
-    fn lane(&self, first: Visitor, over: Arc<AtomicBool>) -> impl Future<Output = Vec<Visitor>> + Send + use<> {
-        let (browser, numbers, steps) = (self.browser(), Arc::clone(&self.visitors), Arc::clone(&self.steps));
+    /// Runs visitors in sequence until stopped or a response is lost. Returns all of them.
+    fn worker(&self, first: Visitor, stop: Arc<AtomicBool>) -> impl Future<Output = Vec<Visitor>> + Send + use<> {
+        let (browser, next_number, steps) = (self.browser(), Arc::clone(&self.visitors), Arc::clone(&self.steps));
         async move {
-            let mut here = vec![first];
-            while let Some(visitor) = here.last_mut() {
-                visitor.walk(&over, &steps).await;
+            let mut visitors_seen = vec![first];
+            while let Some(visitor) = visitors_seen.last_mut() {
+                visitor.run(&stop, &steps).await;
                 if !visitor.is_done() {
                     break;
                 }
-                here.push(Visitor::new(browser.with_new_connections(), numbers.fetch_add(1, Ordering::Relaxed)));
+                visitors_seen.push(Visitor::new(browser.with_new_connections(), next_number.fetch_add(1, Ordering::Relaxed)));
             }
-            here
+            visitors_seen
         }
     }
 
-    fn newcomer(&self) -> Visitor {
+    fn new_visitor(&self) -> Visitor {
         Visitor::new(self.browser(), self.visitors.fetch_add(1, Ordering::Relaxed))
     }
 }
 
-/// Answers what was acknowledged, all of which was there at the end.
-async fn kill_and_look(redis: Option<RedisServer>) -> Sums {
+/// Kills repeatedly under load and verifies the acknowledged writes after each restart.
+async fn kill_and_verify(redis: Option<RedisServer>) -> Totals {
     let seed = std::env::var("POSTERN_KILL_SEED").ok().and_then(|seed| seed.parse().ok());
     let seed = seed.unwrap_or_else(|| fastrand::u64(..));
     // Shown when the test fails.
     println!("POSTERN_KILL_SEED={seed}");
-    let (mut rng, mut sums) = (Rng::with_seed(seed), Sums::default());
+    let (mut rng, mut totals) = (Rng::with_seed(seed), Totals::default());
     let mut app = TestApp::open(redis);
-    let mut walking: Vec<Visitor> = (0..LANES).map(|_| app.newcomer()).collect();
+    let mut active: Vec<Visitor> = (0..CONCURRENCY).map(|_| app.new_visitor()).collect();
     let mut done = Vec::new();
     for _ in 0..KILLS {
-        let over = Arc::new(AtomicBool::new(false));
-        let mut lanes: JoinSet<_> = walking.drain(..).map(|visitor| app.lane(visitor, Arc::clone(&over))).collect();
-        let enough = app.steps.load(Ordering::Relaxed) + rng.usize(LOAD);
-        // Each lane holds `over` until it ends.
-        let is_loaded = async || app.steps.load(Ordering::Relaxed) >= enough || Arc::strong_count(&over) == 1;
+        let stop = Arc::new(AtomicBool::new(false));
+        let mut workers: JoinSet<_> = active.drain(..).map(|visitor| app.worker(visitor, Arc::clone(&stop))).collect();
+        let kill_threshold = app.steps.load(Ordering::Relaxed) + rng.usize(STEPS_BEFORE_KILL);
+        // Each worker holds `stop` until it ends.
+        let is_loaded = async || app.steps.load(Ordering::Relaxed) >= kill_threshold || Arc::strong_count(&stop) == 1;
         testkit::wait::until("a load", is_loaded).await;
-        // Not to wait for anything: the moment of the kill is the question.
-        tokio::time::sleep(Duration::from_millis(rng.u64(LATER))).await;
+        // Randomises the time of the kill; this does not wait for a condition.
+        tokio::time::sleep(Duration::from_millis(rng.u64(KILL_DELAY_MS))).await;
         app.kill(&mut rng);
-        // A store that was away for a moment only may not have been missed.
-        over.store(true, Ordering::Relaxed);
-        let mut here: Vec<Visitor> = Vec::new();
-        while let Some(lane) = lanes.join_next().await {
-            here.extend(lane.expect("what was acknowledged is right"));
+        // Workers may not have noticed a short Redis outage.
+        stop.store(true, Ordering::Relaxed);
+        let mut visitors_seen: Vec<Visitor> = Vec::new();
+        while let Some(worker) = workers.join_next().await {
+            visitors_seen.extend(worker.expect("no worker panics"));
         }
-        app.is_back().await;
-        for mut visitor in here {
-            if visitor.is_known() {
-                visitor.check(&mut sums).await;
+        app.wait_until_ready().await;
+        for mut visitor in visitors_seen {
+            if visitor.has_session() {
+                visitor.check(&mut totals).await;
             }
-            if visitor.is_done() { done.push(visitor) } else { walking.push(visitor) }
+            if visitor.is_done() { done.push(visitor) } else { active.push(visitor) }
         }
-        while walking.len() < LANES {
-            walking.push(app.newcomer());
+        while active.len() < CONCURRENCY {
+            active.push(app.new_visitor());
         }
     }
-    for mut visitor in done.into_iter().chain(walking) {
-        if visitor.is_known() {
-            visitor.replay_everything(&mut sums).await;
+    for mut visitor in done.into_iter().chain(active) {
+        if visitor.has_session() {
+            visitor.replay_everything(&mut totals).await;
         }
-        visitor.add_to(&mut sums);
+        visitor.add_to(&mut totals);
     }
-    println!("{sums:?}");
-    sums
+    println!("{totals:?}");
+    totals
 }
 
-/// The load was one.
-fn assert_was_worth_it(sums: Sums) {
-    assert!(sums.accepted > 100 && sums.confirmed > 20 && sums.replayed >= 100, "{sums:?}");
+fn assert_enough_load(totals: Totals) {
+    assert!(totals.accepted > 100 && totals.confirmed > 20 && totals.replayed >= 100, "{totals:?}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn nothing_acknowledged_is_lost_and_no_code_opens_twice_when_postern_is_killed_twenty_times() {
-    assert_was_worth_it(kill_and_look(None).await);
+async fn nothing_acknowledged_is_lost_and_no_code_is_reusable_when_postern_is_killed() {
+    assert_enough_load(kill_and_verify(None).await);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
-async fn nothing_acknowledged_is_lost_and_no_code_opens_twice_when_redis_and_postern_are_killed_twenty_times() {
-    assert_was_worth_it(kill_and_look(Some(RedisServer::start_durable())).await);
+async fn nothing_acknowledged_is_lost_and_no_code_is_reusable_when_redis_and_postern_are_killed() {
+    assert_enough_load(kill_and_verify(Some(RedisServer::start_durable())).await);
 }

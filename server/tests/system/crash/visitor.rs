@@ -1,4 +1,4 @@
-//! Somebody who enrols and proves factors until nobody answers any more, and who remembers what was acknowledged.
+//! A simulated visitor that enrols and verifies factors until the server dies, and records what was acknowledged.
 
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 
@@ -8,17 +8,17 @@ use serde_json::{Value, json};
 use testkit::browser::{Answer, Browser};
 use testkit::phone::Phone;
 
-/// Codes a visitor uses of his token, before the next visitor comes. Some are left for the checks after a kill.
-const USES: usize = 12;
+/// The number of HOTP codes that a visitor uses under load. The rest are for the checks after a kill.
+const CODES_PER_VISITOR: usize = 12;
 const CODES: u64 = 400;
-/// Wrong codes in a row that are judged, less one that a kill may have left counted.
-const JUDGED: usize = 4;
+/// Consecutive wrong codes allowed before throttling, minus one that a kill may have left counted.
+const FREE_ATTEMPTS: usize = 4;
 
 const FORWARDED_FOR: HeaderName = HeaderName::from_static("x-forwarded-for");
 
-/// What nobody answered to.
+/// The request that got no response, so that its outcome is unknown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Doubt {
+enum InFlight {
     None,
     Begin,
     ConfirmHotp,
@@ -27,37 +27,36 @@ enum Doubt {
     VerifyTotp,
 }
 
-/// What came of a request: an answer, or the kill.
-enum Came {
-    Answer(Answer),
-    Nothing,
+enum Reply {
+    Received(Answer),
+    Lost,
 }
 
 pub struct Visitor {
     browser: Browser,
     network: String,
-    token: Option<Vec<String>>,
-    /// The token's first code not known to be accepted.
-    next: usize,
-    token_confirmed: bool,
-    app: Option<Phone>,
-    app_confirmed: bool,
-    /// What the app showed and was accepted, oldest first.
-    app_used: Vec<String>,
-    /// What it showed last, for which there is no answer.
-    app_asked: String,
-    /// How many of its codes have been replayed since they were accepted.
-    app_replayed: usize,
-    app_refused: usize,
-    /// How many of the token's codes have been replayed since they were accepted.
+    hotp_codes: Option<Vec<String>>,
+    /// The first HOTP counter that is not known to be used.
+    next_counter: usize,
+    hotp_confirmed: bool,
+    totp_app: Option<Phone>,
+    totp_confirmed: bool,
+    /// Accepted TOTP codes, oldest first.
+    totp_used: Vec<String>,
+    /// The last TOTP code sent, which may be unacknowledged.
+    totp_last_sent: String,
+    /// The number of accepted TOTP codes that have been replayed.
+    totp_replayed: usize,
+    totp_rejected: usize,
+    /// The number of accepted HOTP codes that have been replayed.
     replayed: usize,
-    doubt: Doubt,
-    lost: bool,
+    in_flight: InFlight,
+    session_lost: bool,
 }
 
 /// Sums over all visitors.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct Sums {
+pub struct Totals {
     pub accepted: usize,
     pub confirmed: usize,
     pub in_doubt: usize,
@@ -66,213 +65,212 @@ pub struct Sums {
 }
 
 impl Visitor {
-    /// From a network of his own, so that many may come.
+    /// Creates a visitor with its own IP address, to avoid rate limits.
     pub fn new(browser: Browser, number: usize) -> Self {
         Self {
             browser,
             network: format!("198.18.{}.{}", number / 250, number % 250 + 1),
-            token: None,
-            next: 0,
-            token_confirmed: false,
-            app: None,
-            app_confirmed: false,
-            app_used: Vec::new(),
-            app_asked: String::new(),
-            app_replayed: 0,
-            app_refused: 0,
+            hotp_codes: None,
+            next_counter: 0,
+            hotp_confirmed: false,
+            totp_app: None,
+            totp_confirmed: false,
+            totp_used: Vec::new(),
+            totp_last_sent: String::new(),
+            totp_replayed: 0,
+            totp_rejected: 0,
             replayed: 0,
-            doubt: Doubt::None,
-            lost: false,
+            in_flight: InFlight::None,
+            session_lost: false,
         }
     }
 
-    /// Whether there is a session to look at.
-    pub fn is_known(&self) -> bool {
-        !self.lost && !self.browser.cookies.is_empty()
+    pub fn has_session(&self) -> bool {
+        !self.session_lost && !self.browser.cookies.is_empty()
     }
 
     pub fn is_done(&self) -> bool {
-        self.lost || self.next >= USES
+        self.session_lost || self.next_counter >= CODES_PER_VISITOR
     }
 
-    pub fn add_to(&self, sums: &mut Sums) {
-        sums.accepted += self.next + self.app_used.len();
-        sums.confirmed += usize::from(self.token_confirmed) + usize::from(self.app_confirmed);
-        sums.sessions_lost += usize::from(self.lost);
+    pub fn add_to(&self, totals: &mut Totals) {
+        totals.accepted += self.next_counter + self.totp_used.len();
+        totals.confirmed += usize::from(self.hotp_confirmed) + usize::from(self.totp_confirmed);
+        totals.sessions_lost += usize::from(self.session_lost);
     }
 
-    async fn ask(&mut self, method: Method, path: &str, body: Value) -> Came {
+    async fn send(&mut self, method: Method, path: &str, body: Value) -> Reply {
         let request = self.browser.request(method, &format!("/api/v1{path}")).header(FORWARDED_FOR, &self.network);
         let request = if body.is_null() { request } else { request.json(&body) };
         match self.browser.try_execute(request.build().expect("a request")).await {
-            // The store is gone, and with it the answer.
-            Ok(answer) if answer.status == 503 => Came::Nothing,
-            Ok(answer) => Came::Answer(answer),
-            Err(_) => Came::Nothing,
+            // The store was killed, so the outcome is unknown.
+            Ok(response) if response.status == 503 => Reply::Lost,
+            Ok(response) => Reply::Received(response),
+            Err(_) => Reply::Lost,
         }
     }
 
-    /// Goes on until done, until nobody answers, or until it is over. Counts the steps that were acknowledged.
-    pub async fn walk(&mut self, over: &AtomicBool, steps: &AtomicUsize) {
-        while !self.is_done() && !over.load(Ordering::Relaxed) && self.step().await {
+    /// Runs until done, stopped or a response is lost. Counts acknowledged steps.
+    pub async fn run(&mut self, stop: &AtomicBool, steps: &AtomicUsize) {
+        while !self.is_done() && !stop.load(Ordering::Relaxed) && self.step().await {
             steps.fetch_add(1, Ordering::Relaxed);
         }
     }
 
-    /// One step of the walk; answers whether it was acknowledged.
+    /// Sends the next request. Returns whether it was acknowledged.
     async fn step(&mut self) -> bool {
         if self.browser.cookies.is_empty() {
-            return self.acknowledged(Doubt::Begin, Method::GET, "/session", Value::Null, 200).await.is_some();
+            return self.send_tracked(InFlight::Begin, Method::GET, "/session", Value::Null, 200).await.is_some();
         }
-        let Some(codes) = &self.token else {
-            let asked = json!({ "digits": 8, "initial_count": 0 });
-            let begun = self.acknowledged(Doubt::Begin, Method::POST, "/hotp", asked, 201).await;
-            self.token = begun.as_ref().map(|begun| phone(begun).first_codes(CODES));
-            return begun.is_some();
+        let Some(codes) = &self.hotp_codes else {
+            let body = json!({ "digits": 8, "initial_count": 0 });
+            let enrolment = self.send_tracked(InFlight::Begin, Method::POST, "/hotp", body, 201).await;
+            self.hotp_codes = enrolment.as_ref().map(|enrolment| phone(enrolment).first_codes(CODES));
+            return enrolment.is_some();
         };
-        if self.token_confirmed && self.next >= 3 && self.app_used.len() < 2 {
-            return self.use_app().await;
+        if self.hotp_confirmed && self.next_counter >= 3 && self.totp_used.len() < 2 {
+            return self.step_totp().await;
         }
-        let (doubt, otp) =
-            (if self.token_confirmed { Doubt::VerifyHotp } else { Doubt::ConfirmHotp }, codes[self.next].clone());
-        let verified = self.acknowledged(doubt, Method::POST, "/hotp/verify", json!({ "otp": otp }), 200).await;
+        let (in_flight, otp) =
+            (if self.hotp_confirmed { InFlight::VerifyHotp } else { InFlight::ConfirmHotp }, codes[self.next_counter].clone());
+        let verified = self.send_tracked(in_flight, Method::POST, "/hotp/verify", json!({ "otp": otp }), 200).await;
         let Some(verified) = verified else { return false };
-        self.next += 1;
-        self.token_confirmed = true;
-        assert_eq!(verified, json!({ "status": true, "counter": self.next }));
+        self.next_counter += 1;
+        self.hotp_confirmed = true;
+        assert_eq!(verified, json!({ "status": true, "counter": self.next_counter }));
         true
     }
 
-    /// The code of now confirms the app, that of the next step is right as well.
-    async fn use_app(&mut self) -> bool {
-        let Some(app) = &self.app else {
-            let begun = self.acknowledged(Doubt::Begin, Method::POST, "/totp", json!({ "digits": 8 }), 201).await;
-            self.app = begun.as_ref().map(phone);
-            return begun.is_some();
+    /// Begins a TOTP enrolment, confirms it with the current code, or verifies the code of the next time step.
+    async fn step_totp(&mut self) -> bool {
+        let Some(totp_app) = &self.totp_app else {
+            let enrolment = self.send_tracked(InFlight::Begin, Method::POST, "/totp", json!({ "digits": 8 }), 201).await;
+            self.totp_app = enrolment.as_ref().map(phone);
+            return enrolment.is_some();
         };
-        let (doubt, ahead) = if self.app_confirmed { (Doubt::VerifyTotp, 30) } else { (Doubt::ConfirmTotp, 0) };
-        let otp = app.code_at(unix_time() + ahead);
-        self.app_asked.clone_from(&otp);
-        let verified = self.acknowledged(doubt, Method::POST, "/totp/verify", json!({ "otp": otp }), 200).await;
+        let (in_flight, ahead) = if self.totp_confirmed { (InFlight::VerifyTotp, 30) } else { (InFlight::ConfirmTotp, 0) };
+        let otp = totp_app.code_at(unix_time() + ahead);
+        self.totp_last_sent.clone_from(&otp);
+        let verified = self.send_tracked(in_flight, Method::POST, "/totp/verify", json!({ "otp": otp }), 200).await;
         let Some(verified) = verified else { return false };
         assert_eq!(verified, json!({ "status": true }));
-        self.app_confirmed = true;
-        self.app_used.push(otp);
+        self.totp_confirmed = true;
+        self.totp_used.push(otp);
         true
     }
 
-    /// The answer that acknowledges a request, or none, and then its outcome is in doubt.
-    async fn acknowledged(
+    /// Returns the response body. If the response is lost, records the request as in flight.
+    async fn send_tracked(
         &mut self,
-        doubt: Doubt,
+        in_flight: InFlight,
         method: Method,
         path: &str,
         body: Value,
         status: u16,
     ) -> Option<Value> {
-        match self.ask(method, path, body).await {
-            Came::Answer(answer) => Some(answer.expect(status)),
-            Came::Nothing => {
-                self.doubt = doubt;
+        match self.send(method, path, body).await {
+            Reply::Received(response) => Some(response.expect(status)),
+            Reply::Lost => {
+                self.in_flight = in_flight;
                 None
             }
         }
     }
 
     /// After a restart: everything acknowledged is there, and nothing is accepted a second time.
-    pub async fn check(&mut self, sums: &mut Sums) {
+    pub async fn check(&mut self, totals: &mut Totals) {
         self.browser = self.browser.with_new_connections();
-        let doubt = std::mem::replace(&mut self.doubt, Doubt::None);
-        sums.in_doubt += usize::from(doubt != Doubt::None);
+        let in_flight = std::mem::replace(&mut self.in_flight, InFlight::None);
+        totals.in_doubt += usize::from(in_flight != InFlight::None);
         let session = self.browser.api_get("/session").await;
-        if session.status == 401 && matches!(doubt, Doubt::ConfirmHotp | Doubt::ConfirmTotp) {
-            // The id rose, and the new one was lost on the way.
-            self.lost = true;
+        if session.status == 401 && matches!(in_flight, InFlight::ConfirmHotp | InFlight::ConfirmTotp) {
+            // The session id rotated, and the response with the new id was lost.
+            self.session_lost = true;
             return;
         }
         let session = session.expect(200);
         let factors = session["factors"].as_array().expect("a list");
-        let [token, app] = ["hotp", "totp"].map(|kind| factors.iter().any(|factor| factor["kind"] == kind));
-        assert!(token || !self.token_confirmed, "the token is lost: {session}");
-        assert!(app || !self.app_confirmed, "the app is lost: {session}");
-        if self.token.is_some() {
-            let may_be_used = token && matches!(doubt, Doubt::ConfirmHotp | Doubt::VerifyHotp);
-            self.check_token(may_be_used, sums).await;
+        let [has_hotp, has_totp] = ["hotp", "totp"].map(|kind| factors.iter().any(|factor| factor["kind"] == kind));
+        assert!(has_hotp || !self.hotp_confirmed, "the token is lost: {session}");
+        assert!(has_totp || !self.totp_confirmed, "the app is lost: {session}");
+        if self.hotp_codes.is_some() {
+            let may_be_used = has_hotp && matches!(in_flight, InFlight::ConfirmHotp | InFlight::VerifyHotp);
+            self.check_hotp(may_be_used, totals).await;
         }
-        if app {
-            self.check_app(doubt, sums).await;
+        if has_totp {
+            self.check_totp(in_flight, totals).await;
         }
     }
 
-    /// The counter stands where it was acknowledged, or one further where the answer was lost.
-    async fn check_token(&mut self, may_be_used: bool, sums: &mut Sums) {
-        if !self.use_next().await {
-            assert!(may_be_used, "code {} is lost", self.next);
-            self.next += 1;
-            assert!(self.use_next().await, "codes {} and {} are lost", self.next - 1, self.next);
+    /// Checks that the counter has its acknowledged value, or one more if a response was lost.
+    async fn check_hotp(&mut self, may_be_used: bool, totals: &mut Totals) {
+        if !self.verify_next_hotp().await {
+            assert!(may_be_used, "code {} is lost", self.next_counter);
+            self.next_counter += 1;
+            assert!(self.verify_next_hotp().await, "codes {} and {} are lost", self.next_counter - 1, self.next_counter);
         }
-        let used = self.next;
+        let used = self.next_counter;
         while self.replayed < used {
-            let again = self.replayed..(self.replayed + JUDGED).min(used);
-            for code in again.clone() {
-                assert!(!self.use_code(code).await, "code {code} is accepted twice");
-                sums.replayed += 1;
+            let batch = self.replayed..(self.replayed + FREE_ATTEMPTS).min(used);
+            for code in batch.clone() {
+                assert!(!self.verify_hotp(code).await, "code {code} is accepted twice");
+                totals.replayed += 1;
             }
-            self.replayed = again.end;
-            // A right code in between lets more be judged.
-            assert!(self.use_next().await, "code {} is lost", self.next);
+            self.replayed = batch.end;
+            // A valid code resets the throttle.
+            assert!(self.verify_next_hotp().await, "code {} is lost", self.next_counter);
         }
     }
 
-    /// Every code ever accepted, once more.
-    pub async fn replay_everything(&mut self, sums: &mut Sums) {
-        (self.replayed, self.app_replayed) = (0, 0);
-        self.check(sums).await;
+    /// Replays every code that was ever accepted.
+    pub async fn replay_everything(&mut self, totals: &mut Totals) {
+        (self.replayed, self.totp_replayed) = (0, 0);
+        self.check(totals).await;
     }
 
-    async fn use_next(&mut self) -> bool {
-        let accepted = self.use_code(self.next).await;
-        self.next += usize::from(accepted);
-        self.token_confirmed |= accepted;
+    async fn verify_next_hotp(&mut self) -> bool {
+        let accepted = self.verify_hotp(self.next_counter).await;
+        self.next_counter += usize::from(accepted);
+        self.hotp_confirmed |= accepted;
         accepted
     }
 
-    async fn use_code(&mut self, code: usize) -> bool {
-        let otp = &self.token.as_ref().expect("a token")[code];
-        let answer = self.browser.api_post("/hotp/verify", json!({ "otp": otp })).await.expect(200);
-        answer["status"].as_bool().expect("yes or no")
+    async fn verify_hotp(&mut self, code: usize) -> bool {
+        let otp = &self.hotp_codes.as_ref().expect("a token")[code];
+        let response = self.browser.api_post("/hotp/verify", json!({ "otp": otp })).await.expect(200);
+        response["status"].as_bool().expect("a boolean")
     }
 
-    async fn check_app(&mut self, doubt: Doubt, sums: &mut Sums) {
-        let asked = self.app_asked.clone();
-        if doubt == Doubt::ConfirmTotp {
-            self.app_confirmed = true;
-            self.app_used.push(asked);
-        } else if doubt == Doubt::VerifyTotp {
-            // Accepted then or now, or its time is over: whichever, it is used up.
-            let answer = self.use_app_code(&asked).await;
-            self.app_refused += usize::from(answer.expect(200)["status"] == false);
-            self.app_used.push(asked);
+    async fn check_totp(&mut self, in_flight: InFlight, totals: &mut Totals) {
+        let last_sent = self.totp_last_sent.clone();
+        if in_flight == InFlight::ConfirmTotp {
+            self.totp_confirmed = true;
+            self.totp_used.push(last_sent);
+        } else if in_flight == InFlight::VerifyTotp {
+            // After this request the code is unusable: it was accepted earlier, is accepted now, or has expired.
+            let response = self.verify_totp(&last_sent).await;
+            self.totp_rejected += usize::from(response.expect(200)["status"] == false);
+            self.totp_used.push(last_sent);
         }
-        for otp in self.app_used.clone().into_iter().skip(self.app_replayed) {
-            let answer = self.use_app_code(&otp).await;
-            if answer.status == 429 && self.app_refused >= JUDGED {
+        for otp in self.totp_used.clone().into_iter().skip(self.totp_replayed) {
+            let response = self.verify_totp(&otp).await;
+            if response.status == 429 && self.totp_rejected >= FREE_ATTEMPTS {
                 return;
             }
-            assert_eq!(answer.expect(200), json!({ "status": false }), "a code of the app is accepted twice");
-            self.app_refused += 1;
-            sums.replayed += 1;
+            assert_eq!(response.expect(200), json!({ "status": false }), "a code of the app is accepted twice");
+            self.totp_rejected += 1;
+            totals.replayed += 1;
         }
-        self.app_replayed = self.app_used.len();
+        self.totp_replayed = self.totp_used.len();
     }
 
-    async fn use_app_code(&mut self, otp: &str) -> Answer {
+    async fn verify_totp(&mut self, otp: &str) -> Answer {
         self.browser.api_post("/totp/verify", json!({ "otp": otp })).await
     }
 }
 
-fn phone(begun: &Value) -> Phone {
-    Phone::scan(begun["uri"].as_str().expect("a link"))
+fn phone(enrolment: &Value) -> Phone {
+    Phone::scan(enrolment["uri"].as_str().expect("a link"))
 }
 
 fn unix_time() -> u64 {

@@ -1,4 +1,4 @@
-//! A certificate from an authority: Pebble, the one that Let's Encrypt tests its clients with.
+//! ACME certificate issuance against Pebble, the test CA of Let's Encrypt.
 
 use std::process::Command;
 
@@ -9,46 +9,46 @@ use testkit::process::{MASTER_KEY, Process};
 use testkit::redis::{RedisServer, free_port};
 use testkit::smtp::SmtpServer;
 
-use crate::interop::{Running, curl};
+use crate::interop::{ChildGuard, curl};
 
-/// Pebble, and what it needs.
+/// Pebble and its DNS server.
 struct Authority {
     folder: TempDir,
     directory: u16,
-    _running: [Running; 2],
+    _running: [ChildGuard; 2],
 }
 
 impl Authority {
-    /// Starts an authority that asks at these ports, and issues certificates that are valid for this number of seconds.
-    fn start([http, tls]: [u16; 2], validity: u64) -> Self {
+    /// Starts a CA that validates HTTP-01 and TLS-ALPN-01 challenges at these ports.
+    fn start([http, tls]: [u16; 2], validity_secs: u64) -> Self {
         let folder = tempfile::tempdir().expect("a folder");
         let path = |name: &str| folder.path().join(name).to_str().expect("a path").to_owned();
         let CertifiedKey { cert, signing_key } =
             generate_simple_self_signed(["localhost".to_owned()]).expect("a certificate");
         std::fs::write(path("authority.pem"), cert.pem()).expect("a file");
         std::fs::write(path("authority-key.pem"), signing_key.serialize_pem()).expect("a file");
-        let [directory, management, names, control] = [(); 4].map(|()| free_port());
+        let [directory, management, dns, control] = [(); 4].map(|()| free_port());
         let config = json!({ "pebble": {
             "listenAddress": format!("127.0.0.1:{directory}"), "managementListenAddress": format!("127.0.0.1:{management}"),
             "certificate": path("authority.pem"), "privateKey": path("authority-key.pem"),
             "httpPort": http, "tlsPort": tls, "ocspResponderURL": "", "externalAccountBindingRequired": false,
-            "certificateValidityPeriod": validity,
+            "certificateValidityPeriod": validity_secs,
         } });
         std::fs::write(path("pebble.json"), config.to_string()).expect("a file");
-        // Every name leads to this machine.
-        let names = format!("127.0.0.1:{names}");
-        let other = ["-http01", "", "-https01", "", "-tlsalpn01", "", "-defaultIPv6", ""];
+        // Every name resolves to localhost.
+        let dns = format!("127.0.0.1:{dns}");
+        let disable_flags = ["-http01", "", "-https01", "", "-tlsalpn01", "", "-defaultIPv6", ""];
         let control = format!("127.0.0.1:{control}");
-        let names_running = Running::start(
-            Command::new("pebble-challtestsrv").args(["-dns01", &names, "-management", &control]).args(other),
+        let dns_server = ChildGuard::start(
+            Command::new("pebble-challtestsrv").args(["-dns01", &dns, "-management", &control]).args(disable_flags),
         );
         let mut pebble = Command::new("pebble");
-        pebble.args(["-config", &path("pebble.json"), "-dnsserver", &names]).env("PEBBLE_VA_NOSLEEP", "1");
+        pebble.args(["-config", &path("pebble.json"), "-dnsserver", &dns]).env("PEBBLE_VA_NOSLEEP", "1");
         // Clients have to try again after a refused nonce (RFC 8555 6.5).
-        let pebble = Running::start(pebble.env("PEBBLE_WFE_NONCEREJECT", "5"));
+        let pebble = ChildGuard::start(pebble.env("PEBBLE_WFE_NONCEREJECT", "5"));
         let root = curl(&["--cacert", &path("authority.pem"), &format!("https://localhost:{management}/roots/0")]);
         std::fs::write(path("root.pem"), root).expect("a file");
-        Self { folder, directory, _running: [names_running, pebble] }
+        Self { folder, directory, _running: [dns_server, pebble] }
     }
 
     fn path(&self, name: &str) -> String {
@@ -56,7 +56,7 @@ impl Authority {
     }
 
     /// Starts a portal that orders its certificate here.
-    fn customer(&self, port: Option<u16>, settings: &[(&str, &str)]) -> Process {
+    fn start_portal(&self, port: Option<u16>, settings: &[(&str, &str)]) -> Process {
         let mut process = Process::new(&[
             ("POSTERN_MASTER_KEY", MASTER_KEY),
             ("POSTERN_MAIL_FROM", "mfa@example.org"),
@@ -79,9 +79,9 @@ impl Authority {
     /// Asserts that a portal uses a certificate of this authority.
     fn assert_issued(&self, portal: &Process) {
         let port = portal.address.port();
-        let here = format!("mfa.example.org:{port}:127.0.0.1");
+        let resolve = format!("mfa.example.org:{port}:127.0.0.1");
         let health = format!("https://mfa.example.org:{port}/healthz");
-        assert_eq!(curl(&["--cacert", &self.path("root.pem"), "--resolve", &here, &health]), r#"{"status":"up"}"#);
+        assert_eq!(curl(&["--cacert", &self.path("root.pem"), "--resolve", &resolve, &health]), r#"{"status":"up"}"#);
     }
 }
 
@@ -92,7 +92,7 @@ async fn one_instance_orders_the_certificate_and_all_of_them_use_it() {
     // The authority reaches the first one only, whichever of them orders.
     let instances = [http, free_port()].map(|port| {
         let redirect = format!("127.0.0.1:{port}");
-        authority.customer(
+        authority.start_portal(
             None,
             &[
                 ("POSTERN_REDIS_URL", &redis.url()),
@@ -108,10 +108,10 @@ async fn one_instance_orders_the_certificate_and_all_of_them_use_it() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn certificate_is_ordered_in_the_handshake_alone_and_renewed_before_its_end() {
+async fn certificate_is_issued_with_tls_alpn_and_renewed_before_expiry() {
     let (https, mail) = (free_port(), SmtpServer::start().await);
     let authority = Authority::start([1, https], 12);
-    let mut portal = authority.customer(Some(https), &[("POSTERN_SMTP_URL", &mail.url())]);
+    let mut portal = authority.start_portal(Some(https), &[("POSTERN_SMTP_URL", &mail.url())]);
     let [first, second] = [(); 2].map(|()| portal.line_with("new certificate"));
     assert_ne!(first, second);
     authority.assert_issued(&portal);

@@ -13,10 +13,10 @@ $headers = [
 ];
 $client = new GuzzleHttp\Client(['base_uri' => getenv('BASE'), 'timeout' => 30, 'headers' => $headers]);
 
-function call(string $method, string $path, array $body = [], array $more = []): array
+function call(string $method, string $path, array $body = [], array $extra_headers = []): array
 {
     global $client, $headers;
-    $options = ['json' => $body, 'headers' => array_merge($headers, $more)];
+    $options = ['json' => $body, 'headers' => array_merge($headers, $extra_headers)];
     return json_decode($client->request($method, $path, $options)->getBody()->getContents(), true) ?? [];
 }
 
@@ -26,11 +26,11 @@ function validates(string $uuid, string $code): bool
     try {
         call('POST', "totp/$uuid/validate", ['code' => $code]);
         return true;
-    } catch (GuzzleHttp\Exception\ClientException $refused) {
-        if (in_array($refused->getCode(), [400, 401])) {
+    } catch (GuzzleHttp\Exception\ClientException $error) {
+        if (in_array($error->getCode(), [400, 401])) {
             return false;
         }
-        throw $refused;
+        throw $error;
     }
 }
 
@@ -40,49 +40,49 @@ function ask(array $question)
     return json_decode(fgets(STDIN), true);
 }
 
-function expect(bool $is_so, string $what): void
+function expect(bool $condition, string $message): void
 {
-    if (!$is_so) {
-        throw new Exception($what);
+    if (!$condition) {
+        throw new Exception($message);
     }
 }
 
-function of_user(?string $uuid, string $origin = 'https://login.shop.example'): array
+function user_headers(?string $uuid, string $origin = 'https://login.shop.example'): array
 {
-    $named = [
+    $fields = [
         'x-mfa-RPDisplayName' => 'Shop',
         'x-mfa-RPID' => 'shop.example',
         'x-mfa-RPOrigin' => $origin,
         'x-mfa-Username' => 'byron',
         'x-mfa-UserDisplayName' => 'Lord Byron',
     ];
-    return $uuid === null ? $named : $named + ['x-mfa-UserUUID' => $uuid];
+    return $uuid === null ? $fields : $fields + ['x-mfa-UserUUID' => $uuid];
 }
 
-function logs_in(string $uuid): string
+function log_in(string $uuid): string
 {
-    $answer = ask(['get' => call('POST', 'webauthn/login', [], of_user($uuid))]);
-    return call('PUT', 'webauthn/login', $answer, of_user($uuid))['key_handle_hash'];
+    $answer = ask(['get' => call('POST', 'webauthn/login', [], user_headers($uuid))]);
+    return call('PUT', 'webauthn/login', $answer, user_headers($uuid))['key_handle_hash'];
 }
 
-// Users of before.
+// Imported users.
 ['totp' => $phone, 'keys' => $users] = ask(['users' => true]);
 expect(!validates($phone['uuid'], '12345'), 'a code of five digits');
 $code = ask(['code' => $phone['totpKey']]);
 expect(validates($phone['uuid'], $code), 'a right code');
 expect(!validates($phone['uuid'], $code), 'the same code again');
 foreach ($users as $uuid) {
-    logs_in($uuid);
+    log_in($uuid);
 }
 
-// New ones.
-$begun = call('POST', 'totp', ['issuer' => 'Shop', 'label' => 'byron@shop.example']);
-expect(validates($begun['uuid'], ask(['code' => $begun['totpKey']])), 'the first code');
-call('DELETE', 'totp/' . $begun['uuid']);
+// New users.
+$enrolment = call('POST', 'totp', ['issuer' => 'Shop', 'label' => 'byron@shop.example']);
+expect(validates($enrolment['uuid'], ask(['code' => $enrolment['totpKey']])), 'the first code');
+call('DELETE', 'totp/' . $enrolment['uuid']);
 
-$begun = call('POST', 'webauthn/register', [], of_user(null));
-$made = call('PUT', 'webauthn/register', ask(['create' => $begun]), of_user($begun['uuid']));
-expect(logs_in($begun['uuid']) === $made['key_handle_hash'], 'the new key');
+$enrolment = call('POST', 'webauthn/register', [], user_headers(null));
+$registered = call('PUT', 'webauthn/register', ask(['create' => $enrolment]), user_headers($enrolment['uuid']));
+expect(log_in($enrolment['uuid']) === $registered['key_handle_hash'], 'the new key');
 // At a removal the broker knows no origin.
-call('DELETE', 'webauthn/credential/' . $made['key_handle_hash'], [], of_user($begun['uuid'], ''));
-call('DELETE', 'webauthn/user', [], of_user($begun['uuid'], ''));
+call('DELETE', 'webauthn/credential/' . $registered['key_handle_hash'], [], user_headers($enrolment['uuid'], ''));
+call('DELETE', 'webauthn/user', [], user_headers($enrolment['uuid'], ''));

@@ -11,7 +11,7 @@ use testkit::process::{MASTER_KEY, Process};
 use testkit::redis::free_port;
 use tokio::net::TcpListener;
 
-use crate::interop::{Running, curl, tool};
+use crate::interop::{ChildGuard, curl, tool};
 
 /// Returns names and sizes from a list of objects.
 fn objects(list: &str) -> BTreeMap<String, u64> {
@@ -24,7 +24,7 @@ fn objects(list: &str) -> BTreeMap<String, u64> {
 }
 
 /// Returns a portal that copies its backups, and the file with its secret key.
-fn backing_up_to(server: &str) -> (Process, NamedTempFile) {
+fn start_with_bucket(server: &str) -> (Process, NamedTempFile) {
     let key = NamedTempFile::new().expect("a file");
     std::fs::write(key.path(), "secret\n").expect("written");
     let portal = Process::start(&[
@@ -48,7 +48,7 @@ async fn bucket_that_refuses_a_file_is_reported() {
     let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
     let server = format!("http://{}", listener.local_addr().expect("bound"));
     tokio::spawn(async move { axum::serve(listener, router).await });
-    let (mut portal, _key) = backing_up_to(&server);
+    let (mut portal, _key) = start_with_bucket(&server);
     portal.line_with("backups cannot be copied");
 }
 
@@ -57,20 +57,20 @@ async fn backups_and_journal_are_copied_to_a_bucket() {
     let python = tool("moto/bin/python");
     let server = format!("http://127.0.0.1:{}", free_port());
     let port = server.rsplit_once(':').expect("a port").1;
-    let _moto = Running::start(Command::new(python).args(["-m", "moto.server", "--port", port]));
+    let _moto = ChildGuard::start(Command::new(python).args(["-m", "moto.server", "--port", port]));
     let bucket = format!("{server}/company");
     curl(&["--request", "PUT", &bucket]);
-    let (mut process, _key) = backing_up_to(&server);
+    let (mut process, _key) = start_with_bucket(&server);
     process.line_with("backups copied");
-    let files = std::fs::read_dir(process.folder().join("backups")).expect("a folder").map(|it| it.expect("a file"));
+    let files = std::fs::read_dir(process.folder().join("backups")).expect("a folder").map(|entry| entry.expect("a file"));
     let files = files
         .map(|file| (format!("mfa/{}", file.file_name().to_string_lossy()), file.metadata().expect("a size").len()));
     let copied = objects(&curl(&[&format!("{bucket}?list-type=2")]));
     assert!(copied.keys().any(|name| name.ends_with(".backup")), "{copied:?}");
     for (name, size) in files {
-        let of_copy = copied.get(&name).copied();
+        let copied_size = copied.get(&name).copied();
         // The journal grows while the portal runs.
-        let is_whole = if name.ends_with(".backup") { of_copy == Some(size) } else { of_copy <= Some(size) };
-        assert!(is_whole, "{name} of {size} bytes: {of_copy:?}");
+        let is_complete = if name.ends_with(".backup") { copied_size == Some(size) } else { copied_size <= Some(size) };
+        assert!(is_complete, "{name} of {size} bytes: {copied_size:?}");
     }
 }

@@ -1,14 +1,14 @@
 //! An application below another domain than the portal's, behind real reverse proxies.
 
-use crate::interop::gate::{ADA, PAGE, Proxy, Response};
+use crate::interop::gate::{ADA, ACCEPT_HTML, Proxy, Response};
 use testkit::browser::Browser;
 
 impl Response {
-    /// Returns the address that the browser is sent to, and the first part of the cookie that it gets.
-    pub fn sends_to(&self) -> (String, String) {
+    /// Returns the redirect target and the `name=value` part of `Set-Cookie`.
+    pub fn redirect_and_cookie(&self) -> (String, String) {
         let header = |name: &str| {
-            let mut headers = self.whole.lines().filter_map(|line| line.split_once(": "));
-            headers.find(|(own, _)| own.eq_ignore_ascii_case(name)).map_or("", |(_, value)| value.trim())
+            let mut headers = self.raw_text.lines().filter_map(|line| line.split_once(": "));
+            headers.find(|(key, _)| key.eq_ignore_ascii_case(name)).map_or("", |(_, value)| value.trim())
         };
         assert_eq!(self.status, 302, "{self:?}");
         (header("location").to_owned(), header("set-cookie").split(';').next().unwrap_or_default().to_owned())
@@ -16,15 +16,15 @@ impl Response {
 }
 
 /// Gets the cookie for the other domain, for a browser that is signed in to the portal.
-pub async fn try_another_domain(proxy: &Proxy, browser: &mut Browser) {
+pub async fn check_other_domain(proxy: &Proxy, browser: &mut Browser) {
     let shop = format!("Host: shop.example.net:{}", proxy.address.port());
-    let (location, start) = proxy.ask("GET /x", &[PAGE, &shop], "").await.sends_to();
+    let (location, state_cookie) = proxy.send("GET /x", &[ACCEPT_HTML, &shop], "").await.redirect_and_cookie();
     let page = browser.open(location.strip_prefix("https://mfa.example.org").expect("the portal")).await;
     let code = page.attribute("main a", "href").expect("a link");
     let path = &code[code.find("/postern-gate/").expect("a code")..];
-    let start = format!("Cookie: {start}");
-    let (location, own_pass) = proxy.ask(&format!("GET {path}"), &[PAGE, &shop, &start], "").await.sends_to();
+    let state_cookie = format!("Cookie: {state_cookie}");
+    let (location, domain_cookie) = proxy.send(&format!("GET {path}"), &[ACCEPT_HTML, &shop, &state_cookie], "").await.redirect_and_cookie();
     assert!(location.starts_with("http://shop.example.net") && location.ends_with("/x"), "{location}");
-    let answer = proxy.ask("GET /x", &[&shop, &start, &format!("Cookie: {own_pass}")], "").await;
-    assert_eq!((answer.status, answer.header("remote-email"), answer.header("cookie").len()), (200, vec![ADA], 0));
+    let response = proxy.send("GET /x", &[&shop, &state_cookie, &format!("Cookie: {domain_cookie}")], "").await;
+    assert_eq!((response.status, response.header("remote-email"), response.header("cookie").len()), (200, vec![ADA], 0));
 }

@@ -10,7 +10,7 @@ use testkit::browser::raw;
 use testkit::redis::free_port;
 
 use crate::interop::gate::{DEBIAN_NGINX, Proxy, nginx_command, nginx_config, portal};
-use crate::interop::here;
+use crate::interop::scripts_dir;
 
 const PATHS: usize = 40_000;
 const KNOWN_BYPASSES: [&str; 3] = ["/;%2fx/admin", "//x/admin", "/\\x/admin"];
@@ -36,7 +36,7 @@ async fn start_script(program: &str, options: &[&str], script: &str) -> Proxy {
     let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
     Proxy::start(&[], address, |folder| {
         let mut command = Command::new(program);
-        command.args(options).arg(here().join(script)).arg(address.port().to_string()).current_dir(folder);
+        command.args(options).arg(scripts_dir().join(script)).arg(address.port().to_string()).current_dir(folder);
         command
     })
     .await

@@ -9,7 +9,7 @@ use testkit::redis::free_port;
 use tokio::net::TcpStream;
 
 use crate::interop::gate::{ADA, DEBIAN_NGINX, Proxy, portal, sign_in};
-use crate::interop::{Running, tool};
+use crate::interop::{ChildGuard, tool};
 
 const CREATE: &str = "/forms/account/app-password";
 
@@ -21,30 +21,29 @@ async fn create(browser: &mut Browser) -> String {
     browser.post_form(CREATE, &fields).await.texts("#app-password").concat()
 }
 
-/// What a proxy makes of an app password, and of the sign-in of the application itself. `pass` is the cookie of a
-/// session.
-pub async fn try_app_password(proxy: &Proxy, browser: &mut Browser, pass: &str) {
+/// Checks how a proxy handles app passwords and the application's own `Authorization` header.
+pub async fn check_app_password(proxy: &Proxy, browser: &mut Browser, gate_cookie: &str) {
     let password = create(browser).await;
     let basic =
         |password: &str| format!("Authorization: Basic {}", BASE64.encode(format!("ada:{password}").as_bytes()));
     for line in ["GET /x", "PROPFIND /x", "PUT /x"] {
-        let answer = proxy.ask(line, &[&basic(&password)], "hello").await;
-        assert_eq!((answer.status, answer.header("remote-email")), (200, vec![ADA]), "{line}: {answer:?}");
-        assert_eq!((answer.header("authorization"), &answer.got["body"]), (vec![], &"hello".into()), "{answer:?}");
+        let response = proxy.send(line, &[&basic(&password)], "hello").await;
+        assert_eq!((response.status, response.header("remote-email")), (200, vec![ADA]), "{line}: {response:?}");
+        assert_eq!((response.header("authorization"), &response.echoed["body"]), (vec![], &"hello".into()), "{response:?}");
     }
-    let own = proxy.ask("GET /x", &[pass, "Authorization: Bearer a.b.c"], "").await;
-    assert_eq!(own.header("authorization"), ["Bearer a.b.c"], "{own:?}");
+    let bearer = proxy.send("GET /x", &[gate_cookie, "Authorization: Bearer a.b.c"], "").await;
+    assert_eq!(bearer.header("authorization"), ["Bearer a.b.c"], "{bearer:?}");
     let wrong = basic(&format!("{password}A"));
     for headers in [&[][..], &[&*wrong], &[&*wrong, "Accept: text/html"]] {
-        let refused = proxy.ask("GET /x", headers, "").await;
-        let asks =
-            refused.whole.to_lowercase().matches("\r\nwww-authenticate: basic realm=\"wiki.example.org\"").count();
-        assert_eq!((refused.status, asks), (401, 1), "{headers:?}: {refused:?}");
+        let refused = proxy.send("GET /x", headers, "").await;
+        let challenges =
+            refused.raw_text.to_lowercase().matches("\r\nwww-authenticate: basic realm=\"wiki.example.org\"").count();
+        assert_eq!((refused.status, challenges), (401, 1), "{headers:?}: {refused:?}");
     }
 }
 
 /// Starts a calendar server that knows its user from the proxy.
-async fn radicale() -> (SocketAddr, Running, tempfile::TempDir) {
+async fn radicale() -> (SocketAddr, ChildGuard, tempfile::TempDir) {
     let address = SocketAddr::from(([127, 0, 0, 1], free_port()));
     let folder = tempfile::tempdir().expect("a folder");
     let storage = folder.path().join("collections");
@@ -56,7 +55,7 @@ async fn radicale() -> (SocketAddr, Running, tempfile::TempDir) {
     let file = folder.path().join("radicale.ini");
     std::fs::write(&file, settings).expect("written");
     let python = tool("radicale/bin/python");
-    let running = Running::start(Command::new(python).args(["-m", "radicale", "--config"]).arg(file));
+    let running = ChildGuard::start(Command::new(python).args(["-m", "radicale", "--config"]).arg(file));
     testkit::wait::until("the program listens", async || TcpStream::connect(address).await.is_ok()).await;
     (address, running, folder)
 }
@@ -78,10 +77,10 @@ async fn calendar_app_uses_radicale_with_an_app_password() {
         curl.args(["--data-binary", body, &format!("http://wiki.example.org:{port}{path}")]);
         let output = curl.output().expect("curl is installed");
         assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        String::from_utf8(output.stdout).expect("text")
+        String::from_utf8(output.stdout).expect("UTF-8")
     };
-    let whose = "<propfind xmlns=\"DAV:\"><prop><current-user-principal/></prop></propfind>";
-    let found = dav("PROPFIND", "/", whose);
+    let principal_query = "<propfind xmlns=\"DAV:\"><prop><current-user-principal/></prop></propfind>";
+    let found = dav("PROPFIND", "/", principal_query);
     let home = found.split("<current-user-principal><href>").nth(1).and_then(|rest| rest.split('<').next());
     let home = home.unwrap_or_else(|| panic!("nobody is signed in: {found}"));
     assert!(dav("MKCALENDAR", &format!("{home}work/"), "").ends_with("\n201"));

@@ -1,4 +1,4 @@
-"""Security keys and the browser in front of them, made of other people's programs: soft-webauthn, and fido2's clients."""
+"""Simulated security keys and WebAuthn clients, built on soft-webauthn and fido2."""
 
 import datetime
 import hashlib
@@ -37,40 +37,40 @@ class WebAuthnKey:
     def __init__(self):
         self.device = SoftWebauthnDevice()
 
-    def create(self, asked: dict, origin: str) -> dict:
-        asked = asked["publicKey"]
-        user = {**asked["user"], "id": data(asked["user"]["id"])}
-        asked = {**asked, "challenge": data(asked["challenge"]), "user": user}
-        return self.told(self.device.create({"publicKey": asked}, origin))
+    def create(self, options: dict, origin: str) -> dict:
+        options = options["publicKey"]
+        user = {**options["user"], "id": data(options["user"]["id"])}
+        options = {**options, "challenge": data(options["challenge"]), "user": user}
+        return self.to_json(self.device.create({"publicKey": options}, origin))
 
-    def get(self, asked: dict, origin: str) -> dict:
-        asked = {**asked["publicKey"], "challenge": data(asked["publicKey"]["challenge"])}
-        return self.told(self.device.get({"publicKey": asked}, origin))
+    def get(self, options: dict, origin: str) -> dict:
+        options = {**options["publicKey"], "challenge": data(options["publicKey"]["challenge"])}
+        return self.to_json(self.device.get({"publicKey": options}, origin))
 
     @property
     def id(self) -> bytes:
         return self.device.credential_id
 
     @staticmethod
-    def told(answer: dict) -> dict:
-        response = {name: text(value) for name, value in answer["response"].items()}
-        raw = text(answer["rawId"])
-        return {"id": raw, "rawId": raw, "type": answer["type"], "response": response, "clientExtensionResults": {}}
+    def to_json(credential: dict) -> dict:
+        response = {name: text(value) for name, value in credential["response"].items()}
+        raw = text(credential["rawId"])
+        return {"id": raw, "rawId": raw, "type": credential["type"], "response": response, "clientExtensionResults": {}}
 
 
 class U2fDevice(CtapDevice):
-    """A U2F key as it sits in a slot: raw messages in, raw messages out (U2F Raw Message Formats 1.2)."""
+    """A software U2F device: raw messages in, raw messages out (U2F Raw Message Formats 1.2)."""
 
     capabilities = 0
 
     def __init__(self):
         self.keys, self.count = {}, 0
-        self.maker = ec.generate_private_key(ec.SECP256R1())
+        self.attestation_key = ec.generate_private_key(ec.SECP256R1())
         name = x509.Name([x509.NameAttribute(x509.NameOID.COMMON_NAME, "A key of a test")])
-        begins = datetime.datetime(2020, 1, 1)
-        made = x509.CertificateBuilder().subject_name(name).issuer_name(name).public_key(self.maker.public_key())
-        made = made.serial_number(7).not_valid_before(begins).not_valid_after(begins.replace(year=2050))
-        self.certificate = made.sign(self.maker, hashes.SHA256()).public_bytes(serialization.Encoding.DER)
+        valid_from = datetime.datetime(2020, 1, 1)
+        builder = x509.CertificateBuilder().subject_name(name).issuer_name(name).public_key(self.attestation_key.public_key())
+        builder = builder.serial_number(7).not_valid_before(valid_from).not_valid_after(valid_from.replace(year=2050))
+        self.certificate = builder.sign(self.attestation_key, hashes.SHA256()).public_bytes(serialization.Encoding.DER)
 
     @classmethod
     def list_devices(cls):
@@ -90,12 +90,12 @@ class U2fDevice(CtapDevice):
         self.keys[handle] = (app, key)
         encoding = serialization.Encoding.X962, serialization.PublicFormat.UncompressedPoint
         public = key.public_key().public_bytes(*encoding)
-        signature = self.maker.sign(b"\0" + app + client + handle + public, ec.ECDSA(hashes.SHA256()))
+        signature = self.attestation_key.sign(b"\0" + app + client + handle + public, ec.ECDSA(hashes.SHA256()))
         return b"\x05" + public + bytes([len(handle)]) + handle + self.certificate + signature
 
     def authenticate(self, control: int, client: bytes, app: bytes, handle: bytes) -> bytes:
-        known, key = self.keys.get(handle, (None, None))
-        if known != app:
+        registered_app, key = self.keys.get(handle, (None, None))
+        if registered_app != app:
             return b"\x6a\x80"
         if control == 0x07:
             return b"\x69\x85"
@@ -112,30 +112,30 @@ class U2fKey:
         self.raw = Ctap1(self.device)
 
     @staticmethod
-    def client_data(kind: str, asked: dict, origin: str) -> bytes:
-        return json.dumps({"typ": kind, "challenge": asked["challenge"], "origin": origin}).encode()
+    def client_data(kind: str, options: dict, origin: str) -> bytes:
+        return json.dumps({"typ": kind, "challenge": options["challenge"], "origin": origin}).encode()
 
-    def register(self, asked: dict, origin: str) -> dict:
-        client = self.client_data("navigator.id.finishEnrollment", asked, origin)
-        made = self.raw.register(sha256(client), sha256(asked["appId"].encode()))
-        return {"registrationData": made.b64, "clientData": text(client)}
+    def register(self, options: dict, origin: str) -> dict:
+        client = self.client_data("navigator.id.finishEnrollment", options, origin)
+        result = self.raw.register(sha256(client), sha256(options["appId"].encode()))
+        return {"registrationData": result.b64, "clientData": text(client)}
 
-    def sign(self, asked: dict, origin: str) -> dict:
-        client = self.client_data("navigator.id.getAssertion", asked, origin)
-        made = self.raw.authenticate(sha256(client), sha256(asked["appId"].encode()), data(asked["keyHandle"]))
-        return {"signatureData": made.b64, "clientData": text(client), "keyHandle": asked["keyHandle"]}
+    def sign(self, options: dict, origin: str) -> dict:
+        client = self.client_data("navigator.id.getAssertion", options, origin)
+        result = self.raw.authenticate(sha256(client), sha256(options["appId"].encode()), data(options["keyHandle"]))
+        return {"signatureData": result.b64, "clientData": text(client), "keyHandle": options["keyHandle"]}
 
-    def get(self, asked: dict, origin: str) -> dict:
+    def get(self, options: dict, origin: str) -> dict:
         """As browsers do it (WebAuthn Level 3, 10.1.1): the app id takes the place of the relying party's."""
-        asked = asked["publicKey"]
-        app = asked["extensions"]["appid"]
+        options = options["publicKey"]
+        app = options["extensions"]["appid"]
         client = Fido2Client(self.device, origin, verify=lambda rp, origin: rp.startswith(origin + "/"))
-        made = client.get_assertion({**asked, "rpId": app}).get_response(0)
+        result = client.get_assertion({**options, "rpId": app}).get_response(0)
         response = {
-            "clientDataJSON": text(made.client_data),
-            "authenticatorData": text(made.authenticator_data),
-            "signature": text(made.signature),
+            "clientDataJSON": text(result.client_data),
+            "authenticatorData": text(result.authenticator_data),
+            "signature": text(result.signature),
         }
-        raw = text(made.credential_id)
+        raw = text(result.credential_id)
         results = {"appid": True}
         return {"id": raw, "rawId": raw, "type": "public-key", "response": response, "clientExtensionResults": results}

@@ -1,7 +1,5 @@
-//! A service made of other people's programs walks the whole of `/api/v1/mfa`: Python with soft-webauthn and fido2 from
-//! PyPI, in an environment of its own, and oathtool and zbarimg. Its letters come from a real mail server. Custodians with
-//! age and curl walk the whole of `/api/v1/quorum`. The `open2fa` program keeps its vault at `/api/v1/vault`. And nginx,
-//! Caddy, Traefik and HAProxy ask the gate about requests to an application, such as Radicale.
+//! Interoperability with third-party programs: Python (soft-webauthn, fido2), oathtool and zbarimg for `/api/v1/mfa`;
+//! age and curl for `/api/v1/quorum`; `open2fa` for `/api/v1/vault`; nginx, Caddy, Traefik and HAProxy for the gate.
 
 mod acme;
 mod bucket;
@@ -23,10 +21,10 @@ use testkit::redis::RedisServer;
 use testkit::smtp::SmtpServer;
 
 const ORIGIN: &str = "http://localhost:3000";
-/// The keys that it asks for.
-const LETTERS: usize = 2;
+/// One email for each API key that `service.py` requests.
+const EMAIL_COUNT: usize = 2;
 
-fn here() -> PathBuf {
+fn scripts_dir() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/system/interop")
 }
 
@@ -37,16 +35,16 @@ fn tool(path: &str) -> PathBuf {
     program
 }
 
-/// A program that ends with the test.
-struct Running(Child);
+/// Kills the child process on drop.
+struct ChildGuard(Child);
 
-impl Running {
+impl ChildGuard {
     fn start(command: &mut Command) -> Self {
         Self(command.spawn().expect("it is installed by `.ci/setup test-slow`"))
     }
 }
 
-impl Drop for Running {
+impl Drop for ChildGuard {
     fn drop(&mut self) {
         // It may have ended already.
         let _ = self.0.kill();
@@ -60,10 +58,10 @@ fn curl(args: &[&str]) -> String {
     curl.args(["--silent", "--show-error", "--fail", "--retry-connrefused", "--retry", "60"]).args(args);
     let output = curl.output().expect("curl is installed");
     assert!(output.status.success(), "{args:?}: {}", String::from_utf8_lossy(&output.stderr));
-    String::from_utf8(output.stdout).expect("text")
+    String::from_utf8(output.stdout).expect("UTF-8")
 }
 
-/// Where two processes over one Redis are reached.
+/// Starts two instances that share one Redis.
 fn two_processes(redis: &RedisServer, mail: &SmtpServer) -> [Process; 2] {
     let settings = [
         ("POSTERN_PUBLIC_ORIGIN", ORIGIN),
@@ -76,19 +74,19 @@ fn two_processes(redis: &RedisServer, mail: &SmtpServer) -> [Process; 2] {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn custodians_with_age_and_curl_make_the_code_of_oathtool() {
+async fn quorum_with_age_and_curl_yields_the_same_code_as_oathtool() {
     let (redis, mail) = (RedisServer::start(), SmtpServer::start().await);
     let [first, second] = two_processes(&redis, &mail);
     let folder = tempfile::tempdir().expect("a folder");
-    let walk = Command::new("bash")
-        .arg(here().join("custodians.sh"))
+    let status = Command::new("bash")
+        .arg(scripts_dir().join("custodians.sh"))
         .env("FIRST", first.address.to_string())
         .env("SECOND", second.address.to_string())
         .env("HOST", "localhost:3000")
         .current_dir(folder.path())
         .status();
     assert!(
-        walk.expect("bash is installed").success(),
+        status.expect("bash is installed").success(),
         "(Debian: apt-get install age curl jq oathtool openssh-client)"
     );
 }
@@ -99,20 +97,20 @@ async fn python_client_uses_every_mfa_api_route() {
     let (redis, mail) = (RedisServer::start(), SmtpServer::start().await);
     let [first, second] = two_processes(&redis, &mail);
     let mut service = Command::new(python)
-        .arg(here().join("service.py"))
+        .arg(scripts_dir().join("service.py"))
         .env("FIRST", first.address.to_string())
         .env("SECOND", second.address.to_string())
         .env("ORIGIN", ORIGIN)
         .env("PYTHONDONTWRITEBYTECODE", "1")
         .stdin(Stdio::piped())
         .spawn()
-        .expect("it starts");
-    let mut letterbox = service.stdin.take().expect("its input");
-    for number in 1..=LETTERS {
-        let letter = mail.wait_for(number).await.pop().expect("a letter");
-        // Who is gone by then says why.
-        let _ = writeln!(letterbox, "{}", json!({ "to": letter.to, "text": letter.text }));
+        .expect("the program starts");
+    let mut stdin = service.stdin.take().expect("piped stdin");
+    for number in 1..=EMAIL_COUNT {
+        let email = mail.wait_for(number).await.pop().expect("an email");
+        // If the script has exited, the assertion below reports it.
+        let _ = writeln!(stdin, "{}", json!({ "to": email.to, "text": email.text }));
     }
-    let ended = tokio::task::spawn_blocking(move || service.wait()).await.expect("no panic");
-    assert!(ended.expect("it ran").success(), "the service was not served; what it says stands above");
+    let status = tokio::task::spawn_blocking(move || service.wait()).await.expect("no panic");
+    assert!(status.expect("an exit status").success(), "service.py failed; see its output above");
 }

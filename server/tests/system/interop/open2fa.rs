@@ -1,4 +1,4 @@
-//! The `open2fa` program, as it is on PyPI, keeps its vault here: two devices of one person, through two processes.
+//! The unmodified `open2fa` CLI syncs a vault between two devices through two instances.
 
 use std::fs::File;
 use std::path::Path;
@@ -16,10 +16,10 @@ const SHOP: &str = "JBSWY3DPEHPK3PXP";
 const BANK: &str = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 const GAME: &str = "MFRGGZDFMZTWQ2LKMFRGGZDFMZTWQ2LK";
 
-/// Of our own format; their user hash is another one.
+/// The user hash of an unrelated vault in Postern's native format.
 const OTHER_ID: &str = "7xK3pQmB2nVtRz9cWyHd4e";
 
-/// A home with the program in it.
+/// An `open2fa` installation with its own home directory.
 struct Device<'p> {
     home: TempDir,
     program: &'p Path,
@@ -38,30 +38,30 @@ impl<'p> Device<'p> {
         let mut program = Command::new(self.program);
         program.args(arguments).env_clear().env("HOME", self.home.path()).env("OPEN2FA_API_URL", &self.api);
         program.env("PATH", "/usr/bin:/bin").envs(self.uuid.iter().map(|uuid| ("OPEN2FA_UUID", uuid)));
-        // It asks once, whether it may.
+        // Answers the confirmation prompt.
         let yes = self.home.path().join("yes");
         std::fs::write(&yes, "y\n").expect("it is written");
-        program.stdin(File::open(yes).expect("a file")).output().expect("it runs")
+        program.stdin(File::open(yes).expect("a file")).output().expect("the program runs")
     }
 
     #[track_caller]
-    fn says(&self, arguments: &[&str]) -> String {
+    fn run_ok(&self, arguments: &[&str]) -> String {
         let Output { status, stdout, stderr } = self.run(arguments);
-        let (said, why) = (String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr));
-        assert!(status.success(), "open2fa {arguments:?}: {status}\n{said}\n{why}");
-        said.into_owned()
+        let (output, errors) = (String::from_utf8_lossy(&stdout), String::from_utf8_lossy(&stderr));
+        assert!(status.success(), "open2fa {arguments:?}: {status}\n{output}\n{errors}");
+        output.into_owned()
     }
 
-    /// Its secrets, as it shows them: a name and a key each.
+    /// Runs a list command and returns the name and key of each secret.
     #[track_caller]
-    fn lists(&self, arguments: &[&str]) -> Vec<(String, String)> {
-        let said = self.says(arguments);
+    fn list_secrets(&self, arguments: &[&str]) -> Vec<(String, String)> {
+        let output = self.run_ok(arguments);
         let rows =
-            said.lines().skip_while(|line| !line.starts_with("----")).skip(1).filter_map(|line| line.split_once(' '));
+            output.lines().skip_while(|line| !line.starts_with("----")).skip(1).filter_map(|line| line.split_once(' '));
         rows.map(|(name, key)| (name.to_owned(), key.trim().to_owned())).collect()
     }
 
-    fn made_uuid(&self) -> String {
+    fn generated_uuid(&self) -> String {
         std::fs::read_to_string(self.home.path().join(".open2fa/open2fa.uuid")).expect("its file").trim().to_owned()
     }
 }
@@ -70,50 +70,50 @@ fn pairs(pairs: &[(&str, &str)]) -> Vec<(String, String)> {
     pairs.iter().map(|(name, key)| ((*name).to_owned(), (*key).to_owned())).collect()
 }
 
-/// What a page of ours asks, about a vault of our own format.
-async fn own(process: &Process, method: Method, body: Value) -> Value {
+/// Calls the vault API for the native-format vault, as the vault page does.
+async fn call_native_vault(process: &Process, method: Method, body: Value) -> Value {
     postern::platform::prepare_tls();
     let request = Client::new().request(method, format!("{}/api/v1/vault/totps", process.origin()));
-    let answer = request.header("X-User-Hash", OTHER_ID).json(&body).send().await.expect("an answer");
-    assert_eq!(answer.status(), 200);
-    answer.json().await.expect("JSON")
+    let response = request.header("X-User-Hash", OTHER_ID).json(&body).send().await.expect("a response");
+    assert_eq!(response.status(), 200);
+    response.json().await.expect("JSON")
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn the_open2fa_program_keeps_its_vault_here_on_two_devices() {
+async fn open2fa_cli_syncs_a_vault_between_two_devices() {
     let program = tool("bin/open2fa");
     let redis = RedisServer::start();
     let settings = [("POSTERN_REDIS_URL", &*redis.url()), ("POSTERN_MASTER_KEY", MASTER_KEY)];
     let (first, second) = (Process::start(&settings), Process::start(&settings));
     let v2 = json!({ "totps": [{ "enc_secret": "v2.AAAAAAAAAAAAAAAAAAAAAAAAAAAA", "name": null }] });
-    own(&first, Method::POST, v2.clone()).await;
+    call_native_vault(&first, Method::POST, v2.clone()).await;
 
     let phone = Device::new(&program, &first, None);
-    assert!(phone.says(&["remote", "init"]).contains("initialized with UUID"));
-    let uuid = phone.made_uuid();
+    assert!(phone.run_ok(&["remote", "init"]).contains("initialized with UUID"));
+    let uuid = phone.generated_uuid();
     let laptop = Device::new(&program, &second, Some(&uuid));
     assert!(!laptop.run(&["remote", "pull"]).status.success(), "there is nothing yet");
     for (key, name) in [(SHOP, "Shop"), (BANK, "Bank")] {
-        phone.says(&["add", key, name]);
+        phone.run_ok(&["add", key, name]);
     }
-    assert!(phone.says(&["remote", "push"]).contains("Pushed 2 secret(s)"));
-    assert!(phone.says(&["remote", "push"]).contains("Pushed 2 secret(s)"), "what is there already");
-    assert_eq!(phone.lists(&["remote", "list", "-s"]), pairs(&[("Bank", BANK), ("Shop", SHOP)]));
+    assert!(phone.run_ok(&["remote", "push"]).contains("Pushed 2 secret(s)"));
+    assert!(phone.run_ok(&["remote", "push"]).contains("Pushed 2 secret(s)"), "pushing is idempotent");
+    assert_eq!(phone.list_secrets(&["remote", "list", "-s"]), pairs(&[("Bank", BANK), ("Shop", SHOP)]));
 
-    laptop.says(&["remote", "pull"]);
-    assert_eq!(laptop.lists(&["list", "-s"]), pairs(&[("Bank", BANK), ("Shop", SHOP)]));
-    laptop.says(&["add", GAME, "Game"]);
-    assert!(laptop.says(&["remote", "push"]).contains("Pushed 3 secret(s)"));
-    assert!(laptop.says(&["remote", "delete", SHOP]).contains("Deleted 1 secret(s)"));
-    assert!(laptop.says(&["remote", "delete", SHOP]).contains("Deleted 0 secret(s)"), "it tells the truth");
-    assert_eq!(phone.lists(&["remote", "list", "-s"]), pairs(&[("Bank", BANK), ("Game", GAME)]));
-    phone.says(&["remote", "pull"]);
-    assert_eq!(phone.lists(&["list", "-s"]).len(), 3);
-    assert!(phone.says(&["remote", "info", "-s"]).contains("Remote Secrets: 2"));
+    laptop.run_ok(&["remote", "pull"]);
+    assert_eq!(laptop.list_secrets(&["list", "-s"]), pairs(&[("Bank", BANK), ("Shop", SHOP)]));
+    laptop.run_ok(&["add", GAME, "Game"]);
+    assert!(laptop.run_ok(&["remote", "push"]).contains("Pushed 3 secret(s)"));
+    assert!(laptop.run_ok(&["remote", "delete", SHOP]).contains("Deleted 1 secret(s)"));
+    assert!(laptop.run_ok(&["remote", "delete", SHOP]).contains("Deleted 0 secret(s)"), "already deleted");
+    assert_eq!(phone.list_secrets(&["remote", "list", "-s"]), pairs(&[("Bank", BANK), ("Game", GAME)]));
+    phone.run_ok(&["remote", "pull"]);
+    assert_eq!(phone.list_secrets(&["list", "-s"]).len(), 3);
+    assert!(phone.run_ok(&["remote", "info", "-s"]).contains("Remote Secrets: 2"));
 
     for name in ["Bank", "Game"] {
-        assert!(phone.says(&["remote", "delete", "--name", name]).contains("Deleted 1 secret(s)"));
+        assert!(phone.run_ok(&["remote", "delete", "--name", name]).contains("Deleted 1 secret(s)"));
     }
     assert!(!phone.run(&["remote", "pull"]).status.success(), "with the last one the vault is gone");
-    assert_eq!(own(&second, Method::GET, Value::Null).await, v2, "nobody touched it");
+    assert_eq!(call_native_vault(&second, Method::GET, Value::Null).await, v2, "the other vault is unchanged");
 }

@@ -1,5 +1,5 @@
-//! Users of `serverless-mfa-api` move here, and its clients go on with their old key and secret. The exports are made
-//! by Node and Perl, and idp-id-broker's requests by PHP with Guzzle.
+//! Migration from `serverless-mfa-api`: clients keep their key and secret. Node and Perl generate the exports; PHP with
+//! Guzzle sends idp-id-broker's requests.
 
 use std::io::{BufRead as _, BufReader, Write as _};
 use std::process::{Child, Command, Stdio};
@@ -12,11 +12,11 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 use testkit::process::Process;
 
-use crate::interop::here;
+use crate::interop::scripts_dir;
 
 const KEY: &str = "347a15dc60f014bdd93e4fc59aab607b022c8e19";
 const SECRET: &str = "za3c5Op8XgQcWNK16Rg6Th3ndmJ2ZTGL4uEldAJxDes=";
-/// The pair that the Go service comes with for its tests.
+/// The key and secret from the Go service's test fixtures.
 const OTHER_KEY: &str = "EC7C2E16-5028-432F-8AF2-A79A64CF3BC1";
 const OTHER_SECRET: &str = "1ED18444-7238-410B-A536-D6C15A3C";
 
@@ -40,7 +40,7 @@ impl Tables {
         std::fs::write(folder.path().join("secret"), format!("{secret}\n")).expect("a file");
         let records = std::fs::File::open(folder.path().join("records")).expect("a file");
         let status = Command::new("node")
-            .arg(here().join("serverless_mfa.mjs"))
+            .arg(scripts_dir().join("serverless_mfa.mjs"))
             .current_dir(folder.path())
             .stdin(records)
             .status();
@@ -52,7 +52,7 @@ impl Tables {
         self.folder.path().join(name).to_string_lossy().into_owned()
     }
 
-    /// `postern clients import` beside a portal, with all tables.
+    /// Returns a `postern clients import` command for all tables.
     fn import(&self, postern: &Process) -> Command {
         let mut command = postern.command(&["clients", "import", "--json", "--rp-id", "shop.example"]);
         command.args(["--api-key", self.key, "--secret-file", &self.path("secret")]);
@@ -71,10 +71,10 @@ fn uuid(number: usize) -> String {
     format!("00000000-0000-4000-8000-{number:012}")
 }
 
-/// The code of a phone.
+/// Returns the current TOTP code.
 fn oathtool(totp_key: &str) -> String {
     let output = Command::new("oathtool").args(["-b", "--totp", totp_key]).output().expect("oathtool is installed");
-    String::from_utf8(output.stdout).expect("text").trim().to_owned()
+    String::from_utf8(output.stdout).expect("UTF-8").trim().to_owned()
 }
 
 /// The public key as an uncompressed point.
@@ -88,7 +88,7 @@ fn u2f_record(uuid: &str, key_handle: &[u8], key: &Authenticator) -> Value {
 }
 
 #[tokio::test]
-async fn a_thousand_users_move_although_the_first_import_is_killed() {
+async fn killed_import_of_1000_users_completes_on_retry() {
     let totp_key = |number: usize| BASE32_NOPAD.encode(format!("{number:010}").as_bytes());
     let totp: Vec<_> = (0..960).map(|number| json!({ "uuid": uuid(number), "totpKey": totp_key(number) })).collect();
     let key = Authenticator::new(1);
@@ -97,52 +97,52 @@ async fn a_thousand_users_move_although_the_first_import_is_killed() {
     let tables = Tables::write(KEY, SECRET, &json!({ "totp": totp, "u2f": u2f, "webauthn": [] }));
     let postern = Process::start(&[]);
 
-    let mut first = tables.import(&postern).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().expect("it starts");
+    let mut first = tables.import(&postern).stdout(Stdio::null()).stderr(Stdio::piped()).spawn().expect("the program starts");
     let mut progress = String::new();
-    BufReader::new(first.stderr.take().expect("its output")).read_line(&mut progress).expect("a line");
+    BufReader::new(first.stderr.take().expect("piped output")).read_line(&mut progress).expect("a line");
     first.kill().expect("it may have ended");
-    first.wait().expect("it ran");
+    first.wait().expect("an exit status");
     assert_eq!(progress, "500 of 1000 users\n");
 
-    let done = report(&mut tables.import(&postern));
-    let number = |name: &str| done[name].as_u64().expect(name);
-    assert_eq!(number("totp") + number("webauthn") + number("existing"), 1000, "{done}");
-    assert!(number("existing") >= 500 && number("of_other_keys") == 1, "{done}");
-    assert_eq!((&done["unread"], &done["left_out"]), (&json!([]), &json!([])));
+    let summary = report(&mut tables.import(&postern));
+    let number = |name: &str| summary[name].as_u64().expect(name);
+    assert_eq!(number("totp") + number("webauthn") + number("existing"), 1000, "{summary}");
+    assert!(number("existing") >= 500 && number("of_other_keys") == 1, "{summary}");
+    assert_eq!((&summary["unread"], &summary["left_out"]), (&json!([]), &json!([])));
 
     postern::platform::prepare_tls();
     for number in [0, 959] {
         let url = format!("{}/api/v1/mfa/totp/{}/validate", postern.origin(), uuid(number));
         let request = Client::new().post(url).header("x-mfa-apikey", KEY).header("x-mfa-apisecret", SECRET);
-        let answer = request.json(&json!({ "code": oathtool(&totp_key(number)) })).send().await.expect("an answer");
-        assert_eq!(answer.status(), 200, "{number}");
+        let response = request.json(&json!({ "code": oathtool(&totp_key(number)) })).send().await.expect("a response");
+        assert_eq!(response.status(), 200, "{number}");
     }
 }
 
-/// What the users of the broker have in their hands.
-struct Hands {
+/// The security keys of the broker's users.
+struct Authenticators {
     key: Authenticator,
     synced: Authenticator,
     token: U2fToken,
     new: Authenticator,
 }
 
-impl Hands {
-    /// Answers a question of the broker.
-    fn answer(&mut self, question: &Value) -> Value {
-        if let Some(totp_key) = question["code"].as_str() {
+impl Authenticators {
+    /// Returns the code, WebAuthn response or user list that `broker.php` prompts for.
+    fn respond(&mut self, prompt: &Value) -> Value {
+        if let Some(totp_key) = prompt["code"].as_str() {
             oathtool(totp_key).into()
-        } else if question["create"].is_object() {
-            self.new.create(&question["create"], ORIGIN, |_| {})
-        } else if question["get"].is_object() {
-            let options = &question["get"];
+        } else if prompt["create"].is_object() {
+            self.new.create(&prompt["create"], ORIGIN, |_| {})
+        } else if prompt["get"].is_object() {
+            let options = &prompt["get"];
             let id = options["publicKey"]["allowCredentials"][0]["id"].as_str().expect("a key");
             if id == BASE64URL_NOPAD.encode(&self.token.key.id) {
                 return self.token.get(options, ORIGIN, |_| {});
             }
             let keys = [&mut self.key, &mut self.synced, &mut self.new];
             let key = keys.into_iter().find(|key| id == BASE64URL_NOPAD.encode(&key.id));
-            key.expect("a key of ours").get(options, ORIGIN, |_| {})
+            key.expect("a known credential").get(options, ORIGIN, |_| {})
         } else {
             json!({ "totp": { "uuid": uuid(1), "totpKey": "JBSWY3DPEHPK3PXP" }, "keys": [uuid(2), uuid(3), uuid(4)] })
         }
@@ -160,7 +160,7 @@ impl Hands {
         })
     }
 
-    /// The same of its first versions.
+    /// A credential in the format of the library's early versions.
     fn old_credential(key: &Authenticator) -> Value {
         json!({
             "ID": BASE64.encode(&key.id), "PublicKey": BASE64.encode(&cose_key(key)), "AttestationType": "none",
@@ -178,7 +178,7 @@ fn cose_key(key: &Authenticator) -> Vec<u8> {
 
 fn spawn_broker(postern: &Process) -> Child {
     Command::new("php")
-        .arg(here().join("broker.php"))
+        .arg(scripts_dir().join("broker.php"))
         .env("BASE", format!("{}/api/v1/mfa/", postern.origin()))
         .env("KEY", OTHER_KEY)
         .env("SECRET", OTHER_SECRET)
@@ -189,8 +189,8 @@ fn spawn_broker(postern: &Process) -> Child {
 }
 
 #[test]
-fn the_requests_of_idp_id_broker_work_for_imported_and_for_new_users() {
-    let mut hands = Hands {
+fn idp_id_broker_requests_work_for_imported_and_new_users() {
+    let mut authenticators = Authenticators {
         key: Authenticator { count: 3, ..Authenticator::new(1) },
         synced: Authenticator { counts: false, backup: BACKUP_ELIGIBLE | BACKED_UP, ..Authenticator::new(2) },
         token: U2fToken::new(3),
@@ -201,39 +201,39 @@ fn the_requests_of_idp_id_broker_work_for_imported_and_for_new_users() {
         OTHER_SECRET,
         &json!({
             "totp": [{ "uuid": uuid(1), "totpKey": "JBSWY3DPEHPK3PXP" }],
-            "u2f": [u2f_record(&uuid(2), &hands.token.key.id, &hands.token.key)],
+            "u2f": [u2f_record(&uuid(2), &authenticators.token.key.id, &authenticators.token.key)],
             "webauthn": [
-                { "uuid": uuid(3), "credentials": [Hands::old_credential(&hands.key)] },
-                { "uuid": uuid(4), "credentials": [Hands::credential(&hands.synced)] },
+                { "uuid": uuid(3), "credentials": [Authenticators::old_credential(&authenticators.key)] },
+                { "uuid": uuid(4), "credentials": [Authenticators::credential(&authenticators.synced)] },
                 { "uuid": uuid(5), "credentials": [] },
             ],
         }),
     );
     let postern = Process::start(&[]);
-    let done = report(&mut tables.import(&postern));
+    let summary = report(&mut tables.import(&postern));
     assert_eq!(
-        (&done["totp"], &done["webauthn"], &done["without_factor"]),
+        (&summary["totp"], &summary["webauthn"], &summary["without_factor"]),
         (&json!(1), &json!(3), &json!(1)),
-        "{done}"
+        "{summary}"
     );
-    assert_eq!((&done["unread"], &done["left_out"]), (&json!([]), &json!([])));
+    assert_eq!((&summary["unread"], &summary["left_out"]), (&json!([]), &json!([])));
 
     let mut broker = spawn_broker(&postern);
-    let (mut input, output) = (broker.stdin.take().expect("its input"), broker.stdout.take().expect("its output"));
-    for question in BufReader::new(output).lines() {
-        let question = serde_json::from_str(&question.expect("a line")).expect("JSON");
-        // A broker that has ended says why.
-        let _ = writeln!(input, "{}", hands.answer(&question));
+    let (mut input, output) = (broker.stdin.take().expect("piped stdin"), broker.stdout.take().expect("piped output"));
+    for prompt in BufReader::new(output).lines() {
+        let prompt = serde_json::from_str(&prompt.expect("a line")).expect("JSON");
+        // If the broker has exited, the assertion below reports it.
+        let _ = writeln!(input, "{}", authenticators.respond(&prompt));
     }
-    assert!(broker.wait().expect("it ran").success(), "what it says stands above");
+    assert!(broker.wait().expect("an exit status").success(), "broker.php failed; see its output above");
 
-    // They can move on to another portal.
+    // The users can be exported and imported into another portal.
     let secret = tables.path("secret");
     let pair = ["--api-key", OTHER_KEY, "--secret-file", &secret];
     let exported = postern.command(&["clients", "export"]).args(pair).output().expect("the binary is built");
     std::fs::write(tables.path("users.jsonl"), exported.stdout).expect("a file");
     let other = Process::start(&[]);
     let import = |command: &mut Command| report(command.args(pair).args(["--json", &tables.path("users.jsonl")]));
-    let done = import(&mut other.command(&["clients", "import"]));
-    assert_eq!((&done["totp"], &done["webauthn"], &done["unread"]), (&json!(1), &json!(3), &json!([])), "{done}");
+    let summary = import(&mut other.command(&["clients", "import"]));
+    assert_eq!((&summary["totp"], &summary["webauthn"], &summary["unread"]), (&json!(1), &json!(3), &json!([])), "{summary}");
 }

@@ -65,7 +65,7 @@ async fn key_attempt_without_an_eligible_key_is_not_counted() {
 }
 
 #[tokio::test]
-async fn key_attempt_is_taken_back_if_its_ceremony_cannot_be_loaded() {
+async fn key_attempt_is_refunded_if_its_ceremony_cannot_be_loaded() {
     let context = Context::new(&[key(1)]).await;
     context.store.inject("take", 1);
     assert!(matches!(internal_error(begin(&context).await), InternalError::Store(_)));

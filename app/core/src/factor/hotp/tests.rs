@@ -17,15 +17,15 @@ const LARGE: [(u64, &str, &str); 5] = [
 
 /// RFC 4226 Appendix D: the secret and the first ten codes.
 const SEED: &[u8] = b"12345678901234567890";
-const PUBLISHED: [&str; 10] =
+const RFC_CODES: [&str; 10] =
     ["755224", "287082", "359152", "969429", "338314", "254676", "287922", "162583", "399871", "520489"];
 
-fn at(counter: u64) -> State {
+fn state_at(counter: u64) -> State {
     let setting = Setting { initial_count: counter, ..Setting::default() };
     State::new(setting, Secret::new(SEED.to_vec()), "ada".to_owned())
 }
 
-fn with(state: State, threshold: u64) -> State {
+fn with_look_ahead(state: State, threshold: u64) -> State {
     State { threshold, ..state }
 }
 
@@ -59,7 +59,7 @@ fn accepted(verdict: Verdict) -> State {
 }
 
 #[track_caller]
-fn assert_spent(verdict: &Verdict) {
+fn assert_replayed(verdict: &Verdict) {
     assert!(matches!(verdict, Verdict::Replayed { fresh_at: None }), "{verdict:?}");
 }
 
@@ -69,7 +69,7 @@ fn assert_wrong(verdict: &Verdict) {
 }
 
 #[test]
-fn codes_within_the_look_ahead_are_burned_by_a_restore() {
+fn restore_invalidates_codes_within_the_look_ahead() {
     let state = State::new(Setting::default(), Secret::new(vec![7; 20]), "ada".to_owned());
     let restored = State::read(&Hotp.after_restore(&state.write(), Timestamp::from_secs(1)).expect("a state"));
     assert_eq!(restored.expect("a state").counter, state.counter + state.threshold + 1);
@@ -77,19 +77,19 @@ fn codes_within_the_look_ahead_are_burned_by_a_restore() {
 
 #[test]
 fn published_codes_are_accepted_in_order_and_once() {
-    let mut state = at(0);
-    for (counter, published) in (0..).zip(PUBLISHED) {
+    let mut state = state_at(0);
+    for (counter, published) in (0..).zip(RFC_CODES) {
         assert_eq!(state.counter, counter);
         state = accepted(judge(&state, published));
-        assert_spent(&judge(&state, published));
+        assert_replayed(&judge(&state, published));
     }
     assert_eq!(state.counter, 10);
 }
 
 #[test]
-fn leading_zeros_count_and_large_counters_do_not_overflow() {
+fn leading_zeros_are_significant_and_large_counters_do_not_overflow() {
     for (counter, six, eight) in ZEROS.into_iter().chain(LARGE) {
-        let state = at(counter);
+        let state = state_at(counter);
         assert_eq!(accepted(judge(&state, six)).counter, counter + 1, "{counter}");
         let long = State { key: OathKey { digits: 8, ..state.key.clone() }, ..state };
         assert_eq!(accepted(judge(&long, eight)).counter, counter + 1, "{counter}");
@@ -101,37 +101,37 @@ fn leading_zeros_count_and_large_counters_do_not_overflow() {
 fn only_codes_within_the_look_ahead_are_accepted() {
     for threshold in 5..=10 {
         for next in [20, 1 << 31, 1 << 53] {
-            let state = with(at(next), threshold);
+            let state = with_look_ahead(state_at(next), threshold);
             for ahead in 0..=threshold {
                 let after = accepted(judge(&state, &code_of(&state, next + ahead)));
                 assert_eq!(after.counter, next + ahead + 1);
             }
             assert_wrong(&judge(&state, &code_of(&state, next + threshold + 1)));
-            assert_wrong(&judge(&state, &code_of(&state, next - SPENT_WINDOW - 1)));
+            assert_wrong(&judge(&state, &code_of(&state, next - REPLAY_WINDOW - 1)));
         }
     }
 }
 
 #[test]
 fn skipped_code_is_refused_as_replayed() {
-    let state = accepted(judge(&at(0), PUBLISHED[4]));
-    for dead in &PUBLISHED[..5] {
-        assert_spent(&judge(&state, dead));
+    let state = accepted(judge(&state_at(0), RFC_CODES[4]));
+    for skipped in &RFC_CODES[..5] {
+        assert_replayed(&judge(&state, skipped));
     }
-    accepted(judge(&state, PUBLISHED[5]));
+    accepted(judge(&state, RFC_CODES[5]));
 }
 
 /// Counters 103,424 and 103,427 of this seed share a code, as do 2,386 and 2,394.
 #[test]
 fn code_shared_by_two_counters_in_the_window_is_accepted_once() {
     for (first, second) in [(103_424, 103_427), (2_386, 2_394)] {
-        let mut state = at(first);
+        let mut state = state_at(first);
         let shared = code_of(&state, first);
         assert_eq!(code_of(&state, second), shared);
         state = accepted(judge(&state, &shared));
-        assert_eq!(state.counter, first + 1, "the owner stays in step");
+        assert_eq!(state.counter, first + 1, "the counter stays in sync");
         while state.counter <= second {
-            assert_spent(&judge(&state, &shared));
+            assert_replayed(&judge(&state, &shared));
             let counter = state.counter;
             if counter == second {
                 break;
@@ -139,30 +139,30 @@ fn code_shared_by_two_counters_in_the_window_is_accepted_once() {
             state = accepted(judge(&state, &code_of(&state, counter)));
         }
         let next = code_of(&state, second + 1);
-        assert_eq!(accepted(judge(&state, &next)).counter, second + 2, "one press more, and the owner goes on");
+        assert_eq!(accepted(judge(&state, &next)).counter, second + 2, "the next code is accepted");
     }
 }
 
 #[test]
 fn last_counters_neither_overflow_nor_are_accepted_twice() {
     let last = u64::MAX;
-    let state = at(last - 1);
-    let spent = accepted(judge(&state, &code_of(&state, last - 1)));
-    assert_eq!(spent.counter, last);
-    assert_spent(&judge(&spent, &code_of(&spent, last - 1)));
+    let state = state_at(last - 1);
+    let exhausted = accepted(judge(&state, &code_of(&state, last - 1)));
+    assert_eq!(exhausted.counter, last);
+    assert_replayed(&judge(&exhausted, &code_of(&exhausted, last - 1)));
     for _ in 0..2 {
-        assert_wrong(&judge(&spent, &code_of(&spent, last)));
-        assert_wrong(&judge_pair(&spent, &code_of(&spent, last), &code_of(&spent, 0)));
+        assert_wrong(&judge(&exhausted, &code_of(&exhausted, last)));
+        assert_wrong(&judge_pair(&exhausted, &code_of(&exhausted, last), &code_of(&exhausted, 0)));
     }
-    let close = at(last - 3);
-    assert_eq!(accepted(judge_pair(&close, &code_of(&close, last - 3), &code_of(&close, last - 2))).counter, last - 1);
-    assert_wrong(&judge_pair(&close, &code_of(&close, last - 1), &code_of(&close, last)));
-    assert!(Hotp.diagnose(&spent.write(), &Submission::Code(&code("00000000")), now()).is_none());
+    let near_max = state_at(last - 3);
+    assert_eq!(accepted(judge_pair(&near_max, &code_of(&near_max, last - 3), &code_of(&near_max, last - 2))).counter, last - 1);
+    assert_wrong(&judge_pair(&near_max, &code_of(&near_max, last - 1), &code_of(&near_max, last)));
+    assert!(Hotp.diagnose(&exhausted.write(), &Submission::Code(&code("00000000")), now()).is_none());
 }
 
 #[test]
 fn resync_accepts_two_consecutive_codes_of_the_next_hundred() {
-    let state = at(1_000);
+    let state = state_at(1_000);
     for first in [1_000, 1_001, 1_050, 1_098] {
         let after = accepted(judge_pair(&state, &code_of(&state, first), &code_of(&state, first + 1)));
         assert_eq!(after.counter, first + 2);
@@ -172,38 +172,38 @@ fn resync_accepts_two_consecutive_codes_of_the_next_hundred() {
     {
         assert_wrong(&judge_pair(&state, &code_of(&state, first), &code_of(&state, second)));
     }
-    assert_spent(&judge_pair(&state, &code_of(&state, 998), &code_of(&state, 999)));
+    assert_replayed(&judge_pair(&state, &code_of(&state, 998), &code_of(&state, 999)));
 }
 
 #[test]
-fn resync_burns_both_codes() {
-    let state = at(0);
+fn resync_consumes_both_codes() {
+    let state = state_at(0);
     let (first, second) = (code_of(&state, 40), code_of(&state, 41));
     assert_wrong(&judge(&state, &first));
     let state = accepted(judge_pair(&state, &first, &second));
-    assert_spent(&judge(&state, &first));
-    assert_spent(&judge(&state, &second));
-    assert_spent(&judge_pair(&state, &first, &second));
+    assert_replayed(&judge(&state, &first));
+    assert_replayed(&judge(&state, &second));
+    assert_replayed(&judge_pair(&state, &first, &second));
     accepted(judge(&state, &code_of(&state, 42)));
 }
 
 #[test]
 fn hint_names_a_wrong_counter_or_an_ignored_setting() {
-    let chosen = State { key: OathKey { algorithm: Algorithm::SHA256, digits: 8, ..at(0).key }, ..at(500) };
-    let hint = |answer: &str| Hotp.diagnose(&chosen.write(), &Submission::Code(&code(answer)), now());
+    let configured = State { key: OathKey { algorithm: Algorithm::SHA256, digits: 8, ..state_at(0).key }, ..state_at(500) };
+    let hint = |answer: &str| Hotp.diagnose(&configured.write(), &Submission::Code(&code(answer)), now());
     let counter = |app_at| Some(Hint::Counter { app_at, expected: 500 });
-    assert_eq!(hint(&code_of(&chosen, 511)), counter(511));
-    assert_eq!(hint(&code_of(&chosen, 599)), counter(599));
-    assert_eq!(hint(&code_of(&chosen, 600)), None);
-    assert_eq!(hint(&code_of(&chosen, 0)), counter(0));
-    let ignorant = at(500);
+    assert_eq!(hint(&code_of(&configured, 511)), counter(511));
+    assert_eq!(hint(&code_of(&configured, 599)), counter(599));
+    assert_eq!(hint(&code_of(&configured, 600)), None);
+    assert_eq!(hint(&code_of(&configured, 0)), counter(0));
+    let default_app = state_at(500);
     let setting = Some(Hint::Setting { algorithm: "SHA1".to_owned(), digits: 6, period: None });
-    assert_eq!(hint(&code_of(&ignorant, 500)), setting);
+    assert_eq!(hint(&code_of(&default_app, 500)), setting);
     assert_eq!(hint("00000000"), None);
 }
 
 #[test]
-fn setting_out_of_range_is_refused_by_name() {
+fn out_of_range_setting_is_rejected_with_its_field_name() {
     assert_eq!(Setting::choose(None, None, None, None), Ok(Setting::default()));
     let largest = Setting::choose(Some("SHA512"), Some(8), Some(MAX_INITIAL_COUNTER), Some(5));
     assert_eq!(largest.map(|setting| setting.initial_count), Ok(9_223_372_036_854_775_807));
@@ -215,7 +215,7 @@ fn setting_out_of_range_is_refused_by_name() {
         (None, None, None, Some(4), "resync_threshold"),
         (None, None, None, Some(11), "resync_threshold"),
     ] {
-        let chosen = Setting::choose(algorithm, digits, initial_count, threshold);
-        assert_eq!(chosen, Err(Refusal::BadSetting(field.to_owned())));
+        let configured = Setting::choose(algorithm, digits, initial_count, threshold);
+        assert_eq!(configured, Err(Refusal::BadSetting(field.to_owned())));
     }
 }

@@ -10,10 +10,10 @@ use crate::model::Code;
 
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 
-/// A fast replacement for Argon2id, for tests that only compare hashes. `seal/stretch.rs` tests these codes with
+/// A fast replacement for Argon2id, for tests that only compare hashes. `seal/hashing.rs` tests these codes with
 /// Argon2id.
 #[allow(clippy::unnecessary_wraps, reason = "Argon2id can fail")]
-fn quick(secret: &[u8], salt: &[u8], cost: StretchCost) -> Result<Secret<[u8; 32]>, Infallible> {
+fn fast_hash(secret: &[u8], salt: &[u8], cost: StretchCost) -> Result<Secret<[u8; 32]>, Infallible> {
     let hash = Sha256::new().chain_update(secret).chain_update(salt).chain_update(cost.memory_kib.to_be_bytes());
     Ok(Secret::new(hash.finalize().into()))
 }
@@ -29,17 +29,17 @@ fn random(seed: u64) -> impl FnMut(&mut [u8]) {
 }
 
 fn set(seed: u64) -> (Vec<RecoveryCode>, State) {
-    let drawn = draw(random(seed));
-    let Ok(state) = drawn.state(quick, NOW);
-    (drawn.codes().cloned().collect(), state)
+    let new_set = draw(random(seed));
+    let Ok(state) = new_set.state(fast_hash, NOW);
+    (new_set.codes().cloned().collect(), state)
 }
 
 fn judge(state: &State, code: &RecoveryCode) -> Verdict {
-    let Ok(answer) = state.unstretched(code).stretched(quick);
+    let Ok(answer) = state.unstretched(code).stretched(fast_hash);
     RecoveryCodes.judge(&state.write(), &Submission::Recovery(&answer), NOW).expect("a readable state")
 }
 
-fn after(verdict: Verdict) -> State {
+fn accepted_state(verdict: Verdict) -> State {
     let Verdict::Right { state } = verdict else { panic!("{verdict:?}") };
     State::read(&state).expect("a state")
 }
@@ -49,7 +49,7 @@ fn each_code_is_accepted_once_and_the_others_stay_valid() {
     let (codes, mut state) = set(1);
     for (used, code) in codes.iter().enumerate() {
         assert_eq!(state.remaining(), 10 - used);
-        state = after(judge(&state, code));
+        state = accepted_state(judge(&state, code));
         assert_eq!(state.entries[used].used_at, Some(NOW));
         assert!(matches!(judge(&state, code), Verdict::Replayed { fresh_at: None }));
     }
@@ -57,26 +57,26 @@ fn each_code_is_accepted_once_and_the_others_stay_valid() {
 }
 
 #[test]
-fn code_of_another_set_is_wrong_even_with_a_known_lead() {
+fn code_of_another_set_is_wrong_even_with_a_known_prefix() {
     let (_, state) = set(1);
     let (others, _) = set(2);
     for code in &others {
         assert!(matches!(judge(&state, code), Verdict::Wrong));
     }
-    let borrowed = format!("{}{}", state.entries[3].lead, "0".repeat(16)).parse().expect("a code");
-    assert!(matches!(judge(&state, &borrowed), Verdict::Wrong));
+    let forged = format!("{}{}", state.entries[3].lead, "0".repeat(16)).parse().expect("a code");
+    assert!(matches!(judge(&state, &forged), Verdict::Wrong));
 }
 
 #[test]
-fn wrong_code_with_the_lead_of_a_used_one_is_wrong_not_replayed() {
+fn wrong_code_with_used_prefix_is_not_reported_as_replayed() {
     let (codes, state) = set(1);
-    let state = after(judge(&state, &codes[0]));
+    let state = accepted_state(judge(&state, &codes[0]));
     let guess = format!("{}{}", codes[0].lead(), "0".repeat(16)).parse().expect("a code");
     assert!(matches!(judge(&state, &guess), Verdict::Wrong));
 }
 
 #[test]
-fn set_has_ten_new_codes_with_different_leads() {
+fn set_has_ten_codes_with_unique_prefixes() {
     let mut seen = BTreeSet::new();
     for seed in 0..50 {
         let (codes, state) = set(seed);
@@ -88,35 +88,35 @@ fn set_has_ten_new_codes_with_different_leads() {
 }
 
 #[test]
-fn code_with_a_duplicate_lead_is_drawn_again() {
+fn code_with_duplicate_prefix_is_regenerated() {
     // Each code comes twice.
     let mut draws = 0_u8;
-    let drawn = draw(|bytes| {
+    let new_set = draw(|bytes| {
         if bytes.len() == 20 {
             draws += 1;
             bytes.fill(draws / 2);
         }
     });
-    assert_eq!(drawn.codes().map(RecoveryCode::lead).collect::<BTreeSet<_>>().len(), SET);
+    assert_eq!(new_set.codes().map(RecoveryCode::lead).collect::<BTreeSet<_>>().len(), SET);
 }
 
 #[test]
 fn code_is_hashed_at_the_cost_of_its_set() {
     let (codes, state) = set(1);
-    let dearer = State { cost: StretchCost { memory_kib: 40_000, ..state.cost }, ..state.clone() };
+    let higher_cost = State { cost: StretchCost { memory_kib: 40_000, ..state.cost }, ..state.clone() };
     assert!(matches!(judge(&state, &codes[0]), Verdict::Right { .. }));
-    assert!(matches!(judge(&dearer, &codes[0]), Verdict::Wrong));
+    assert!(matches!(judge(&higher_cost, &codes[0]), Verdict::Wrong));
 }
 
 #[test]
-fn unknown_lead_costs_as_much_work_as_a_known_one() {
+fn unknown_and_known_prefixes_have_equal_hashing_cost() {
     let (codes, state) = set(1);
     let (others, _) = set(2);
     let costs = [&codes[0], &others[0]].map(|code| {
         let cost = std::cell::Cell::new(None);
-        let Ok(_) = state.unstretched(code).stretched(|secret, salt, asked| {
-            cost.set(Some((secret.len(), salt.len(), asked)));
-            quick(secret, salt, asked)
+        let Ok(_) = state.unstretched(code).stretched(|secret, salt, params| {
+            cost.set(Some((secret.len(), salt.len(), params)));
+            fast_hash(secret, salt, params)
         });
         cost.get()
     });
@@ -134,14 +134,14 @@ fn answer_of_another_kind_is_wrong() {
 mod parsing {
     use super::super::*;
 
-    fn read(typed: &str) -> Result<String, RecoveryCodeError> {
-        typed.parse::<RecoveryCode>().map(|code| code.grouped().expose().clone())
+    fn read(input: &str) -> Result<String, RecoveryCodeError> {
+        input.parse::<RecoveryCode>().map(|code| code.grouped().expose().clone())
     }
 
     #[test]
-    fn code_is_read_in_every_spelling() {
+    fn parsing_ignores_case_separators_and_lookalikes() {
         let code = "k7qm-x3fp-9t2w-hc4v-b8n1";
-        for typed in [
+        for input in [
             code,
             "K7QM-X3FP-9T2W-HC4V-B8N1",
             "k7qmx3fp9t2whc4vb8n1",
@@ -153,15 +153,15 @@ mod parsing {
             "\u{feff}k7qm\u{ad}x3fp\u{200b}9t2whc4vb8n1\u{200e}",
             "k７qm-x٣fp-９t２w-hc४v-b８n１",
         ] {
-            assert_eq!(read(typed).as_deref(), Ok(code), "{typed:?}");
+            assert_eq!(read(input).as_deref(), Ok(code), "{input:?}");
         }
         assert_eq!(read("oOoO-0000-oooo-OOOO-0o0o").as_deref(), Ok("0000-0000-0000-0000-0000"));
     }
 
     #[test]
-    fn any_other_text_is_refused() {
+    fn malformed_code_is_rejected() {
         let long = format!("k7qm-x3fp-9t2w-hc4v-b8n1{}", " ".repeat(120));
-        for typed in [
+        for input in [
             "",
             "----",
             "k7qm-x3fp-9t2w-hc4v-b8n",
@@ -175,7 +175,7 @@ mod parsing {
             "482913",
             long.as_str(),
         ] {
-            assert_eq!(read(typed), Err(RecoveryCodeError), "{typed:?}");
+            assert_eq!(read(input), Err(RecoveryCodeError), "{input:?}");
         }
     }
 
@@ -201,7 +201,7 @@ mod parsing {
     }
 
     #[test]
-    fn lead_is_the_first_group_and_the_secret_has_80_bits() {
+    fn prefix_is_the_first_group_and_the_secret_has_80_bits() {
         let code: RecoveryCode = "k7qm-x3fp-9t2w-hc4v-b8nd".parse().expect("a code");
         assert_eq!(code.lead(), "k7qm");
         assert_eq!(code.secret(), b"x3fp9t2whc4vb8nd");

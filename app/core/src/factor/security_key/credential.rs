@@ -13,7 +13,7 @@ use crate::model::{FactorKind, FactorRecord, FactorState, Grade, Holder, Timesta
 /// The name of this kind.
 pub const KIND: FactorKind = FactorKind::new("security-key");
 
-/// What is stored for a credential (the credential record of section 4).
+/// The stored state of a credential (the credential record of section 4).
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[allow(clippy::struct_excessive_bools, reason = "the flags of a credential are independent of each other")]
 pub struct State {
@@ -125,10 +125,10 @@ pub fn fingerprint(factor: &FactorRecord) -> Option<String> {
 /// Returns the key with a [`fingerprint`], ignoring case, spaces and dashes.
 pub fn find_by_fingerprint<'f>(
     mut factors: impl Iterator<Item = &'f FactorRecord>,
-    typed: &str,
+    input: &str,
 ) -> Option<&'f FactorRecord> {
-    let typed = typed.replace(['-', ' '], "");
-    factors.find(|factor| fingerprint(factor).is_some_and(|own| own.replace('-', "").eq_ignore_ascii_case(&typed)))
+    let input = input.replace(['-', ' '], "");
+    factors.find(|factor| fingerprint(factor).is_some_and(|actual| actual.replace('-', "").eq_ignore_ascii_case(&input)))
 }
 
 /// The verifier of security keys.
@@ -149,8 +149,8 @@ impl Factor for SecurityKey {
     }
 
     /// Compares the signature counter (7.2.22). The counter of a device-bound key must have increased since the last
-    /// assertion, unless both are zero. Copies of a synced key count separately or not at all, so its counter never leads
-    /// to a refusal.
+    /// assertion, unless both are zero. Copies of a synced key count separately or not at all, so its counter never
+    /// leads to a refusal.
     fn judge(&self, state: &FactorState, submission: &Submission<'_>, _now: Timestamp) -> Result<Verdict, Unreadable> {
         let Submission::Assertion(assertion) = submission else { return Ok(Verdict::Wrong) };
         let state = State::read(state)?;
@@ -285,8 +285,8 @@ mod tests {
     const POINT: &str = "046b17d1f2e12c4247f8bce6e563a440f277037d812deb33a0f4a13945d898c296\
                          4fe342e2fe1a7f9b8ee7eb4a7c0f9e162bce33576b315ececbb6406837bf51f5";
 
-    fn key(site: &str, of: &str, public_key: Vec<u8>) -> Result<State, PortableKeyError> {
-        let key = json!({ "id": "AQI", site: of, "public_key": Bytes(public_key), "user_handle": "Aw" });
+    fn key(site: &str, value: &str, public_key: Vec<u8>) -> Result<State, PortableKeyError> {
+        let key = json!({ "id": "AQI", site: value, "public_key": Bytes(public_key), "user_handle": "Aw" });
         State::try_from(serde_json::from_value::<PortableKey>(key).expect("a key"))
     }
 
@@ -296,11 +296,11 @@ mod tests {
 
     #[test]
     fn key_is_the_same_after_an_export() {
-        for (site, of) in [("rp_id", "shop.example"), ("app_id", "https://shop.example/app-id.json")] {
-            let state = key(site, of, point()).expect("a key");
+        for (site, value) in [("rp_id", "shop.example"), ("app_id", "https://shop.example/app-id.json")] {
+            let state = key(site, value, point()).expect("a key");
             let state = State { count: 7, backup_eligible: true, transports: vec!["usb".to_owned()], ..state };
-            let written = serde_json::to_string(&PortableKey::from(&state)).expect("JSON");
-            assert_eq!(State::try_from(serde_json::from_str::<PortableKey>(&written).expect("a key")), Ok(state));
+            let exported = serde_json::to_string(&PortableKey::from(&state)).expect("JSON");
+            assert_eq!(State::try_from(serde_json::from_str::<PortableKey>(&exported).expect("a key")), Ok(state));
         }
     }
 
@@ -309,8 +309,8 @@ mod tests {
         let rp = |public_key| key("rp_id", "shop.example", public_key);
         // OKP, EdDSA, Ed25519.
         let ed25519 = [&[0xa4, 0x01, 0x01, 0x03, 0x27, 0x20, 0x06, 0x21, 0x58, 0x20][..], &[7; 32]].concat();
-        let no_point = [&[0x04][..], &[7; 64]].concat();
-        for public_key in [ed25519, no_point, vec![7; 65], Vec::new()] {
+        let off_curve = [&[0x04][..], &[7; 64]].concat();
+        for public_key in [ed25519, off_curve, vec![7; 65], Vec::new()] {
             assert_eq!(rp(public_key), Err(PortableKeyError::PublicKey));
         }
         assert_eq!(key("rp_id", "https://shop.example", point()), Err(PortableKeyError::Site));

@@ -1,4 +1,5 @@
-//! The scope of a credential: a WebAuthn relying party (5.1.3) or a U2F app id (FIDO AppID and Facet Specification 3.1).
+//! The scope of a credential: a WebAuthn relying party (5.1.3) or a U2F app id (FIDO AppID and Facet Specification
+//! 3.1).
 
 use std::fmt;
 use std::str::FromStr;
@@ -56,7 +57,7 @@ impl RelyingParty {
         let url = Url::parse(origin).map_err(|_| RelyingPartyError::Origin)?;
         let host = url.host_str().unwrap_or_default();
         let is_secure = url.scheme() == "https" || (url.scheme() == "http" && host == "localhost");
-        let is_in_scope = host == id || host.strip_suffix(id).is_some_and(|front| front.ends_with('.'));
+        let is_in_scope = host == id || host.strip_suffix(id).is_some_and(|subdomain| subdomain.ends_with('.'));
         if !is_secure || !is_in_scope || !is_host_name(host) || url.origin().ascii_serialization() != origin {
             return Err(RelyingPartyError::Origin);
         }
@@ -64,8 +65,8 @@ impl RelyingParty {
     }
 }
 
-/// Returns whether an origin is that of an Android app: the SHA-256 of its certificate, as unpadded base64url. The platform
-/// checks that the app belongs to the relying party.
+/// Returns whether an origin is that of an Android app: the SHA-256 of its certificate, as unpadded base64url. The
+/// platform checks that the app belongs to the relying party.
 fn is_android_app(origin: &str) -> bool {
     let hash = origin.strip_prefix("android:apk-key-hash:").map(|hash| BASE64URL_NOPAD.decode(hash.as_bytes()));
     hash.is_some_and(|hash| hash.is_ok_and(|hash| hash.len() == 32))
@@ -241,9 +242,9 @@ mod tests {
     }
 
     #[test]
-    fn any_other_text_is_refused_with_the_reason() {
+    fn invalid_app_id_is_rejected_with_the_reason() {
         use AppIdError::{NotAUrl, NotSecure, TooLong, UserInfo};
-        for (text, why) in [
+        for (text, error) in [
             ("", NotAUrl),
             ("app.example.org", NotAUrl),
             ("https://", NotAUrl),
@@ -263,7 +264,7 @@ mod tests {
             ("https://ada@app.example.org", UserInfo),
             ("https://:pass@app.example.org", UserInfo),
         ] {
-            assert_eq!(text.parse::<AppId>(), Err(why), "{text}");
+            assert_eq!(text.parse::<AppId>(), Err(error), "{text}");
         }
         let long = |length: usize| format!("https://app.example.org/{}", "a".repeat(length - 24));
         assert!(long(512).parse::<AppId>().is_ok());

@@ -18,21 +18,22 @@ pub(super) const MAX_ID_BYTES: usize = 1023;
 const MAX_TRANSPORTS: usize = 8;
 const MAX_TRANSPORT_BYTES: usize = 16;
 
-/// Bytes that are serialised as unpadded base64url. Padding and standard base64, which older clients send, are accepted.
+/// Bytes that are serialised as unpadded base64url. Padding and standard base64, which older clients send, are
+/// accepted.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Bytes(pub Vec<u8>);
 
 impl<'de> Deserialize<'de> for Bytes {
-    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        let text = String::deserialize(from)?.replace('+', "-").replace('/', "_");
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let text = String::deserialize(deserializer)?.replace('+', "-").replace('/', "_");
         let encoding = if text.ends_with('=') { BASE64URL } else { BASE64URL_NOPAD };
         encoding.decode(text.as_bytes()).map(Self).map_err(|_| de::Error::custom("not base64url"))
     }
 }
 
 impl Serialize for Bytes {
-    fn serialize<S: Serializer>(&self, to: S) -> Result<S::Ok, S::Error> {
-        to.serialize_str(&BASE64URL_NOPAD.encode(&self.0))
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(&BASE64URL_NOPAD.encode(&self.0))
     }
 }
 
@@ -156,16 +157,16 @@ pub(super) fn hash_challenge(challenge: &str) -> String {
 }
 
 /// Deserialises transports (5.2.1.1). Keeps unknown names; drops malformed, repeated and surplus ones.
-pub(super) fn transports<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<String>, D::Error> {
-    let mut kept = Vec::new();
-    for name in Option::<Vec<String>>::deserialize(from)?.unwrap_or_default() {
+pub(super) fn transports<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Vec<String>, D::Error> {
+    let mut names = Vec::new();
+    for name in Option::<Vec<String>>::deserialize(deserializer)?.unwrap_or_default() {
         let is_valid = (1..=MAX_TRANSPORT_BYTES).contains(&name.len())
             && name.bytes().all(|b| b.is_ascii_lowercase() || b == b'-');
-        if is_valid && kept.len() < MAX_TRANSPORTS && !kept.contains(&name) {
-            kept.push(name);
+        if is_valid && names.len() < MAX_TRANSPORTS && !names.contains(&name) {
+            names.push(name);
         }
     }
-    Ok(kept)
+    Ok(names)
 }
 
 /// `CollectedClientData`, without the members that are not checked.
@@ -228,8 +229,8 @@ impl<'a> AuthenticatorData<'a> {
         ensure(flags & RESERVED == 0, KeyFlaw::ReservedFlags)?;
         let mut attested = None;
         if flags & ATTESTED != 0 {
-            let (found, trailing) = AttestedCredential::read(rest)?;
-            (attested, rest) = (Some(found), trailing);
+            let (credential, trailing) = AttestedCredential::read(rest)?;
+            (attested, rest) = (Some(credential), trailing);
         }
         if flags & EXTENSIONS != 0 {
             let (Value::Map(_), trailing) = split_cbor(rest)? else { return Err(KeyFlaw::Malformed) };

@@ -35,15 +35,15 @@ fn assertion(count: u32, backup_eligible: bool) -> Assertion {
     Assertion { credential_id: vec![7; 16], count, verified, backup_eligible, backed_up }
 }
 
-fn judge(stored: u32, told: u32) -> Verdict {
-    let assertion = assertion(told, false);
+fn judge(stored: u32, received: u32) -> Verdict {
+    let assertion = assertion(received, false);
     let now = Timestamp::from_secs(1_000_000_000);
     SecurityKey.judge(&key(stored).write(), &Submission::Assertion(&assertion), now).expect("a readable state")
 }
 
 #[test]
 fn counter_that_does_not_increase_is_refused_unless_both_are_zero() {
-    for (stored, told, passes) in [
+    for (stored, received, is_accepted) in [
         (0, 0, true),
         (0, 1, true),
         (1, 2, true),
@@ -56,48 +56,48 @@ fn counter_that_does_not_increase_is_refused_unless_both_are_zero() {
         (u32::MAX, u32::MAX, false),
         (u32::MAX, 0, false),
     ] {
-        let verdict = judge(stored, told);
-        assert_eq!(matches!(verdict, Verdict::Right { .. }), passes, "{stored} then {told}: {verdict:?}");
-        assert_eq!(matches!(verdict, Verdict::Cloned), !passes, "{stored} then {told}: {verdict:?}");
+        let verdict = judge(stored, received);
+        assert_eq!(matches!(verdict, Verdict::Right { .. }), is_accepted, "{stored} then {received}: {verdict:?}");
+        assert_eq!(matches!(verdict, Verdict::Cloned), !is_accepted, "{stored} then {received}: {verdict:?}");
     }
 }
 
 #[test]
 fn accepted_answer_updates_only_the_counter_and_the_flags() {
     let Verdict::Right { state } = judge(4, 5) else { panic!("not accepted") };
-    let kept = State::read(&state).expect("a readable state");
-    assert_eq!(kept, State { count: 5, verified: false, ..key(4) });
+    let updated = State::read(&state).expect("a readable state");
+    assert_eq!(updated, State { count: 5, verified: false, ..key(4) });
 }
 
 #[test]
 fn counter_of_a_synced_key_that_does_not_increase_is_accepted_with_a_notice() {
     let now = Timestamp::from_secs(1_000_000_000);
-    for (stored, told, risen) in
+    for (stored, received, increased) in
         [(0, 0, true), (0, 1, true), (1, 2, true), (1, 0, false), (7, 7, false), (900, 3, false)]
     {
-        let (before, told) = (State { backup_eligible: true, ..key(stored) }.write(), assertion(told, true));
-        let submission = Submission::Assertion(&told);
+        let (before, received) = (State { backup_eligible: true, ..key(stored) }.write(), assertion(received, true));
+        let submission = Submission::Assertion(&received);
         let verdict = SecurityKey.judge(&before, &submission, now).expect("a readable state");
-        let Verdict::Right { state } = verdict else { panic!("{stored} then {}: {verdict:?}", told.count) };
-        assert_eq!(State::read(&state).expect("a readable state").count, told.count);
+        let Verdict::Right { state } = verdict else { panic!("{stored} then {}: {verdict:?}", received.count) };
+        assert_eq!(State::read(&state).expect("a readable state").count, received.count);
         let notice = SecurityKey.notice(&before, &submission).expect("a readable state");
-        assert_eq!(notice, (!risen).then_some(Notice::CountNotRisen), "{stored} then {}", told.count);
+        assert_eq!(notice, (!increased).then_some(Notice::CountNotRisen), "{stored} then {}", received.count);
     }
 }
 
 #[test]
 fn key_that_becomes_synced_is_accepted_with_a_notice_and_stays_synced() {
-    let (before, told) = (key(5).write(), assertion(0, true));
-    let submission = Submission::Assertion(&told);
+    let (before, received) = (key(5).write(), assertion(0, true));
+    let submission = Submission::Assertion(&received);
     assert_eq!(SecurityKey.notice(&before, &submission).expect("a readable state"), Some(Notice::BecameSynced));
     let verdict = SecurityKey.judge(&before, &submission, Timestamp::from_secs(0)).expect("a readable state");
     let Verdict::Right { state } = verdict else { panic!("{verdict:?}") };
-    let kept = State::read(&state).expect("a readable state");
-    assert!(kept.backup_eligible && kept.backed_up);
+    let updated = State::read(&state).expect("a readable state");
+    assert!(updated.backup_eligible && updated.backed_up);
 }
 
 #[test]
-fn answer_belongs_to_the_key_with_its_credential_id() {
+fn assertion_matches_key_by_credential_id() {
     let state = key(0).write();
     let is_for = |submission: &Submission<'_>| SecurityKey.is_for(&state, submission).expect("a readable state");
     let mut assertion = assertion(0, false);
@@ -106,8 +106,8 @@ fn answer_belongs_to_the_key_with_its_credential_id() {
     assert!(!is_for(&Submission::Assertion(&assertion)));
     let code = "482913".parse().expect("a code");
     assert!(!is_for(&Submission::Code(&code)));
-    let judged = SecurityKey.judge(&state, &Submission::Code(&code), Timestamp::from_secs(0));
-    assert!(matches!(judged, Ok(Verdict::Wrong)));
+    let verdict = SecurityKey.judge(&state, &Submission::Code(&code), Timestamp::from_secs(0));
+    assert!(matches!(verdict, Ok(Verdict::Wrong)));
 }
 
 #[test]
@@ -124,7 +124,7 @@ fn relying_party_id_is_the_host_of_the_origin() {
 #[test]
 fn form_of_a_key_follows_from_its_transports() {
     let form = |transports: &[&str]| {
-        State { transports: transports.iter().map(|it| (*it).to_owned()).collect(), ..key(0) }.form()
+        State { transports: transports.iter().map(|name| (*name).to_owned()).collect(), ..key(0) }.form()
     };
     assert_eq!(form(&["internal"]), KeyForm::BuiltIn);
     assert_eq!(form(&["hybrid", "internal"]), KeyForm::BuiltIn);
@@ -138,14 +138,14 @@ fn app_id_is_stored_only_if_there_is_one() {
     let old = key(3).write();
     assert!(!old.expose().windows(6).any(|window| window == b"app_id"));
     assert_eq!(State::read(&old).expect("a readable state"), key(3));
-    let of_app = State { app_id: Some("https://door.example.org".parse().expect("an app id")), ..key(3) };
-    assert_eq!(State::read(&of_app.write()).expect("a readable state"), of_app);
+    let u2f_key = State { app_id: Some("https://door.example.org".parse().expect("an app id")), ..key(3) };
+    assert_eq!(State::read(&u2f_key.write()).expect("a readable state"), u2f_key);
 }
 
 #[test]
 fn stored_form_of_a_key_is_unchanged() {
-    let of_app = State { app_id: Some("https://door.example.org".parse().expect("an app id")), ..key(70_000) };
-    for (hex, state) in [(STORED, key(3)), (STORED_OF_APP, of_app)] {
+    let u2f_key = State { app_id: Some("https://door.example.org".parse().expect("an app id")), ..key(70_000) };
+    for (hex, state) in [(STORED, key(3)), (STORED_U2F_KEY, u2f_key)] {
         let stored = data_encoding::HEXLOWER.decode(hex.as_bytes()).expect("hexadecimal");
         assert_eq!(State::read(&FactorState::new(stored.clone())).expect("a readable state"), state);
         assert_eq!(data_encoding::HEXLOWER.encode(state.write().expose()), hex);
@@ -158,7 +158,7 @@ const STORED: &str = "8cad63726564656e7469616c5f6964c410070707070707070707070707
 6c65c4200909090909090909090909090909090909090909090909090909090909090909a572705f6964b0646f6f722e6578\
 616d706c652e6f7267a66f726967696eb868747470733a2f2f646f6f722e6578616d706c652e6f7267a6616167756964c410\
 00000000000000000000000000000000";
-const STORED_OF_APP: &str = "8dad63726564656e7469616c5f6964c41007070707070707070707070707070707aa7075626c69635f6b6579c403010203a5\
+const STORED_U2F_KEY: &str = "8dad63726564656e7469616c5f6964c41007070707070707070707070707070707aa7075626c69635f6b6579c403010203a5\
 636f756e74ce00011170b876657269666965645f61745f726567697374726174696f6ec3a87665726966696564c3af626163\
 6b75705f656c696769626c65c2a96261636b65645f7570c2aa7472616e73706f72747392a3757362a36e6663ab757365725f\
 68616e646c65c4200909090909090909090909090909090909090909090909090909090909090909a572705f6964b0646f6f\
@@ -183,16 +183,16 @@ fn register(rp: &RelyingParty, authenticator: &mut Authenticator) -> State {
     State::read(&key.expect("registers").write()).expect("decodes")
 }
 
-type Started = (AuthenticationCeremony, RequestChallengeResponse);
+type StartedCeremony = (AuthenticationCeremony, RequestChallengeResponse);
 
 /// Starts a second-factor ceremony and a passkey ceremony.
-fn start_both(rp: &RelyingParty, key: &State) -> [Started; 2] {
+fn start_both(rp: &RelyingParty, key: &State) -> [StartedCeremony; 2] {
     let second_factor = AuthenticationCeremony::begin(rp.clone(), std::slice::from_ref(key));
     [second_factor.expect("options"), AuthenticationCeremony::begin_with_passkey(rp.clone()).expect("options")]
 }
 
 fn finish(
-    (ceremony, options): &Started,
+    (ceremony, options): &StartedCeremony,
     key: &State,
     authenticator: &mut Authenticator,
 ) -> Result<Assertion, AnswerError> {

@@ -106,13 +106,13 @@ impl SignAnswer {
 ///
 /// # Errors
 /// Returns the first check that the response fails.
-pub fn verify_registration(ceremony: &Ceremony, user_handle: &[u8], answer: &RegisterAnswer) -> Result<State, KeyFlaw> {
-    let client_data = check_client_data("navigator.id.finishEnrollment", ceremony, &answer.client_data)?;
-    let registered = RegistrationMessage::read(&answer.registration_data.0)?;
-    registered.verify(&ceremony.app_id.hash(), &client_data)?;
+pub fn verify_registration(ceremony: &Ceremony, user_handle: &[u8], response: &RegisterAnswer) -> Result<State, KeyFlaw> {
+    let client_data = check_client_data("navigator.id.finishEnrollment", ceremony, &response.client_data)?;
+    let message = RegistrationMessage::read(&response.registration_data.0)?;
+    message.verify(&ceremony.app_id.hash(), &client_data)?;
     Ok(State {
-        credential_id: registered.key_handle.to_vec(),
-        public_key: cose::from_point(registered.public_key),
+        credential_id: message.key_handle.to_vec(),
+        public_key: cose::from_point(message.public_key),
         transports: vec!["usb".to_owned()],
         user_handle: user_handle.to_vec(),
         app_id: Some(ceremony.app_id.clone()),
@@ -125,8 +125,8 @@ pub fn verify_registration(ceremony: &Ceremony, user_handle: &[u8], answer: &Reg
 ///
 /// # Errors
 /// Returns the first check that the response fails, or an internal error if `key` is corrupt.
-pub fn verify_sign(ceremony: &Ceremony, key: &State, answer: &SignAnswer) -> Result<Assertion, AnswerError> {
-    let SignAnswer { signature_data, client_data, key_handle } = answer;
+pub fn verify_sign(ceremony: &Ceremony, key: &State, response: &SignAnswer) -> Result<Assertion, AnswerError> {
+    let SignAnswer { signature_data, client_data, key_handle } = response;
     let is_same_key = key_handle.as_ref().is_none_or(|handle| handle.0 == key.credential_id);
     ensure(is_same_key && key.app_id.as_ref() == Some(&ceremony.app_id), KeyFlaw::UnknownKey)?;
     let client_data = check_client_data("navigator.id.getAssertion", ceremony, client_data)?;

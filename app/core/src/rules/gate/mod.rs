@@ -1,4 +1,4 @@
-//! The rules of the gate: which requests to other applications are let through, and what a session needs for that.
+//! Access rules of the gate (forward auth).
 
 mod path;
 mod requirement;
@@ -16,14 +16,14 @@ use path::CanonicalPath;
 #[derive(Clone, Debug, Default)]
 pub struct Rules(Vec<Rule>);
 
-/// A rule: the requests that it is about, and who may send them.
+/// A rule: the requests that it matches, and who may send them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rule {
     /// The hosts; at least one.
     pub hosts: Vec<HostPattern>,
-    /// The beginnings of paths; none: every path.
+    /// The path prefixes. Empty matches every path.
     pub paths: Vec<PathPrefix>,
-    /// The methods; none: every method.
+    /// The HTTP methods. Empty matches every method.
     pub methods: Vec<Method>,
     /// Who may send these requests.
     pub access: Access,
@@ -38,7 +38,7 @@ pub enum Access {
     Restricted(Requirement),
 }
 
-/// One host, or all below a domain.
+/// An exact host name or a subdomain wildcard.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum HostPattern {
     /// `wiki.example.org`
@@ -130,7 +130,7 @@ impl Method {
         if is_method { Ok(Self(text.to_owned())) } else { Err(InvalidMethod) }
     }
 
-    /// Returns whether this is GET. Only such a request can be sent again after a detour to the portal.
+    /// Returns whether this is GET. Only such a request can be sent again after a redirect to the portal.
     pub fn is_get(&self) -> bool {
         self.0 == "GET"
     }
@@ -144,7 +144,7 @@ impl Method {
 /// Why no rule decides a request, which is therefore refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unmatched {
-    /// No rule is about such a request.
+    /// No rule matches the request.
     NoRule,
     /// The path is not canonical, and the host has paths without a rule.
     AmbiguousPath,
@@ -171,9 +171,9 @@ impl Rules {
     pub fn requirements(&self, target: &Target, method: &Method) -> Result<Vec<&Requirement>, Unmatched> {
         let rules = self.0.iter().filter(|rule| rule.applies_to(target.host(), method));
         if let Some(path) = CanonicalPath::parse(target.path()) {
-            let first = rules.clone().enumerate().find_map(|(at, rule)| Some((at, rule, rule.matched_depth(&path)?)));
-            let (at, rule, depth) = first.ok_or(Unmatched::NoRule)?;
-            if rules.clone().take(at).flat_map(|earlier| &earlier.paths).all(|prefix| path.is_outside(prefix, depth)) {
+            let first = rules.clone().enumerate().find_map(|(index, rule)| Some((index, rule, rule.matched_depth(&path)?)));
+            let (index, rule, depth) = first.ok_or(Unmatched::NoRule)?;
+            if rules.clone().take(index).flat_map(|earlier| &earlier.paths).all(|prefix| path.is_outside(prefix, depth)) {
                 return Ok(rule.requirement().into_iter().collect());
             }
         }
@@ -191,12 +191,12 @@ impl Rules {
         Err(if covered.is_empty() { Unmatched::NoRule } else { Unmatched::AmbiguousPath })
     }
 
-    /// Returns the positions of shadowed rules, each with that of the earlier rule that covers all of it or makes one of
-    /// its restricted hosts or paths public.
+    /// Returns the positions of shadowed rules, each with that of the earlier rule that covers all of it or makes one
+    /// of its restricted hosts or paths public.
     pub fn unreachable(&self) -> Vec<(usize, usize)> {
-        let covering = |(at, rule): (usize, &Rule)| {
-            let earlier = self.0[..at].iter().position(|earlier| earlier.shadows(rule));
-            earlier.map(|earlier| (at, earlier))
+        let covering = |(index, rule): (usize, &Rule)| {
+            let earlier = self.0[..index].iter().position(|earlier| earlier.shadows(rule));
+            earlier.map(|earlier| (index, earlier))
         };
         self.0.iter().enumerate().filter_map(covering).collect()
     }
@@ -222,9 +222,9 @@ impl Rule {
     }
 
     fn shadows(&self, later: &Self) -> bool {
-        // One entry is enough if the mistake would open it.
-        let opens = self.requirement().is_none() && later.requirement().is_some();
-        let is_enough = |covered: usize, of: usize| covered > 0 && (opens || covered == of);
+        // A partial overlap counts if it would make a restricted host or path public.
+        let makes_public = self.requirement().is_none() && later.requirement().is_some();
+        let is_enough = |covered: usize, total: usize| covered > 0 && (makes_public || covered == total);
         let hosts = later.hosts.iter().filter(|host| self.hosts.iter().any(|own| own.covers_all_of(host)));
         let paths = later.paths.iter().filter(|path| self.paths.iter().any(|own| own.covers_all_of(path)));
         let methods = later.methods.iter().filter(|method| self.methods.iter().any(|own| own.covers(method)));

@@ -12,7 +12,7 @@ use percent_encoding::percent_decode_str;
 const DELIMITERS: &str = "%/\\;?#\u{2024}\u{2025}\u{fe30}\u{fe52}\u{ff0e}\u{ff0f}\u{fe68}\u{ff3c}\
                           \u{fe6a}\u{ff05}\u{37e}\u{fe54}\u{ff1b}\u{fe56}\u{ff1f}\u{fe5f}\u{ff03}";
 
-/// The beginning of a path, of whole segments: `/admin` covers `/admin` and `/admin/users`, not `/administrator`.
+/// A path prefix that matches whole segments: `/admin` covers `/admin` and `/admin/users`, not `/administrator`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PathPrefix(Vec<String>);
 

@@ -1,4 +1,4 @@
-//! What a rule of the gate demands of a session.
+//! Access requirements of gate rules.
 
 use std::time::Duration;
 
@@ -7,14 +7,14 @@ use crate::rules::level::Level;
 use crate::rules::sign_up::AllowListEntry;
 use crate::rules::step_up;
 
-/// What a session needs to be let through.
+/// The conditions that a session must meet for access.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Requirement {
     /// The minimum level: 1 to 3.
     pub level: u8,
     /// The maximum age of a proof of that level; `None`: any time.
     pub fresh: Option<Duration>,
-    /// Whose sessions are let through; empty: those of every account.
+    /// The allowed accounts. Empty allows every account.
     pub who: Vec<Member>,
 }
 
@@ -36,7 +36,7 @@ impl Member {
     }
 }
 
-/// What a session has, and whose it is.
+/// The identity and authentication state of a session.
 #[derive(Clone, Copy, Debug)]
 pub struct SessionProofs<'a> {
     /// The account's address.
@@ -47,11 +47,11 @@ pub struct SessionProofs<'a> {
     pub has_second_factor: bool,
     /// The level of the session.
     pub level: Level,
-    /// The factors that it passed.
+    /// The factors that it verified.
     pub proofs: &'a [Proof],
 }
 
-/// What a session lacks.
+/// The reason why a session does not meet a requirement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Shortfall {
     /// The rule does not name the account. No factor changes that.
@@ -63,24 +63,24 @@ pub enum Shortfall {
 }
 
 impl Requirement {
-    /// Checks what a session has at `now`.
+    /// Checks that a session meets the requirement at `now`.
     ///
     /// # Errors
     /// Returns what the session lacks.
     pub fn check(&self, session: &SessionProofs<'_>, now: Timestamp) -> Result<(), Shortfall> {
-        let is_named = || {
+        let is_member = || {
             let address = session.address.lookup_form();
             self.who.iter().any(|member| member.includes(&address, session.groups))
         };
-        if !self.who.is_empty() && !is_named() {
+        if !self.who.is_empty() && !is_member() {
             return Err(Shortfall::Account);
         }
         if session.level.number() < self.level {
             return Err(Shortfall::Level(self.level));
         }
-        // An email code is not fresh beside a second factor, so neither is a trusted browser.
+        // If the account has a second factor, an email code is not a fresh proof, even in a trusted browser.
         let grade = Grade::for_level(self.level).max(if session.has_second_factor { Grade::Code } else { Grade::Mail });
-        let is_fresh = |span| step_up::grade_within(span, session.proofs, now) >= Some(grade);
+        let is_fresh = |max_age| step_up::grade_within(max_age, session.proofs, now) >= Some(grade);
         if self.fresh.is_none_or(is_fresh) { Ok(()) } else { Err(Shortfall::Fresh(grade)) }
     }
 }

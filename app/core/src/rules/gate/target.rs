@@ -1,12 +1,12 @@
-//! The address of a request to an application behind the gate, as a reverse proxy reports it.
+//! The URL of a request to an application behind the gate, as a reverse proxy reports it.
 
 use std::fmt;
 use std::str::FromStr;
 
 /// The maximum length of a host name (RFC 1035 2.3.4).
-const LONGEST_HOST: usize = 253;
+const MAX_HOST_LEN: usize = 253;
 
-/// An address of an application: `https://wiki.example.org/page?query`.
+/// A URL of an application: `https://wiki.example.org/page?query`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Target {
     is_https: bool,
@@ -17,14 +17,14 @@ pub struct Target {
     path_and_query: String,
 }
 
-/// Error returned when a proxy reports something that is not an address, or not one that every application reads in the
+/// Error returned when a proxy reports something that is not a URL, or not one that every application reads in the
 /// same way.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("not the address of an application")]
 pub struct InvalidTarget;
 
 impl Target {
-    /// Builds an address from its parts: the scheme, `host` or `host:port`, and path and query as they were sent.
+    /// Builds a URL from its parts: the scheme, `host` or `host:port`, and path and query as they were sent.
     ///
     /// # Errors
     /// Fails if a part is malformed.
@@ -36,17 +36,17 @@ impl Target {
             _ => return Err(InvalidTarget),
         };
         let (name, port) = match authority.split_once(':') {
-            Some((name, port)) => (name, Some(read_port(port)?)),
+            Some((name, port)) => (name, Some(parse_port(port)?)),
             None => (authority, None),
         };
         let host = host_name(name).ok_or(InvalidTarget)?;
-        // Browsers keep the fragment to themselves, so applications disagree about a `#`.
-        let is_plain = |byte: u8| !byte.is_ascii_control() && !matches!(byte, b' ' | b'#');
-        if !path_and_query.starts_with('/') || !path_and_query.bytes().all(is_plain) {
+        // Browsers never send the fragment, so applications disagree about a `#`.
+        let is_allowed = |byte: u8| !byte.is_ascii_control() && !matches!(byte, b' ' | b'#');
+        if !path_and_query.starts_with('/') || !path_and_query.bytes().all(is_allowed) {
             return Err(InvalidTarget);
         }
-        let usual = if is_https { 443 } else { 80 };
-        let port = port.filter(|port| *port != usual);
+        let default_port = if is_https { 443 } else { 80 };
+        let port = port.filter(|port| *port != default_port);
         Ok(Self { is_https, host, port, path_and_query: path_and_query.to_owned() })
     }
 
@@ -65,42 +65,42 @@ impl Target {
         self.path_and_query.split('?').next().unwrap_or_default()
     }
 
-    /// Returns another address of the same application.
+    /// Returns another URL of the same application.
     #[must_use]
     pub fn at(self, path_and_query: &str) -> Self {
         Self { path_and_query: path_and_query.to_owned(), ..self }
     }
 
-    /// Returns the address with https, at the same port.
+    /// Returns the URL with https, at the same port.
     #[must_use]
     pub fn over_https(self) -> Self {
         Self { is_https: true, ..self }
     }
 
-    /// Returns the address without its query and, if it is still longer than `most` bytes, without its path. An address
+    /// Returns the URL without its query and, if it is still longer than `max_len` bytes, without its path. A URL
     /// that is short enough stays as it is.
     #[must_use]
-    pub fn shortened(mut self, most: usize) -> Self {
-        if self.path_and_query.len() > most {
+    pub fn shortened(mut self, max_len: usize) -> Self {
+        if self.path_and_query.len() > max_len {
             self.path_and_query = self.path().to_owned();
         }
-        if self.path_and_query.len() > most {
+        if self.path_and_query.len() > max_len {
             "/".clone_into(&mut self.path_and_query);
         }
         self
     }
 }
 
-/// Returns a host name in lower case, without a trailing dot; `None` if it is none. Underscores occur in practice.
+/// Returns a host name in lower case, without a trailing dot; `None` if it is invalid. Underscores occur in practice.
 pub(super) fn host_name(text: &str) -> Option<String> {
     let name = text.strip_suffix('.').unwrap_or(text);
     let is_label = |label: &str| {
         !label.is_empty() && label.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(&byte))
     };
-    (name.len() <= LONGEST_HOST && name.split('.').all(is_label)).then(|| name.to_ascii_lowercase())
+    (name.len() <= MAX_HOST_LEN && name.split('.').all(is_label)).then(|| name.to_ascii_lowercase())
 }
 
-fn read_port(text: &str) -> Result<u16, InvalidTarget> {
+fn parse_port(text: &str) -> Result<u16, InvalidTarget> {
     let is_number = text.bytes().all(|byte| byte.is_ascii_digit());
     if is_number { text.parse().map_err(|_| InvalidTarget) } else { Err(InvalidTarget) }
 }
@@ -130,7 +130,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn address_is_read_without_the_case_of_its_host_its_dot_and_its_usual_port() {
+    fn parsing_normalises_host_case_trailing_dot_and_default_port() {
         for (text, address) in [
             ("https://App.Example.org/A?b=/c", "https://app.example.org/A?b=/c"),
             ("https://app.example.org.:443/", "https://app.example.org/"),
@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn everything_else_is_refused() {
+    fn malformed_url_is_rejected() {
         for text in [
             "",
             "/",
@@ -183,26 +183,26 @@ mod tests {
     }
 
     #[test]
-    fn address_at_another_path_keeps_only_its_origin() {
+    fn replacing_the_path_keeps_only_the_origin() {
         let target: Target = "http://a.example:81/a?b".parse().expect("a target");
         assert_eq!(target.at("/c").to_string(), "http://a.example:81/c");
     }
 
     #[test]
-    fn address_over_https_keeps_its_port() {
+    fn upgrade_to_https_keeps_the_port() {
         for (text, address) in [
             ("http://app.example.org/a?b", "https://app.example.org/a?b"),
             ("http://app.example.org:81/", "https://app.example.org:81/"),
             ("https://app.example.org/", "https://app.example.org/"),
         ] {
-            assert_eq!(text.parse::<Target>().map(|it| it.over_https().to_string()).as_deref(), Ok(address));
+            assert_eq!(text.parse::<Target>().map(|target| target.over_https().to_string()).as_deref(), Ok(address));
         }
     }
 
     #[test]
-    fn address_that_is_too_long_loses_its_query_first_and_its_path_last() {
+    fn long_url_drops_query_then_path() {
         let shortened =
-            |most| "https://a.example/path?query".parse::<Target>().map(|it| it.shortened(most).to_string());
+            |max_len| "https://a.example/path?query".parse::<Target>().map(|target| target.shortened(max_len).to_string());
         assert_eq!(shortened(11).as_deref(), Ok("https://a.example/path?query"));
         assert_eq!(shortened(10).as_deref(), Ok("https://a.example/path"));
         assert_eq!(shortened(5).as_deref(), Ok("https://a.example/path"));

@@ -1,4 +1,4 @@
-//! Which rule decides, and what it demands.
+//! Tests of rule matching and access requirements.
 
 use std::time::Duration;
 
@@ -149,7 +149,7 @@ fn canonical_path_needs_only_its_own_rule() {
 proptest! {
     /// An application may read a path in any of these ways, and serves what it finds there.
     #[test]
-    fn path_below_admin_in_any_reading_never_gets_less_than_its_level(
+    fn path_that_normalises_to_admin_requires_admin_level(
         parts in proptest::collection::vec(
             proptest::sample::select(vec![
                 "/", "admin", "public", "..", ".", "%2e", "%2E%2e", "%2f", "%5c", "\\", ";x", "%61dmin", "Admin", "a",
@@ -158,20 +158,21 @@ proptest! {
             1..8,
         ),
         decodings in 0_usize..3,
-        merges in any::<bool>(),
+        merges_slashes in any::<bool>(),
     ) {
         let path = format!("/{}", parts.concat());
         let Ok(target) = format!("https://wiki.example.org{path}").parse::<Target>() else { return Ok(()) };
-        let served = serve(target.path(), decodings, merges);
-        if let Ok(found) = level("GET", &target.to_string()) {
-            prop_assert!(found == 3 || served.first().is_none_or(|first| first != "admin"), "{} {:?}", path, served);
-            prop_assert!(found > 0 || served.first().is_some_and(|first| first == "public"), "{} {:?}", path, served);
+        let served = serve(target.path(), decodings, merges_slashes);
+        if let Ok(required_level) = level("GET", &target.to_string()) {
+            prop_assert!(required_level == 3 || served.first().is_none_or(|first| first != "admin"), "{} {:?}", path, served);
+            prop_assert!(required_level > 0 || served.first().is_some_and(|first| first == "public"), "{} {:?}", path, served);
         }
     }
 }
 
-/// Reads a path like an application that decodes it so many times and then resolves dots. Written apart from the rules.
-fn serve(path: &str, decodings: usize, merges: bool) -> Vec<String> {
+/// Reads a path like an application that decodes it so many times and then resolves dots. Independent of the code under
+/// test.
+fn serve(path: &str, decodings: usize, merges_slashes: bool) -> Vec<String> {
     let mut text = path.to_owned();
     for _ in 0..decodings {
         let mut parts = text.split('%');
@@ -189,7 +190,7 @@ fn serve(path: &str, decodings: usize, merges: bool) -> Vec<String> {
         match segment {
             "." => {}
             ".." => drop(served.pop()),
-            "" if merges => {}
+            "" if merges_slashes => {}
             segment => served.push(segment.to_owned()),
         }
     }
@@ -227,7 +228,7 @@ fn public_rule_shadows_a_restricted_rule_by_one_host_or_path() {
 }
 
 #[test]
-fn rule_that_an_earlier_one_covers_is_found() {
+fn shadowed_rule_is_reported_as_unreachable() {
     let all = || rule(&["*.example.org"], &[], &[], restricted(1));
     let admin = || rule(&["wiki.example.org"], &["/admin/users"], &["GET"], restricted(3));
     assert_eq!(Rules::new(vec![all(), admin()]).unreachable(), [(1, 0)]);
@@ -239,12 +240,12 @@ fn rule_that_an_earlier_one_covers_is_found() {
 }
 
 #[test]
-fn session_needs_the_account_the_level_and_a_fresh_factor_in_this_order() {
+fn requirement_checks_membership_then_level_then_proof_age() {
     let (now, ada): (_, MailAddress) = (Timestamp::from_secs(10_000), "Ada@example.org".parse().expect("an address"));
     let staff: GroupName = "staff".parse().expect("a name");
     let proof = |grade, ago| Proof::new(FactorId::from([1; 16]), grade, now - Duration::from_secs(ago));
     let proofs = [proof(Grade::Mail, 10), proof(Grade::Code, 600)];
-    let needs = |level, fresh: Option<u64>, who: &[&str]| Requirement {
+    let requirement = |level, fresh: Option<u64>, who: &[&str]| Requirement {
         level,
         fresh: fresh.map(Duration::from_secs),
         who: who
@@ -255,15 +256,15 @@ fn session_needs_the_account_the_level_and_a_fresh_factor_in_this_order() {
             })
             .collect(),
     };
-    let check = |needs: Requirement, groups: &[GroupName]| {
+    let check = |requirement: Requirement, groups: &[GroupName]| {
         let level = Level::of_account(&proofs, true, false);
-        needs.check(&SessionProofs { address: &ada, groups, has_second_factor: true, level, proofs: &proofs }, now)
+        requirement.check(&SessionProofs { address: &ada, groups, has_second_factor: true, level, proofs: &proofs }, now)
     };
-    assert_eq!(check(needs(2, Some(600), &["@example.org"]), &[]), Ok(()));
-    assert_eq!(check(needs(2, Some(600), &["ada@example.org", "group:admins"]), &[]), Ok(()));
-    assert_eq!(check(needs(2, None, &["group:staff"]), &[staff]), Ok(()));
-    assert_eq!(check(needs(3, Some(1), &["group:staff"]), &[]), Err(Shortfall::Account));
-    assert_eq!(check(needs(3, Some(1), &[]), &[]), Err(Shortfall::Level(3)));
+    assert_eq!(check(requirement(2, Some(600), &["@example.org"]), &[]), Ok(()));
+    assert_eq!(check(requirement(2, Some(600), &["ada@example.org", "group:admins"]), &[]), Ok(()));
+    assert_eq!(check(requirement(2, None, &["group:staff"]), &[staff]), Ok(()));
+    assert_eq!(check(requirement(3, Some(1), &["group:staff"]), &[]), Err(Shortfall::Account));
+    assert_eq!(check(requirement(3, Some(1), &[]), &[]), Err(Shortfall::Level(3)));
     // The email code is more recent, but does not count beside a second factor.
-    assert_eq!(check(needs(2, Some(599), &[]), &[]), Err(Shortfall::Fresh(Grade::Code)));
+    assert_eq!(check(requirement(2, Some(599), &[]), &[]), Err(Shortfall::Fresh(Grade::Code)));
 }

@@ -1,63 +1,63 @@
-//! Requirements for attempts: they are counted before they are judged, by [`Policy::attempt`].
+//! Requirements for attempts: they are counted before they are verified, by [`Policy::attempt`].
 
 use std::time::Duration;
 
-use super::{MINUTE, NOW, POLICY, Subject, TICK, at_once, done, key, write};
+use super::{MINUTE, NOW, POLICY, SharedStore, MILLISECOND, run_concurrently, write_ok, key, write};
 use crate::model::Timestamp;
 use crate::port::{Expect, LoadedRecord};
 use crate::rules::throttle::{Attempt, Policy, ThrottleState};
 use crate::testing::SeededEntropy;
 
-async fn attempt(store: &Subject, policy: &Policy, now: Timestamp) -> (Attempt, Option<LoadedRecord>) {
-    store.attempt(&key("count"), policy, &key("record"), now).await.expect("an answer")
+async fn attempt(store: &SharedStore, policy: &Policy, now: Timestamp) -> (Attempt, Option<LoadedRecord>) {
+    store.attempt(&key("count"), policy, &key("record"), now).await.expect("store call")
 }
 
-async fn throttle_state(store: &Subject, now: Timestamp) -> ThrottleState {
-    store.throttle_state(&key("count"), now).await.expect("an answer")
+async fn throttle_state(store: &SharedStore, now: Timestamp) -> ThrottleState {
+    store.throttle_state(&key("count"), now).await.expect("store call")
 }
 
 /// Makes attempts at random times, with occasional resets, and compares every result with that of the pure function.
-async fn compare(store: &Subject, policy: &Policy, steps: usize, seed: u64) {
-    let dice = SeededEntropy::new(seed);
-    let (mut now, mut expected, mut forgotten) = (NOW, ThrottleState::NONE, NOW);
+async fn assert_matches_policy(store: &SharedStore, policy: &Policy, steps: usize, seed: u64) {
+    let rng = SeededEntropy::new(seed);
+    let (mut now, mut expected, mut expires_at) = (NOW, ThrottleState::NONE, NOW);
     for step in 0..steps {
         now = now
-            + match dice.below(10) {
+            + match rng.below(10) {
                 0..=3 => Duration::ZERO,
-                4 => Duration::from_millis(dice.below(1_000)),
-                5 => Duration::from_millis(dice.below(120_000)),
+                4 => Duration::from_millis(rng.below(1_000)),
+                5 => Duration::from_millis(rng.below(120_000)),
                 6..=8 => now.until(expected.not_before),
-                _ => now.until(expected.not_before).saturating_sub(TICK),
+                _ => now.until(expected.not_before).saturating_sub(MILLISECOND),
             };
-        match dice.below(100) {
-            0 => now = forgotten.max(now),
-            1 => now = (forgotten - TICK).max(now),
+        match rng.below(100) {
+            0 => now = expires_at.max(now),
+            1 => now = (expires_at - MILLISECOND).max(now),
             _ => {}
         }
-        if now >= forgotten {
+        if now >= expires_at {
             expected = ThrottleState::NONE;
         }
-        if dice.below(60) == 0 {
-            store.reset_attempts(&key("count")).await.expect("an answer");
-            (expected, forgotten) = (ThrottleState::NONE, now);
+        if rng.below(60) == 0 {
+            store.reset_attempts(&key("count")).await.expect("store call");
+            (expected, expires_at) = (ThrottleState::NONE, now);
         }
-        let (after, answer) = policy.attempt(expected, now);
-        if let Attempt::Go(_) = answer {
-            forgotten = now + policy.memory;
+        let (after, outcome) = policy.attempt(expected, now);
+        if let Attempt::Go(_) = outcome {
+            expires_at = now + policy.memory;
         }
         assert_eq!(throttle_state(store, now).await, expected, "before step {step} of {policy:?}");
-        assert_eq!(attempt(store, policy, now).await, (answer, None), "step {step} of {policy:?}");
-        let kept = if now < forgotten { after } else { ThrottleState::NONE };
-        assert_eq!(throttle_state(store, now).await, kept, "after step {step} of {policy:?}");
+        assert_eq!(attempt(store, policy, now).await, (outcome, None), "step {step} of {policy:?}");
+        let stored = if now < expires_at { after } else { ThrottleState::NONE };
+        assert_eq!(throttle_state(store, now).await, stored, "after step {step} of {policy:?}");
         expected = after;
     }
 }
 
-pub async fn attempts_follow_the_policy(store: Subject) {
-    compare(&store, &POLICY, 400, 1).await;
+pub async fn attempts_follow_the_policy(store: SharedStore) {
+    assert_matches_policy(&store, &POLICY, 400, 1).await;
 }
 
-pub async fn attempts_follow_unusual_policies(store: Subject) {
+pub async fn attempts_follow_unusual_policies(store: SharedStore) {
     let short = Policy { free_attempts: 3, blocked_at: 9, memory: Duration::from_mins(20), ..POLICY };
     let waits_at_once = Policy { free_attempts: 0, first_wait: Duration::from_millis(1), ..POLICY };
     let never_waits = Policy { first_wait: Duration::ZERO, longest_wait: Duration::ZERO, ..POLICY };
@@ -70,23 +70,23 @@ pub async fn attempts_follow_unusual_policies(store: Subject) {
     };
     let blocked_from_the_start = Policy { blocked_at: 0, ..POLICY };
     let forgets_at_once = Policy { memory: Duration::ZERO, ..POLICY };
-    let shapes = [short, waits_at_once, never_waits, slow_to_double, blocked_from_the_start, forgets_at_once];
-    for (seed, policy) in (2..).zip(&shapes) {
-        store.reset_attempts(&key("count")).await.expect("an answer");
-        compare(&store, policy, 80, seed).await;
+    let policies = [short, waits_at_once, never_waits, slow_to_double, blocked_from_the_start, forgets_at_once];
+    for (seed, policy) in (2..).zip(&policies) {
+        store.reset_attempts(&key("count")).await.expect("store call");
+        assert_matches_policy(&store, policy, 80, seed).await;
     }
 }
 
-pub async fn allowed_attempt_returns_the_record(store: Subject) {
+pub async fn allowed_attempt_returns_the_record(store: SharedStore) {
     assert_eq!(attempt(&store, &POLICY, NOW).await, (Attempt::Go(1), None));
-    let revision = done(&store, write("record", Expect::Absent, b"factor"), NOW).await;
+    let revision = write_ok(&store, write("record", Expect::Absent, b"factor"), NOW).await;
     let record = LoadedRecord { value: b"factor".to_vec(), revision };
     assert_eq!(attempt(&store, &POLICY, NOW).await, (Attempt::Go(2), Some(record)));
-    assert_eq!(attempt(&store, &POLICY, NOW + MINUTE).await, (Attempt::Go(3), None), "the record has ended");
+    assert_eq!(attempt(&store, &POLICY, NOW + MINUTE).await, (Attempt::Go(3), None), "the record has expired");
 }
 
-pub async fn attempt_during_a_wait_is_not_counted(store: Subject) {
-    done(&store, write("record", Expect::Absent, b"factor"), NOW).await;
+pub async fn attempt_during_a_wait_is_not_counted(store: SharedStore) {
+    write_ok(&store, write("record", Expect::Absent, b"factor"), NOW).await;
     for n in 1..=POLICY.free_attempts {
         assert_eq!(attempt(&store, &POLICY, NOW).await.0, Attempt::Go(n));
     }
@@ -97,39 +97,39 @@ pub async fn attempt_during_a_wait_is_not_counted(store: Subject) {
     assert_eq!(throttle_state(&store, NOW).await, ThrottleState { failures: POLICY.free_attempts, not_before: until });
 }
 
-pub async fn wait_ends_to_the_millisecond(store: Subject) {
+pub async fn wait_ends_to_the_millisecond(store: SharedStore) {
     for _ in 0..POLICY.free_attempts {
         attempt(&store, &POLICY, NOW).await;
     }
     let until = NOW + POLICY.first_wait;
-    assert_eq!(attempt(&store, &POLICY, until - TICK).await.0, Attempt::Wait(until));
+    assert_eq!(attempt(&store, &POLICY, until - MILLISECOND).await.0, Attempt::Wait(until));
     assert_eq!(attempt(&store, &POLICY, until).await.0, Attempt::Go(POLICY.free_attempts + 1));
     assert_eq!(attempt(&store, &POLICY, until).await.0, Attempt::Wait(until + POLICY.first_wait * 2));
 }
 
-pub async fn locked_count_stays_locked_until_it_is_reset(store: Subject) {
-    done(&store, write("record", Expect::Absent, b"factor"), NOW).await;
+pub async fn locked_count_stays_locked_until_it_is_reset(store: SharedStore) {
+    write_ok(&store, write("record", Expect::Absent, b"factor"), NOW).await;
     let policy = Policy { blocked_at: 3, ..POLICY };
     for n in 1..=3 {
         assert_eq!(attempt(&store, &policy, NOW).await.0, Attempt::Go(n));
     }
-    for now in [NOW, NOW + MINUTE, NOW + POLICY.memory - TICK] {
+    for now in [NOW, NOW + MINUTE, NOW + POLICY.memory - MILLISECOND] {
         assert_eq!(attempt(&store, &policy, now).await, (Attempt::Blocked, None));
     }
-    store.reset_attempts(&key("count")).await.expect("an answer");
+    store.reset_attempts(&key("count")).await.expect("store call");
     assert_eq!(attempt(&store, &policy, NOW).await.0, Attempt::Go(1));
 }
 
-pub async fn count_is_forgotten_after_its_memory(store: Subject) {
+pub async fn attempt_count_expires_after_its_ttl(store: SharedStore) {
     attempt(&store, &POLICY, NOW).await;
-    let last = NOW + POLICY.memory - TICK;
+    let last = NOW + POLICY.memory - MILLISECOND;
     assert_eq!(attempt(&store, &POLICY, last).await.0, Attempt::Go(2));
-    assert_eq!(throttle_state(&store, last + POLICY.memory - TICK).await.failures, 2);
+    assert_eq!(throttle_state(&store, last + POLICY.memory - MILLISECOND).await.failures, 2);
     assert_eq!(throttle_state(&store, last + POLICY.memory).await, ThrottleState::NONE);
     assert_eq!(attempt(&store, &POLICY, last + POLICY.memory).await.0, Attempt::Go(1));
 }
 
-pub async fn reading_a_count_does_not_change_it(store: Subject) {
+pub async fn reading_a_count_does_not_change_it(store: SharedStore) {
     for _ in 0..10 {
         assert_eq!(throttle_state(&store, NOW).await, ThrottleState::NONE);
     }
@@ -138,95 +138,95 @@ pub async fn reading_a_count_does_not_change_it(store: Subject) {
     assert_eq!(throttle_state(&store, NOW).await, ThrottleState { failures: 1, not_before: NOW });
 }
 
-pub async fn reset_clears_a_count(store: Subject) {
-    store.reset_attempts(&key("count")).await.expect("nothing to forgive is no fault");
+pub async fn reset_clears_a_count(store: SharedStore) {
+    store.reset_attempts(&key("count")).await.expect("resetting a missing count succeeds");
     for _ in 0..POLICY.free_attempts {
         attempt(&store, &POLICY, NOW).await;
     }
-    store.reset_attempts(&key("count")).await.expect("an answer");
+    store.reset_attempts(&key("count")).await.expect("store call");
     assert_eq!(throttle_state(&store, NOW).await, ThrottleState::NONE);
     assert_eq!(attempt(&store, &POLICY, NOW).await.0, Attempt::Go(1));
 }
 
-pub async fn fifty_concurrent_attempts_get_only_the_free_ones(store: Subject) {
-    let answers = at_once(50, |_| {
+pub async fn fifty_concurrent_attempts_do_not_exceed_the_limit(store: SharedStore) {
+    let results = run_concurrently(50, |_| {
         let store = store.clone();
         async move { attempt(&store, &POLICY, NOW).await.0 }
     })
     .await;
-    let mut went: Vec<u32> =
-        answers.iter().filter_map(|a| if let Attempt::Go(n) = a { Some(*n) } else { None }).collect();
-    went.sort_unstable();
-    assert_eq!(went, (1..=POLICY.free_attempts).collect::<Vec<_>>());
+    let mut allowed: Vec<u32> =
+        results.iter().filter_map(|a| if let Attempt::Go(n) = a { Some(*n) } else { None }).collect();
+    allowed.sort_unstable();
+    assert_eq!(allowed, (1..=POLICY.free_attempts).collect::<Vec<_>>());
     let until = NOW + POLICY.first_wait;
-    assert_eq!(answers.iter().filter(|a| **a == Attempt::Wait(until)).count(), 45);
+    assert_eq!(results.iter().filter(|a| **a == Attempt::Wait(until)).count(), 45);
 }
 
-pub async fn counts_are_independent(store: Subject) {
+pub async fn counts_are_independent(store: SharedStore) {
     for _ in 0..=POLICY.free_attempts {
         attempt(&store, &POLICY, NOW).await;
     }
-    let other = store.attempt(&key("other"), &POLICY, &key("record"), NOW).await.expect("an answer");
+    let other = store.attempt(&key("other"), &POLICY, &key("record"), NOW).await.expect("store call");
     assert_eq!(other.0, Attempt::Go(1));
-    store.reset_attempts(&key("other")).await.expect("an answer");
+    store.reset_attempts(&key("other")).await.expect("store call");
     assert_eq!(throttle_state(&store, NOW).await.failures, POLICY.free_attempts);
 }
 
 const YEAR: Duration = Duration::from_hours(24 * 365);
 
-pub async fn wait_written_by_a_clock_that_was_ahead_is_shortened(store: Subject) {
+pub async fn wait_written_by_a_clock_that_was_ahead_is_shortened(store: SharedStore) {
     for n in 1..=POLICY.free_attempts {
         assert_eq!(attempt(&store, &POLICY, NOW + YEAR).await.0, Attempt::Go(n));
     }
     let until = NOW + POLICY.first_wait;
     assert_eq!(attempt(&store, &POLICY, NOW).await, (Attempt::Wait(until), None));
     assert_eq!(throttle_state(&store, NOW).await, ThrottleState { failures: POLICY.free_attempts, not_before: until });
-    assert_eq!(attempt(&store, &POLICY, until - TICK).await, (Attempt::Wait(until), None), "the wait is kept as it is");
+    assert_eq!(attempt(&store, &POLICY, until - MILLISECOND).await, (Attempt::Wait(until), None), "the clamped wait is stored");
     assert_eq!(
         throttle_state(&store, NOW + POLICY.memory).await,
         ThrottleState::NONE,
-        "and so is when it is forgotten"
+        "the expiry is clamped too"
     );
     assert_eq!(attempt(&store, &POLICY, until).await.0, Attempt::Go(POLICY.free_attempts + 1));
 }
 
-pub async fn lockout_written_by_a_clock_that_was_ahead_is_forgotten(store: Subject) {
+pub async fn future_dated_lockout_expires_after_its_ttl(store: SharedStore) {
     let policy = Policy { blocked_at: 2, ..POLICY };
     for _ in 0..2 {
         attempt(&store, &policy, NOW + YEAR).await;
     }
     assert_eq!(attempt(&store, &policy, NOW).await.0, Attempt::Blocked);
-    assert_eq!(attempt(&store, &policy, NOW + policy.memory - TICK).await.0, Attempt::Blocked);
+    assert_eq!(attempt(&store, &policy, NOW + policy.memory - MILLISECOND).await.0, Attempt::Blocked);
     assert_eq!(attempt(&store, &policy, NOW + policy.memory).await.0, Attempt::Go(1));
 }
 
-pub async fn taking_an_attempt_back_lifts_only_its_own_wait(store: Subject) {
-    let take_back = async |attempt| store.take_back(&key("count"), attempt, NOW).await.expect("an answer");
+pub async fn refunded_attempt_lifts_only_its_own_wait(store: SharedStore) {
+    let take_back = async |attempt| store.take_back(&key("count"), attempt, NOW).await.expect("store call");
     take_back(1).await;
-    assert_eq!(throttle_state(&store, NOW).await, ThrottleState::NONE, "there was nothing to take back");
+    assert_eq!(throttle_state(&store, NOW).await, ThrottleState::NONE, "there was nothing to refund");
     for _ in 0..POLICY.free_attempts {
         attempt(&store, &POLICY, NOW).await;
     }
     take_back(POLICY.free_attempts).await;
     assert_eq!(throttle_state(&store, NOW).await.failures, POLICY.free_attempts - 1);
-    assert_eq!(attempt(&store, &POLICY, NOW).await.0, Attempt::Go(POLICY.free_attempts), "its wait went with it");
+    assert_eq!(attempt(&store, &POLICY, NOW).await.0, Attempt::Go(POLICY.free_attempts), "the refund lifts the wait");
     let until = NOW + POLICY.first_wait;
     take_back(1).await;
-    let left = ThrottleState { failures: POLICY.free_attempts - 1, not_before: until };
-    assert_eq!(throttle_state(&store, NOW).await, left, "the wait is another attempt's");
-    assert_eq!(throttle_state(&store, NOW + POLICY.memory - TICK).await, left, "when it is forgotten is as before");
+    let remaining = ThrottleState { failures: POLICY.free_attempts - 1, not_before: until };
+    assert_eq!(throttle_state(&store, NOW).await, remaining, "the wait is another attempt's");
+    assert_eq!(throttle_state(&store, NOW + POLICY.memory - MILLISECOND).await, remaining, "the expiry is unchanged");
     assert_eq!(throttle_state(&store, NOW + POLICY.memory).await, ThrottleState::NONE);
 }
 
-pub async fn taking_an_attempt_back_after_a_reset_changes_nothing(store: Subject) {
+pub async fn refund_after_reset_changes_nothing(store: SharedStore) {
     for _ in 0..3 {
         attempt(&store, &POLICY, NOW).await;
     }
-    store.reset_attempts(&key("count")).await.expect("an answer");
+    store.reset_attempts(&key("count")).await.expect("store call");
     attempt(&store, &POLICY, NOW).await;
-    store.take_back(&key("count"), 3, NOW).await.expect("an answer");
+    store.take_back(&key("count"), 3, NOW).await.expect("store call");
     assert_eq!(throttle_state(&store, NOW).await.failures, 1);
-    let forgotten = NOW + POLICY.memory;
-    store.take_back(&key("count"), 1, forgotten).await.expect("an answer");
-    assert_eq!(throttle_state(&store, forgotten).await, ThrottleState::NONE);
+    let expires_at = NOW + POLICY.memory;
+    store.take_back(&key("count"), 1, expires_at).await.expect("store call");
+    assert_eq!(throttle_state(&store, expires_at).await, ThrottleState::NONE);
 }

@@ -1,27 +1,27 @@
 //! Requirements for the keys, values and timestamps of every kind of value.
 
-use super::{MINUTE, NOW, POLICY, Subject, TICK, WINDOW, done, key, value};
+use super::{MINUTE, NOW, POLICY, SharedStore, MILLISECOND, WINDOW, write_ok, key, value};
 use crate::model::Timestamp;
 use crate::port::{Count, Expect, Key, Lane, LogEntry, NewJob, Tally, Write};
 use crate::rules::throttle::Attempt;
 
 /// Texts that an implementation might use to build its own keys.
-const PIECES: [&str; 14] = ["", ":", "{", "}", "}:", ":{", "}:r:", "%", "%7D", "\0", "a", "r", "a:b", "\u{e9}"];
+const KEY_FRAGMENTS: [&str; 14] = ["", ":", "{", "}", "}:", ":{", "}:r:", "%", "%7D", "\0", "a", "r", "a:b", "\u{e9}"];
 
 fn job(value: &[u8], now: Timestamp) -> NewJob {
     NewJob { lane: Lane::Bulk, value: value.to_vec(), due: now, ends: now + MINUTE }
 }
 
-pub async fn similar_keys_do_not_collide(store: Subject) {
+pub async fn similar_keys_do_not_collide(store: SharedStore) {
     let keys = || {
-        let pairs = PIECES.iter().flat_map(|slot| PIECES.iter().map(move |name| (slot, name)));
+        let pairs = KEY_FRAGMENTS.iter().flat_map(|slot| KEY_FRAGMENTS.iter().map(move |name| (slot, name)));
         pairs.flat_map(|(slot, name)| [Key::new(slot, name), Key::new(format!("{slot}a"), format!("{name}a"))])
     };
     // Each distinct key holds its own number. Some keys are in the list twice; they hold the later number.
     let mut expected = std::collections::BTreeMap::new();
     for (number, key) in keys().enumerate() {
         let bytes = number.to_be_bytes().to_vec();
-        done(&store, Write::new(key.clone(), Expect::Anything, bytes.clone(), Some(NOW + MINUTE)), NOW).await;
+        write_ok(&store, Write::new(key.clone(), Expect::Anything, bytes.clone(), Some(NOW + MINUTE)), NOW).await;
         expected.insert(key, bytes);
     }
     for (key, bytes) in expected {
@@ -29,43 +29,43 @@ pub async fn similar_keys_do_not_collide(store: Subject) {
     }
 }
 
-pub async fn one_key_names_a_separate_value_of_each_kind(store: Subject) {
-    let same = key("same");
-    let tally = Tally { key: same.clone(), by: 5, most: 5 };
-    assert_eq!(store.tally(&tally).await.expect("an answer"), Some(5));
-    done(&store, Write::new(same.clone(), Expect::Absent, b"record".to_vec(), None), NOW).await;
-    let attempt = store.attempt(&same, &POLICY, &same, NOW).await.expect("an answer");
+pub async fn value_kinds_with_the_same_key_do_not_collide(store: SharedStore) {
+    let shared_key = key("same");
+    let tally = Tally { key: shared_key.clone(), by: 5, most: 5 };
+    assert_eq!(store.tally(&tally).await.expect("store call"), Some(5));
+    write_ok(&store, Write::new(shared_key.clone(), Expect::Absent, b"record".to_vec(), None), NOW).await;
+    let attempt = store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("store call");
     assert_eq!(attempt.0, Attempt::Go(1));
     assert_eq!(attempt.1.expect("the record").value, b"record");
-    assert_eq!(store.count(&same, &WINDOW, NOW).await.expect("an answer"), Count::Within(1));
-    let entry = LogEntry { log: same.clone(), value: b"event".to_vec(), most: 3, ends: None };
-    store.append(entry, NOW).await.expect("an answer");
-    assert!(store.delete(&same, Expect::Anything, NOW).await.expect("an answer"));
-    assert_eq!(store.throttle_state(&same, NOW).await.expect("an answer").failures, 1);
-    assert_eq!(store.recent(&same, 3, NOW).await.expect("an answer"), [b"event"]);
-    assert_eq!(store.count(&same, &WINDOW, NOW).await.expect("an answer"), Count::Within(2));
-    assert_eq!(store.tally(&tally).await.expect("an answer"), None);
+    assert_eq!(store.count(&shared_key, &WINDOW, NOW).await.expect("store call"), Count::Within(1));
+    let entry = LogEntry { log: shared_key.clone(), value: b"event".to_vec(), most: 3, ends: None };
+    store.append(entry, NOW).await.expect("store call");
+    assert!(store.delete(&shared_key, Expect::Anything, NOW).await.expect("store call"));
+    assert_eq!(store.throttle_state(&shared_key, NOW).await.expect("store call").failures, 1);
+    assert_eq!(store.recent(&shared_key, 3, NOW).await.expect("store call"), [b"event"]);
+    assert_eq!(store.count(&shared_key, &WINDOW, NOW).await.expect("store call"), Count::Within(2));
+    assert_eq!(store.tally(&tally).await.expect("store call"), None);
 }
 
 /// Writes and reads a value by every method that stores values.
-async fn assert_unchanged(store: &Subject, bytes: &[u8]) {
-    let same = key("same");
-    done(store, Write::new(same.clone(), Expect::Anything, bytes.to_vec(), Some(NOW + MINUTE)), NOW).await;
-    assert!(value(store, &same, NOW).await.as_deref() == Some(bytes), "load");
-    store.reset_attempts(&same).await.expect("an answer");
-    let attempt = store.attempt(&same, &POLICY, &same, NOW).await.expect("an answer");
+async fn assert_unchanged(store: &SharedStore, bytes: &[u8]) {
+    let shared_key = key("same");
+    write_ok(store, Write::new(shared_key.clone(), Expect::Anything, bytes.to_vec(), Some(NOW + MINUTE)), NOW).await;
+    assert!(value(store, &shared_key, NOW).await.as_deref() == Some(bytes), "load");
+    store.reset_attempts(&shared_key).await.expect("store call");
+    let attempt = store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("store call");
     assert!(attempt.1.is_some_and(|stored| stored.value == bytes), "attempt");
-    assert!(store.take(&same, NOW).await.expect("an answer").as_deref() == Some(bytes), "take");
-    let entry = LogEntry { log: same.clone(), value: bytes.to_vec(), most: 1, ends: None };
-    store.append(entry, NOW).await.expect("an answer");
-    assert!(store.recent(&same, 1, NOW).await.expect("an answer") == [bytes], "recent");
-    store.enqueue(job(bytes, NOW), NOW).await.expect("an answer");
-    let job = store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("an answer").expect("a job");
+    assert!(store.take(&shared_key, NOW).await.expect("store call").as_deref() == Some(bytes), "take");
+    let entry = LogEntry { log: shared_key.clone(), value: bytes.to_vec(), most: 1, ends: None };
+    store.append(entry, NOW).await.expect("store call");
+    assert!(store.recent(&shared_key, 1, NOW).await.expect("store call") == [bytes], "recent");
+    store.enqueue(job(bytes, NOW), NOW).await.expect("store call");
+    let job = store.lease(Lane::Bulk, NOW + MINUTE, NOW).await.expect("store call").expect("a job");
     assert!(job.value == bytes, "lease");
-    store.finish(job.id).await.expect("an answer");
+    store.finish(job.id).await.expect("store call");
 }
 
-pub async fn every_byte_value_is_returned_unchanged(store: Subject) {
+pub async fn every_byte_value_is_returned_unchanged(store: SharedStore) {
     assert_unchanged(&store, &(0..=255).collect::<Vec<u8>>()).await;
     for byte in [0, b'\r', b'\n', 0x7f, 0x80, 0xff] {
         assert_unchanged(&store, &[byte]).await;
@@ -73,35 +73,35 @@ pub async fn every_byte_value_is_returned_unchanged(store: Subject) {
     assert_unchanged(&store, b"12").await;
 }
 
-pub async fn empty_value_is_kept(store: Subject) {
+pub async fn empty_value_is_kept(store: SharedStore) {
     assert_unchanged(&store, b"").await;
 }
 
-pub async fn megabyte_is_returned_unchanged(store: Subject) {
+pub async fn megabyte_is_returned_unchanged(store: SharedStore) {
     let megabyte: Vec<u8> = (0..1_048_576_u32).map(|n| (n.wrapping_mul(2_654_435_761) >> 24) as u8).collect();
     assert_unchanged(&store, &megabyte).await;
 }
 
-pub async fn times_from_1970_to_beyond_32_bits_work(store: Subject) {
+pub async fn times_from_1970_to_beyond_32_bits_work(store: SharedStore) {
     let seconds = [0, 1, 1_000_000_000, (1 << 31) - 1, 1 << 31, 1 << 32, 20_000_000_000, 200_000_000_000];
     for (number, now) in seconds.map(Timestamp::from_secs).into_iter().enumerate() {
-        let at = Key::new("time", number);
-        done(&store, Write::new(at.clone(), Expect::Absent, b"one".to_vec(), Some(now + MINUTE)), now).await;
-        assert!(value(&store, &at, now + MINUTE - TICK).await.is_some(), "{now:?}");
-        assert_eq!(value(&store, &at, now + MINUTE).await, None, "{now:?}");
+        let time_key = Key::new("time", number);
+        write_ok(&store, Write::new(time_key.clone(), Expect::Absent, b"one".to_vec(), Some(now + MINUTE)), now).await;
+        assert!(value(&store, &time_key, now + MINUTE - MILLISECOND).await.is_some(), "{now:?}");
+        assert_eq!(value(&store, &time_key, now + MINUTE).await, None, "{now:?}");
         for n in 1..=POLICY.free_attempts {
-            assert_eq!(store.attempt(&at, &POLICY, &at, now).await.expect("an answer").0, Attempt::Go(n), "{now:?}");
+            assert_eq!(store.attempt(&time_key, &POLICY, &time_key, now).await.expect("store call").0, Attempt::Go(n), "{now:?}");
         }
-        let wait = store.attempt(&at, &POLICY, &at, now).await.expect("an answer").0;
+        let wait = store.attempt(&time_key, &POLICY, &time_key, now).await.expect("store call").0;
         assert_eq!(wait, Attempt::Wait(now + POLICY.first_wait));
         for _ in 0..WINDOW.limit {
-            store.count(&at, &WINDOW, now).await.expect("an answer");
+            store.count(&time_key, &WINDOW, now).await.expect("store call");
         }
-        let over = store.count(&at, &WINDOW, now + TICK).await.expect("an answer");
+        let over = store.count(&time_key, &WINDOW, now + MILLISECOND).await.expect("store call");
         assert_eq!(over, Count::Over(now + WINDOW.span));
-        store.enqueue(job(&[1], now), now).await.expect("an answer");
-        let job = store.lease(Lane::Bulk, now + TICK, now).await.expect("an answer").expect("a job");
+        store.enqueue(job(&[1], now), now).await.expect("store call");
+        let job = store.lease(Lane::Bulk, now + MILLISECOND, now).await.expect("store call").expect("a job");
         assert_eq!(job.ends, now + MINUTE);
-        store.finish(job.id).await.expect("an answer");
+        store.finish(job.id).await.expect("store call");
     }
 }

@@ -16,7 +16,7 @@ pub mod keys;
 pub mod logs;
 pub mod records;
 pub mod slots;
-pub mod together;
+pub mod side_effects;
 pub mod windows;
 
 use std::future::Future;
@@ -39,8 +39,8 @@ macro_rules! store_suite {
     ($make_store:ident in one test) => {
         $crate::store_suite! { @requirements all $make_store }
     };
-    (@requirements $how:ident $make_store:ident) => {
-        $crate::store_suite! { @$how $make_store;
+    (@requirements $mode:ident $make_store:ident) => {
+        $crate::store_suite! { @$mode $make_store;
             records {
                 record_is_returned_until_it_expires,
                 record_without_expiry_stays,
@@ -71,27 +71,27 @@ macro_rules! store_suite {
                 attempt_during_a_wait_is_not_counted,
                 wait_ends_to_the_millisecond,
                 locked_count_stays_locked_until_it_is_reset,
-                count_is_forgotten_after_its_memory,
+                attempt_count_expires_after_its_ttl,
                 reading_a_count_does_not_change_it,
                 reset_clears_a_count,
-                fifty_concurrent_attempts_get_only_the_free_ones,
+                fifty_concurrent_attempts_do_not_exceed_the_limit,
                 counts_are_independent,
                 wait_written_by_a_clock_that_was_ahead_is_shortened,
-                lockout_written_by_a_clock_that_was_ahead_is_forgotten,
-                taking_an_attempt_back_lifts_only_its_own_wait,
-                taking_an_attempt_back_after_a_reset_changes_nothing,
+                future_dated_lockout_expires_after_its_ttl,
+                refunded_attempt_lifts_only_its_own_wait,
+                refund_after_reset_changes_nothing,
             }
-            together {
+            side_effects {
                 write_resets_a_count_and_logs_an_event,
                 conflicting_write_neither_resets_nor_logs,
                 one_of_fifty_concurrent_writes_logs_its_event,
                 write_changes_other_records_in_the_same_step,
-                sum_rises_to_its_limit_and_always_falls,
-                fifty_concurrent_changes_fill_a_sum_exactly,
+                sum_limit_applies_to_increments_only,
+                fifty_concurrent_increments_stop_at_the_limit,
                 fifty_concurrent_changes_of_a_sum_all_count,
             }
             windows {
-                full_window_returns_when_it_has_room,
+                full_window_returns_retry_time,
                 refused_event_is_not_counted,
                 reading_a_window_does_not_count,
                 window_slides_to_the_millisecond,
@@ -99,7 +99,7 @@ macro_rules! store_suite {
                 fifty_concurrent_events_fill_a_window_exactly,
                 window_follows_the_rule_in_a_random_sequence,
                 window_with_limit_zero_refuses_every_event,
-                lowered_limit_returns_when_there_is_room,
+                lowered_limit_delays_retry_time,
                 window_written_by_a_clock_that_was_ahead_empties_in_time,
             }
             logs {
@@ -131,16 +131,16 @@ macro_rules! store_suite {
                 job_id_is_never_reused,
             }
             slots {
-                slots_are_those_with_a_live_record_of_the_name,
+                slot_listing_filters_by_record_name_and_expiry,
                 slots_ignore_counts_windows_logs_and_jobs,
                 slots_with_special_characters_are_returned_unchanged,
                 each_of_many_slots_is_returned_once,
-                store_is_vacant_with_only_the_named_records,
-                scanned_values_fill_another_store,
+                store_with_only_excepted_records_counts_as_empty,
+                scan_and_import_round_trip,
             }
             keys {
                 similar_keys_do_not_collide,
-                one_key_names_a_separate_value_of_each_kind,
+                value_kinds_with_the_same_key_do_not_collide,
                 every_byte_value_is_returned_unchanged,
                 empty_value_is_kept,
                 megabyte_is_returned_unchanged,
@@ -154,7 +154,7 @@ macro_rules! store_suite {
             $($({
                 // If the test fails, the last name printed is the requirement that was not met.
                 println!(stringify!($requirement));
-                let (store, _kept) = $make_store().await;
+                let (store, _guard) = $make_store().await;
                 Box::pin($crate::testing::store_suite::$group::$requirement(store)).await;
             })*)*
         }
@@ -163,7 +163,7 @@ macro_rules! store_suite {
         $($(
             #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
             async fn $requirement() {
-                let (store, _kept) = $make_store().await;
+                let (store, _guard) = $make_store().await;
                 $crate::testing::store_suite::$group::$requirement(store).await;
             }
         )*)*
@@ -171,12 +171,12 @@ macro_rules! store_suite {
 }
 
 /// The store under test.
-pub type Subject = Arc<dyn Store>;
+pub type SharedStore = Arc<dyn Store>;
 
 /// 2001-09-09T01:46:40Z, far from the real time.
 const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
 const MINUTE: Duration = Duration::from_mins(1);
-const TICK: Duration = Duration::from_millis(1);
+const MILLISECOND: Duration = Duration::from_millis(1);
 
 const POLICY: Policy = Policy {
     free_attempts: 5,
@@ -200,46 +200,46 @@ fn write(name: &str, expect: Expect, value: &[u8]) -> Write {
 }
 
 /// Writes a record and returns its revision.
-async fn done(store: &Subject, write: Write, now: Timestamp) -> Revision {
-    match store.write(write, now).await.expect("an answer") {
+async fn write_ok(store: &SharedStore, write: Write, now: Timestamp) -> Revision {
+    match store.write(write, now).await.expect("store call") {
         WriteOutcome::Done(revision) => revision,
-        other @ WriteOutcome::Conflict => panic!("{other:?} where none was expected"),
+        other @ WriteOutcome::Conflict => panic!("unexpected {other:?}"),
     }
 }
 
-async fn value(store: &Subject, key: &Key, now: Timestamp) -> Option<Vec<u8>> {
-    store.load(key, now).await.expect("an answer").map(|stored| stored.value)
+async fn value(store: &SharedStore, key: &Key, now: Timestamp) -> Option<Vec<u8>> {
+    store.load(key, now).await.expect("store call").map(|stored| stored.value)
 }
 
-/// Runs `racers` tasks that start at the same time, and returns their results.
-async fn at_once<T, F>(racers: u8, task: impl Fn(u8) -> F) -> Vec<T>
+/// Runs `task_count` tasks that start at the same time, and returns their results.
+async fn run_concurrently<T, F>(task_count: u8, task: impl Fn(u8) -> F) -> Vec<T>
 where
     T: Send + 'static,
     F: Future<Output = T> + Send + 'static,
 {
-    let gate = Arc::new(Barrier::new(racers.into()));
-    let tasks: Vec<_> = (0..racers)
-        .map(|racer| {
-            let (gate, task) = (gate.clone(), task(racer));
+    let barrier = Arc::new(Barrier::new(task_count.into()));
+    let tasks: Vec<_> = (0..task_count)
+        .map(|task_id| {
+            let (barrier, task) = (barrier.clone(), task(task_id));
             tokio::spawn(async move {
-                gate.wait().await;
+                barrier.wait().await;
                 task.await
             })
         })
         .collect();
-    let mut answers = Vec::new();
+    let mut results = Vec::new();
     for task in tasks {
-        answers.push(task.await.expect("no racer panics"));
+        results.push(task.await.expect("no task panics"));
     }
-    answers
+    results
 }
 
 #[cfg(test)]
 mod tests {
-    use super::Subject;
+    use super::SharedStore;
     use crate::testing::MemoryStore;
 
-    fn make_store() -> std::future::Ready<(Subject, ())> {
+    fn make_store() -> std::future::Ready<(SharedStore, ())> {
         std::future::ready((std::sync::Arc::new(MemoryStore::default()), ()))
     }
 
@@ -255,7 +255,7 @@ mod tests {
             include_str!("logs.rs"),
             include_str!("records.rs"),
             include_str!("slots.rs"),
-            include_str!("together.rs"),
+            include_str!("side_effects.rs"),
             include_str!("windows.rs"),
         ] {
             for requirement in group.lines().filter_map(|line| line.strip_prefix("pub async fn ")) {

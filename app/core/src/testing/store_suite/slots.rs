@@ -1,23 +1,23 @@
 //! Requirements for scans, for listing slots, for recognising an empty store and for filling it.
 
-use super::{MINUTE, NOW, POLICY, Subject, TICK, WINDOW, at_once, done};
+use super::{MINUTE, NOW, POLICY, SharedStore, MILLISECOND, WINDOW, run_concurrently, write_ok};
 use crate::model::Timestamp;
 use crate::port::{
     Content, Expect, Key, Lane, LoadedRecord, LogEntry, NewJob, Revision, Scope, StoredValue, Tally, Write,
 };
 use crate::rules::throttle::Attempt;
 
-async fn slots(store: &Subject, name: &str, now: Timestamp) -> Vec<String> {
-    let mut slots = store.slots(name, now).await.expect("an answer");
+async fn slots(store: &SharedStore, name: &str, now: Timestamp) -> Vec<String> {
+    let mut slots = store.slots(name, now).await.expect("store call");
     slots.sort_unstable();
     slots
 }
 
-async fn put(store: &Subject, slot: &str, name: &str, ends: Option<Timestamp>) {
-    done(store, Write::new(Key::new(slot, name), Expect::Anything, b"value".to_vec(), ends), NOW).await;
+async fn put(store: &SharedStore, slot: &str, name: &str, expires_at: Option<Timestamp>) {
+    write_ok(store, Write::new(Key::new(slot, name), Expect::Anything, b"value".to_vec(), expires_at), NOW).await;
 }
 
-pub async fn slots_are_those_with_a_live_record_of_the_name(store: Subject) {
+pub async fn slot_listing_filters_by_record_name_and_expiry(store: SharedStore) {
     assert!(slots(&store, "here", NOW).await.is_empty());
     put(&store, "stays", "here", None).await;
     put(&store, "ends", "here", Some(NOW + MINUTE)).await;
@@ -25,73 +25,73 @@ pub async fn slots_are_those_with_a_live_record_of_the_name(store: Subject) {
     put(&store, "written twice", "here", None).await;
     put(&store, "elsewhere", "there", None).await;
     put(&store, "deleted", "here", None).await;
-    assert!(store.delete(&Key::new("deleted", "here"), Expect::Anything, NOW).await.expect("an answer"));
-    assert_eq!(slots(&store, "here", NOW + MINUTE - TICK).await, ["ends", "stays", "written twice"]);
+    assert!(store.delete(&Key::new("deleted", "here"), Expect::Anything, NOW).await.expect("store call"));
+    assert_eq!(slots(&store, "here", NOW + MINUTE - MILLISECOND).await, ["ends", "stays", "written twice"]);
     assert_eq!(slots(&store, "here", NOW + MINUTE).await, ["stays", "written twice"]);
     assert_eq!(slots(&store, "there", NOW).await, ["elsewhere"]);
 }
 
-pub async fn slots_ignore_counts_windows_logs_and_jobs(store: Subject) {
-    let same = Key::new("slot", "here");
-    store.attempt(&same, &POLICY, &same, NOW).await.expect("an answer");
-    store.count(&same, &WINDOW, NOW).await.expect("an answer");
-    let entry = LogEntry { log: same.clone(), value: b"event".to_vec(), most: 3, ends: None };
-    store.append(entry, NOW).await.expect("an answer");
-    let letter = NewJob { lane: Lane::Urgent, value: b"letter".to_vec(), due: NOW, ends: NOW + MINUTE };
-    store.enqueue(letter, NOW).await.expect("an answer");
+pub async fn slots_ignore_counts_windows_logs_and_jobs(store: SharedStore) {
+    let shared_key = Key::new("slot", "here");
+    store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("store call");
+    store.count(&shared_key, &WINDOW, NOW).await.expect("store call");
+    let entry = LogEntry { log: shared_key.clone(), value: b"event".to_vec(), most: 3, ends: None };
+    store.append(entry, NOW).await.expect("store call");
+    let job = NewJob { lane: Lane::Urgent, value: b"letter".to_vec(), due: NOW, ends: NOW + MINUTE };
+    store.enqueue(job, NOW).await.expect("store call");
     assert!(slots(&store, "here", NOW).await.is_empty());
 }
 
 /// Includes names and slots that an implementation might confuse with a pattern or a part of its own keys.
-pub async fn slots_with_special_characters_are_returned_unchanged(store: Subject) {
-    let odd = ["", "*", "?", "[a]", "a", "\\", "{", "}", "}:r:a", "%", "%7D", "a*", "^", "-", "\0", "\u{e9}"];
-    for name in odd {
-        for slot in odd {
+pub async fn slots_with_special_characters_are_returned_unchanged(store: SharedStore) {
+    let special = ["", "*", "?", "[a]", "a", "\\", "{", "}", "}:r:a", "%", "%7D", "a*", "^", "-", "\0", "\u{e9}"];
+    for name in special {
+        for slot in special {
             put(&store, slot, name, Some(NOW + MINUTE)).await;
         }
     }
-    let mut all = odd.map(str::to_owned);
+    let mut all = special.map(str::to_owned);
     all.sort_unstable();
-    for name in odd {
+    for name in special {
         assert_eq!(slots(&store, name, NOW).await, all, "{name:?}");
     }
     assert!(slots(&store, "b", NOW).await.is_empty());
 }
 
-pub async fn each_of_many_slots_is_returned_once(store: Subject) {
-    let slot = |racer: u8, number: u8| format!("slot-{racer:02}-{number:02}");
-    at_once(50, |racer| {
+pub async fn each_of_many_slots_is_returned_once(store: SharedStore) {
+    let slot = |task_id: u8, number: u8| format!("slot-{task_id:02}-{number:02}");
+    run_concurrently(50, |task_id| {
         let store = store.clone();
         async move {
             for number in 0..30 {
                 for name in ["here", "there"] {
-                    put(&store, &slot(racer, number), name, Some(NOW + MINUTE)).await;
+                    put(&store, &slot(task_id, number), name, Some(NOW + MINUTE)).await;
                 }
             }
         }
     })
     .await;
-    let expected: Vec<_> = (0..50).flat_map(|racer| (0..30).map(move |number| slot(racer, number))).collect();
+    let expected: Vec<_> = (0..50).flat_map(|task_id| (0..30).map(move |number| slot(task_id, number))).collect();
     assert_eq!(slots(&store, "here", NOW).await, expected);
 }
 
-pub async fn store_is_vacant_with_only_the_named_records(store: Subject) {
+pub async fn store_with_only_excepted_records_counts_as_empty(store: SharedStore) {
     let known = [Key::new("first", "a"), Key::new("second", "b")];
-    let is_vacant = async |known: &[Key]| store.is_vacant(known, NOW).await.expect("an answer");
+    let is_vacant = async |known: &[Key]| store.is_vacant(known, NOW).await.expect("store call");
     assert!(is_vacant(&[]).await);
     put(&store, "first", "a", None).await;
     assert!(is_vacant(&known).await);
     assert!(!is_vacant(&known[1..]).await);
     put(&store, "first", "b", None).await;
     assert!(!is_vacant(&known).await);
-    assert!(store.delete(&Key::new("first", "b"), Expect::Anything, NOW).await.expect("an answer"));
+    assert!(store.delete(&Key::new("first", "b"), Expect::Anything, NOW).await.expect("store call"));
     assert!(is_vacant(&known).await);
-    store.attempt(&known[0], &POLICY, &known[0], NOW).await.expect("an answer");
-    assert!(!is_vacant(&known).await, "a count has the same key as a record and is none");
+    store.attempt(&known[0], &POLICY, &known[0], NOW).await.expect("store call");
+    assert!(!is_vacant(&known).await, "only records are excepted, not counts");
 }
 
 /// Returns all values that a scan finds, without revisions, which differ between stores.
-async fn scan(store: &Subject, scope: Scope, now: Timestamp) -> Vec<StoredValue> {
+async fn scan(store: &SharedStore, scope: Scope, now: Timestamp) -> Vec<StoredValue> {
     let (mut scan, mut found) = (store.scan(scope, now).await.expect("a scan"), Vec::new());
     while let Some(values) = scan.next().await.expect("values") {
         found.extend(values);
@@ -105,40 +105,40 @@ async fn scan(store: &Subject, scope: Scope, now: Timestamp) -> Vec<StoredValue>
     found
 }
 
-pub async fn scanned_values_fill_another_store(store: Subject) {
-    let (same, ends) = (Key::new("slot", "same"), NOW + MINUTE);
-    put(&store, "slot", "same", Some(ends)).await;
+pub async fn scan_and_import_round_trip(store: SharedStore) {
+    let (shared_key, expires_at) = (Key::new("slot", "same"), NOW + MINUTE);
+    put(&store, "slot", "same", Some(expires_at)).await;
     put(&store, "slot", "stays", None).await;
-    put(&store, "{odd}%", "a/b:c", None).await;
-    store.attempt(&same, &POLICY, &same, NOW).await.expect("an answer");
-    store.count(&same, &WINDOW, NOW).await.expect("an answer");
+    put(&store, "{special}%", "a/b:c", None).await;
+    store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("store call");
+    store.count(&shared_key, &WINDOW, NOW).await.expect("store call");
     for (value, log) in [(b"first", "log"), (b"after", "log"), (b"alone", "log that stays")] {
-        let ends = (log == "log").then_some(ends);
-        let entry = LogEntry { log: Key::new("slot", log), value: value.to_vec(), most: 3, ends };
-        store.append(entry, NOW).await.expect("an answer");
+        let expires_at = (log == "log").then_some(expires_at);
+        let entry = LogEntry { log: Key::new("slot", log), value: value.to_vec(), most: 3, ends: expires_at };
+        store.append(entry, NOW).await.expect("store call");
     }
-    store.tally(&Tally { key: same.clone(), by: 7, most: 9 }).await.expect("an answer");
+    store.tally(&Tally { key: shared_key.clone(), by: 7, most: 9 }).await.expect("store call");
     let all = scan(&store, Scope::Everything, NOW).await;
     assert_eq!(all.len(), 7, "{all:?}");
     let named = scan(&store, Scope::Named("same".to_owned()), NOW).await;
     let record = LoadedRecord { value: b"value".to_vec(), revision: Revision(0) };
-    assert_eq!(named, [StoredValue { key: same.clone(), content: Content::Record(record, Some(ends)) }]);
-    assert_eq!(scan(&store, Scope::Everything, ends).await.len(), 5, "a record and a log have expired");
+    assert_eq!(named, [StoredValue { key: shared_key.clone(), content: Content::Record(record, Some(expires_at)) }]);
+    assert_eq!(scan(&store, Scope::Everything, expires_at).await.len(), 5, "a record and a log have expired");
 
     // Into the same store, emptied by deleting what was scanned.
     for value in &all {
-        store.delete(&value.key, Expect::Anything, NOW).await.expect("an answer");
+        store.delete(&value.key, Expect::Anything, NOW).await.expect("store call");
     }
-    store.reset_attempts(&same).await.expect("an answer");
-    store.tally(&Tally { key: same.clone(), by: i64::MIN, most: 0 }).await.expect("an answer");
+    store.reset_attempts(&shared_key).await.expect("store call");
+    store.tally(&Tally { key: shared_key.clone(), by: i64::MIN, most: 0 }).await.expect("store call");
     for log in ["log", "log that stays"] {
         let emptied = LogEntry { log: Key::new("slot", log), value: Vec::new(), most: 0, ends: None };
-        store.append(emptied, NOW).await.expect("an answer");
+        store.append(emptied, NOW).await.expect("store call");
     }
-    assert!(store.is_vacant(&[], NOW).await.expect("an answer"));
-    store.import(all.clone(), NOW).await.expect("an answer");
+    assert!(store.is_vacant(&[], NOW).await.expect("store call"));
+    store.import(all.clone(), NOW).await.expect("store call");
     assert_eq!(scan(&store, Scope::Everything, NOW).await, all);
     assert_eq!(store.recent(&Key::new("slot", "log"), 9, NOW).await.expect("entries"), [b"after", b"first"]);
-    let (attempt, _) = store.attempt(&same, &POLICY, &same, NOW).await.expect("an answer");
+    let (attempt, _) = store.attempt(&shared_key, &POLICY, &shared_key, NOW).await.expect("store call");
     assert_eq!(attempt, Attempt::Go(2));
 }

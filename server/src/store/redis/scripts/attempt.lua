@@ -3,7 +3,7 @@
 -- then the waits in ms after failure number free, free + 1, ...; the last one holds for all that follow.
 -- A count is failures (4 bytes), the end of the wait and the expiry (8 bytes each, ms, signed).
 -- Returns {'go', failures, record or false}, {'wait', until, false} or {'blocked', 0, false}.
-local now, free, latest = tonumber(ARGV[1]), tonumber(ARGV[3]), tonumber(ARGV[4])
+local now, free, max_expiry = tonumber(ARGV[1]), tonumber(ARGV[3]), tonumber(ARGV[4])
 local failures, not_before = 0, 0
 
 local function wait_after(failure)
@@ -17,12 +17,12 @@ end
 
 local count = redis.call('GET', KEYS[1])
 if count then
-  local counted, wait_ends, expires_at = struct.unpack('>I4i8i8', count)
+  local stored_failures, stored_not_before, expires_at = struct.unpack('>I4i8i8', count)
   if expires_at > now then
     -- Clamps times that were written by a clock that was ahead.
-    failures, not_before = counted, math.min(wait_ends, now + wait_after(counted))
-    if not_before < wait_ends or expires_at > latest then
-      save(math.min(expires_at, latest))
+    failures, not_before = stored_failures, math.min(stored_not_before, now + wait_after(stored_failures))
+    if not_before < stored_not_before or expires_at > max_expiry then
+      save(math.min(expires_at, max_expiry))
     end
   end
 end
@@ -34,5 +34,5 @@ if now < not_before then
 end
 failures = failures + 1
 not_before = now + wait_after(failures)
-save(latest)
+save(max_expiry)
 return {'go', failures, redis.call('GET', KEYS[2])}

@@ -1,6 +1,6 @@
 -- Implements `Window::count` in postern-core; the suite compares the two step by step.
 -- KEYS: the window, a sorted set of times. ARGV: now; span; limit; a unique member name; the ttl.
--- Returns {1, number of events} or {0, when there is room}.
+-- Returns {1, number of events} or {0, when the next event is allowed}.
 local now, span, limit = tonumber(ARGV[1]), tonumber(ARGV[2]), tonumber(ARGV[3])
 -- Clamps future times, written by a clock that was ahead.
 for _, ahead in ipairs(redis.call('ZRANGEBYSCORE', KEYS[1], '(' .. ARGV[1], '+inf')) do

@@ -109,12 +109,12 @@ fn message_with_a_trailing_byte_is_refused() {
 
 #[test]
 fn authentication_with_a_flipped_bit_is_refused() {
-    let whole = hex(SIGNED);
-    for at in 0..whole.len() {
+    let original = hex(SIGNED);
+    for index in 0..original.len() {
         for bit in 0..8 {
-            let mut bytes = whole.clone();
-            bytes[at] ^= 1 << bit;
-            assert!(verify_sign(&bytes).is_err(), "byte {at}, bit {bit}");
+            let mut bytes = original.clone();
+            bytes[index] ^= 1 << bit;
+            assert!(verify_sign(&bytes).is_err(), "byte {index}, bit {bit}");
         }
     }
 }
@@ -122,20 +122,20 @@ fn authentication_with_a_flipped_bit_is_refused() {
 /// Only the public key of the certificate is used, so a changed bit elsewhere in the certificate can be accepted.
 #[test]
 fn registration_with_a_flipped_bit_is_refused_unless_the_certificate_key_is_unchanged() {
-    let whole = registration();
+    let original = registration();
     let certificate = 131..131 + CERTIFICATE.len() / 2;
     let key = &CERTIFICATE[CERTIFICATE.find("2a8648ce3d0301070342").expect("a curve and a point")..][..152];
     let parts = [hex(&key[..16]), hex(&key[22..])];
     assert_eq!((parts[0][0], parts[1][0], parts[1].len()), (0x2a, 0x04, 65), "the curve, and an uncompressed point");
-    for at in 0..whole.len() {
+    for index in 0..original.len() {
         for bit in 0..8 {
-            let mut bytes = whole.clone();
-            bytes[at] ^= 1 << bit;
+            let mut bytes = original.clone();
+            bytes[index] ^= 1 << bit;
             if verify_registration(&bytes).is_ok() {
-                assert!(certificate.contains(&at), "byte {at}, bit {bit}");
+                assert!(certificate.contains(&index), "byte {index}, bit {bit}");
                 for part in &parts {
-                    let kept = bytes[certificate.clone()].windows(part.len()).any(|window| window == part);
-                    assert!(kept, "byte {at}, bit {bit}");
+                    let is_intact = bytes[certificate.clone()].windows(part.len()).any(|window| window == part);
+                    assert!(is_intact, "byte {index}, bit {bit}");
                 }
             }
         }
@@ -144,8 +144,8 @@ fn registration_with_a_flipped_bit_is_refused_unless_the_certificate_key_is_unch
 
 #[test]
 fn key_handle_has_1_to_255_bytes() {
-    let none = hex(&["05", REGISTERED_KEY, "00", CERTIFICATE, REGISTER_SIGNATURE].concat());
-    assert_eq!(RegistrationMessage::read(&none).err(), Some(KeyFlaw::Malformed));
+    let empty_handle = hex(&["05", REGISTERED_KEY, "00", CERTIFICATE, REGISTER_SIGNATURE].concat());
+    assert_eq!(RegistrationMessage::read(&empty_handle).err(), Some(KeyFlaw::Malformed));
     let handle = "ab".repeat(255);
     let longest = hex(&["05", REGISTERED_KEY, "ff", &handle, CERTIFICATE, REGISTER_SIGNATURE].concat());
     assert_eq!(RegistrationMessage::read(&longest).map(|read| read.key_handle.len()).ok(), Some(255));
@@ -154,9 +154,9 @@ fn key_handle_has_1_to_255_bytes() {
 /// The certificates of some early keys state a wrong number of unused bits in their last bit string.
 #[test]
 fn certificate_with_a_wrong_number_of_unused_bits_is_accepted() {
-    let odd = CERTIFICATE.replace("0347003044", "0347013044");
-    assert_ne!(odd, CERTIFICATE);
-    let bytes = hex(&["05", REGISTERED_KEY, "40", REGISTERED_HANDLE, &odd, REGISTER_SIGNATURE].concat());
+    let malformed = CERTIFICATE.replace("0347003044", "0347013044");
+    assert_ne!(malformed, CERTIFICATE);
+    let bytes = hex(&["05", REGISTERED_KEY, "40", REGISTERED_HANDLE, &malformed, REGISTER_SIGNATURE].concat());
     assert_eq!(verify_registration(&bytes), Ok(()));
 }
 

@@ -1,0 +1,180 @@
+//! Argon2id (RFC 9106) hashing of passwords and recovery codes. It
+//! takes tens of milliseconds, so run it in a [`BlockingPool`](crate::port::BlockingPool).
+
+use std::cell::RefCell;
+
+use argon2::{Algorithm, Argon2, Block, Params, Version};
+use zeroize::Zeroize as _;
+
+use crate::model::{Secret, StretchCost};
+
+/// Error returned when the cost stored with a secret is invalid, or there is not enough memory for it.
+#[derive(Debug, thiserror::Error)]
+#[error("Argon2id hashing failed: {0}")]
+pub struct StretchError(argon2::Error);
+
+/// Returns the Argon2id tag of a secret (32 bytes), by which secrets are compared.
+///
+/// # Errors
+/// Fails if Argon2 rejects the parameters.
+pub fn stretch(secret: &[u8], salt: &[u8], cost: StretchCost) -> Result<Secret<[u8; 32]>, StretchError> {
+    let params = Params::new(cost.memory_kib, cost.passes, cost.lanes, Some(32)).map_err(StretchError)?;
+    let mut out = zeroize::Zeroizing::new([0; 32]);
+    hash_into(None, params, secret, salt, &mut *out)?;
+    Ok(Secret::new(*out))
+}
+
+/// Fills `out` with the Argon2id tag, using this thread's memory. `key` is the optional secret value of RFC 9106.
+pub(super) fn hash_into(
+    key: Option<&[u8]>,
+    params: Params,
+    secret: &[u8],
+    salt: &[u8],
+    out: &mut [u8],
+) -> Result<(), StretchError> {
+    let blocks = params.block_count();
+    let argon2 = match key {
+        Some(key) => Argon2::new_with_secret(key, Algorithm::Argon2id, Version::V0x13, params).map_err(StretchError)?,
+        None => Argon2::new(Algorithm::Argon2id, Version::V0x13, params),
+    };
+    MEMORY.with_borrow_mut(|memory| {
+        let mut guard = memory.acquire(blocks)?;
+        argon2.hash_password_into_with_memory(secret, salt, out, guard.blocks()).map_err(StretchError)
+    })
+}
+
+thread_local! {
+    /// Memory that this thread reuses for each call. Allocators keep freed blocks of this size for every thread that
+    /// ever used one, so freeing them would make the process grow.
+    static MEMORY: RefCell<Memory> = const { RefCell::new(Memory(Vec::new())) };
+}
+
+/// The maximum that a thread keeps, in blocks of 1 KiB: 32 MiB. Allocators return larger freed blocks to the system, so
+/// a higher cost allocates and frees its memory at each call.
+const MAX_CACHED_BLOCKS: usize = 32 * 1024;
+
+/// Argon2's blocks, all zero while they are not in use.
+struct Memory(Vec<Block>);
+
+impl Memory {
+    /// Borrows `count` blocks, which are wiped when the guard is dropped.
+    fn acquire(&mut self, count: usize) -> Result<MemoryGuard<'_>, StretchError> {
+        let missing = count.saturating_sub(self.0.len());
+        self.0.try_reserve_exact(missing).map_err(|_| StretchError(argon2::Error::OutOfMemory))?;
+        self.0.resize_with(self.0.len() + missing, Block::default);
+        Ok(MemoryGuard { memory: self, count })
+    }
+}
+
+struct MemoryGuard<'m> {
+    memory: &'m mut Memory,
+    count: usize,
+}
+
+impl MemoryGuard<'_> {
+    fn blocks(&mut self) -> &mut [Block] {
+        &mut self.memory.0[..self.count]
+    }
+}
+
+impl Drop for MemoryGuard<'_> {
+    fn drop(&mut self) {
+        for block in self.blocks() {
+            block.zeroize();
+        }
+        if self.memory.0.len() > MAX_CACHED_BLOCKS {
+            self.memory.0 = Vec::new();
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use data_encoding::HEXLOWER;
+
+    use super::*;
+    use crate::factor::recovery_codes::{RecoveryCodes, State, draw};
+    use crate::factor::{Factor, Submission, Verdict};
+    use crate::model::Timestamp;
+    use crate::port::Entropy;
+    use crate::testing::SeededEntropy;
+
+    /// Returns the address and the length of this thread's memory, and whether it is wiped.
+    fn memory() -> (usize, usize, bool) {
+        MEMORY.with_borrow(|Memory(blocks)| {
+            let is_wiped = blocks.iter().all(|block| block.as_ref().iter().all(|word| *word == 0));
+            (blocks.as_ptr().addr(), blocks.len(), is_wiped)
+        })
+    }
+
+    #[test]
+    fn second_call_on_a_thread_reuses_the_wiped_memory_of_the_first() {
+        let first = stretch(b"password", b"somesalt", StretchCost::PRESENT).expect("a tag");
+        let before = memory();
+        assert_eq!((before.1, before.2), (19_456, true));
+        let small = StretchCost { memory_kib: 256, ..StretchCost::PRESENT };
+        stretch(b"another", b"somesalt", small).expect("a tag");
+        assert_eq!(stretch(b"password", b"somesalt", StretchCost::PRESENT).expect("a tag"), first);
+        assert_eq!(memory(), before);
+    }
+
+    #[test]
+    fn memory_above_the_cache_limit_is_freed() {
+        let cost = StretchCost { memory_kib: 33 * 1024, passes: 1, lanes: 1 };
+        stretch(b"password", b"somesalt", cost).expect("a tag");
+        assert_eq!(memory().1, 0);
+    }
+
+    /// RFC 9106 5.3. The vector has a key and associated data, which Postern does not use.
+    #[test]
+    fn rfc_9106_test_vector_is_reproduced() {
+        let params = argon2::ParamsBuilder::new()
+            .m_cost(32)
+            .t_cost(3)
+            .p_cost(4)
+            .output_len(32)
+            .data(argon2::AssociatedData::new(&[4; 12]).expect("associated data"))
+            .build()
+            .expect("parameters");
+        let mut tag = [0; 32];
+        hash_into(Some(&[3; 8]), params, &[1; 32], &[2; 16], &mut tag).expect("a tag");
+        assert_eq!(HEXLOWER.encode(&tag), "0d640df58d78766c08c037a34a8b53c9d01ef0452d75b65eb52520e96b01e659");
+    }
+
+    /// The test of the reference implementation (phc-winner-argon2, src/test.c) with t=2, m=8, p=1.
+    #[test]
+    fn tag_equals_that_of_the_reference_implementation() {
+        let cost = StretchCost { memory_kib: 256, passes: 2, lanes: 1 };
+        let tag = stretch(b"password", b"somesalt", cost).expect("a tag");
+        assert_eq!(HEXLOWER.encode(tag.expose()), "9dfeb910e80bad0311fee20f9c0e2b12c17987b4cac90c2ef54d5b3021c68bfe");
+    }
+
+    #[test]
+    fn current_cost_meets_owasp_minimum_and_invalid_cost_fails() {
+        let StretchCost { memory_kib, passes, lanes } = StretchCost::PRESENT;
+        assert!(memory_kib >= 19 * 1024 && passes >= 2 && lanes == 1);
+        for cost in
+            [StretchCost { passes: 0, ..StretchCost::PRESENT }, StretchCost { lanes: 0, ..StretchCost::PRESENT }]
+        {
+            assert!(stretch(b"password", &[7; 16], cost).is_err(), "{cost:?}");
+        }
+    }
+
+    #[test]
+    fn recovery_codes_are_stored_and_verified_at_the_present_cost() {
+        let (entropy, now) = (SeededEntropy::new(1), Timestamp::from_secs(1_000_000_000));
+        let new_set = draw(|bytes| entropy.fill(bytes));
+        let state = new_set.state(stretch, now).expect("a state");
+        assert_eq!((state.cost, state.made_at), (StretchCost::PRESENT, now));
+        let stored = state.write();
+        for code in new_set.codes() {
+            let secret = code.secret();
+            assert!(!stored.expose().windows(secret.len()).any(|window| window == secret));
+        }
+        let code = new_set.codes().nth(4).expect("a code");
+        let answer = state.unstretched(code).stretched(stretch).expect("a hash");
+        let verdict = RecoveryCodes.judge(&stored, &Submission::Recovery(&answer), now).expect("a readable state");
+        let Verdict::Right { state } = verdict else { panic!("{verdict:?}") };
+        assert_eq!(State::read(&state).expect("a state").remaining(), 9);
+    }
+}

@@ -1,0 +1,188 @@
+//! Creating an account from a visit, with the factors that the visitor selects.
+
+use postern_app::backend::Settings;
+use postern_app::holders::SignedIn;
+use postern_core::engine::Answer;
+use postern_core::factor::{email_code, hotp as token, totp as app};
+use postern_core::model::{FactorId, Refusal};
+use postern_core::rules::sign_up::SignUp;
+
+use crate::accounts::setup::{BOB, FRESH, HOUR, MINUTE, totp, email_account};
+use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, concurrently};
+
+/// A visitor who has proved an address and enrolled an app.
+async fn enrolled_visitor(app: &TestApp) -> (Visitor, Phone, FactorId) {
+    let visitor = app.visitor().await;
+    visitor.verify_address(ADA).await;
+    let phone = visitor.enrol_totp().await;
+    let id = visitor.factor(&app::KIND).await.expect("an app");
+    (visitor, phone, id)
+}
+
+async fn create_account(visitor: &Visitor, selected: &[FactorId]) -> Answer<SignedIn> {
+    visitor.app.portal.accounts.create_from_visit(&visitor.visit, selected).await
+}
+
+#[tokio::test]
+async fn account_gets_only_selected_factors() {
+    let app = TestApp::open().await;
+    let (visitor, _, id) = enrolled_visitor(&app).await;
+    visitor.enrol_hotp().await;
+    app.portal.security_keys.begin_registration(&visitor.visit, None).await.done();
+    let ada = visitor.with_session(create_account(&visitor, &[id]).await.done());
+    assert_eq!(ada.enrolled().await, [email_code::KIND, app::KIND]);
+    assert_eq!(ada.factor(&app::KIND).await, Some(id));
+    assert_eq!((ada.level().await, ada.factor(&token::KIND).await), (2, None));
+    assert!(ada.is_admitted().await);
+}
+
+#[tokio::test]
+async fn empty_selection_creates_email_only_account() {
+    let app = TestApp::open().await;
+    let (visitor, phone, _) = enrolled_visitor(&app).await;
+    let ada = visitor.with_session(create_account(&visitor, &[]).await.done());
+    assert_eq!((ada.enrolled().await.len(), ada.level().await), (1, 1));
+    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::NotEnrolled);
+    assert_eq!(app.visitor().await.sign_in(ADA).await.level().await, 1);
+}
+
+#[tokio::test]
+async fn transferred_totp_factor_signs_in_and_keeps_replay_state() {
+    let app = TestApp::open().await;
+    let (visitor, phone, id) = enrolled_visitor(&app).await;
+    let used = phone.code(app.now());
+    visitor.submit_totp(&used).await.done();
+    create_account(&visitor, &[id]).await.done();
+    let returning = app.visitor().await;
+    let returning = returning.begin_sign_in(ADA).await;
+    let again = returning.submit_factor(&totp(&used)).await.refusal();
+    assert!(matches!(again, Refusal::Replayed { .. }), "the code stays consumed");
+    app.advance(MINUTE);
+    assert_eq!(returning.with_session(returning.submit_factor(&totp(&phone.code(app.now()))).await.done()).level().await, 2);
+}
+
+#[tokio::test]
+async fn account_outlives_visit() {
+    let app = TestApp::open().await;
+    let (visitor, phone, id) = enrolled_visitor(&app).await;
+    create_account(&visitor, &[id]).await.done();
+    app.advance(HOUR * 2);
+    let ada = app.visitor().await.sign_in_with_totp(&phone).await;
+    assert_eq!(ada.visit.session.holder, visitor.visit.session.holder);
+    app.advance(HOUR * 24 * 365);
+    app.visitor().await.sign_in_with_totp(&phone).await;
+}
+
+#[tokio::test]
+async fn selected_factors_must_be_verified_within_ten_minutes() {
+    let app = TestApp::open().await;
+    let (visitor, phone, id) = enrolled_visitor(&app).await;
+    // Enrolment advanced the clock 30 seconds past the email verification.
+    app.advance_almost(FRESH);
+    assert_eq!(create_account(&visitor, &[]).await.refusal(), Refusal::NotPassedLately);
+    visitor.verify_address(ADA).await;
+    app.advance(MINUTE);
+    assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::NotPassedLately);
+    let state = app.portal.holders.load_visit_state(&visitor.visit).await.done();
+    let freshness: Vec<_> =
+        postern_app::account::ClaimableFactor::list(&state).into_iter().map(|claimed| claimed.is_fresh).collect();
+    assert_eq!(freshness, [true, false]);
+    visitor.pass_totp(&phone).await.done();
+    create_account(&visitor, &[id]).await.done();
+}
+
+#[tokio::test]
+async fn unverified_factor_cannot_be_selected() {
+    let app = TestApp::open().await;
+    let (visitor, _, _) = enrolled_visitor(&app).await;
+    visitor.start_hotp().await;
+    let unconfirmed = visitor.factor(&token::KIND).await.expect("a token");
+    assert_eq!(create_account(&visitor, &[unconfirmed]).await.refusal(), Refusal::NotPassedLately);
+    assert_eq!(create_account(&visitor, &[FactorId::from([9; 16])]).await.refusal(), Refusal::NotPassedLately);
+    // Registration does not count as verification.
+    let key = visitor.register(&mut postern_core::testing::Authenticator::new(1)).await;
+    assert_eq!(create_account(&visitor, &[key]).await.refusal(), Refusal::NotPassedLately);
+    let unverified = app.visitor().await;
+    unverified.enrol_totp().await;
+    assert_eq!(create_account(&unverified, &[]).await.refusal(), Refusal::NotPassedLately);
+}
+
+#[tokio::test]
+async fn address_that_has_an_account_is_refused_and_the_account_untouched() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let (visitor, _, id) = enrolled_visitor(&app).await;
+    assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::AddressTaken);
+    assert_eq!(ada.enrolled().await, [email_code::KIND]);
+    assert_eq!(visitor.level().await, 2);
+}
+
+#[tokio::test]
+async fn closed_sign_up_refuses_account_creation() {
+    let app = TestApp::with(Settings { sign_up: SignUp::Closed, ..Settings::default() }).await;
+    let (visitor, _, id) = enrolled_visitor(&app).await;
+    assert_eq!(create_account(&visitor, &[id]).await.refusal(), Refusal::SignUpClosed);
+}
+
+#[tokio::test]
+async fn concurrent_requests_of_one_visit_create_one_account() {
+    let app = TestApp::open().await;
+    let (visitor, _, id) = enrolled_visitor(&app).await;
+    let instances = [app.clone(), app.second_instance().await];
+    let answers = concurrently((0..10).map(|tab| {
+        let tab = visitor.via(&instances[tab % 2]);
+        async move { create_account(&tab, &[id]).await }
+    }))
+    .await;
+    assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
+    assert!(
+        !answers.iter().any(|answer| matches!(answer, Err(postern_core::engine::UseCaseError::InternalError(_)))),
+        "{answers:?}"
+    );
+    let created =
+        app.notifications().await.iter().filter(|email| email.subject.expose().contains("Your account was created")).count();
+    assert_eq!(created, 1);
+}
+
+#[tokio::test]
+async fn concurrent_visits_with_same_address_create_one_account() {
+    let app = TestApp::open().await;
+    let ((first, _, one), (second, _, other)) = (enrolled_visitor(&app).await, enrolled_visitor(&app).await);
+    let answers =
+        concurrently([(first, one), (second, other)].map(|(tab, id)| async move { create_account(&tab, &[id]).await })).await;
+    assert_eq!(answers.iter().filter(|answer| answer.is_ok()).count(), 1);
+}
+
+#[tokio::test]
+async fn account_creation_racing_with_address_verification_indexes_correct_address() {
+    for delay in 0..20 {
+        let app = TestApp::open().await;
+        let visitor = app.visitor().await;
+        visitor.verify_address(ADA).await;
+        app.advance(MINUTE);
+        visitor.request_code(BOB).await.done();
+        let digits = visitor.mailed_code().await;
+        let (tab, other) = (visitor.clone(), visitor.clone());
+        let claimed = tokio::spawn(crate::harness::after(delay, async move { create_account(&tab, &[]).await }));
+        let proved = tokio::spawn(async move { other.submit_email_code(&digits).await });
+        let (claimed, proved) = (claimed.await.expect("no panic"), proved.await.expect("no panic"));
+        if let Ok(claimed) = claimed {
+            let ada = visitor.with_session(claimed);
+            let address =
+                app.portal.holders.load_visit_state(&ada.visit).await.done().address().expect("readable").expect("one");
+            // Signing in with the account's address must find the same account.
+            let returning = app.visitor().await.sign_in(&address.to_string()).await;
+            assert_eq!(returning.visit.session.holder, ada.visit.session.holder, "after {delay} calls");
+        } else {
+            proved.done();
+            assert_eq!(claimed.refusal(), Refusal::NotPassedLately);
+        }
+    }
+}
+
+#[tokio::test]
+async fn signed_in_session_cannot_create_account() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    assert_eq!(create_account(&ada, &[]).await.refusal(), Refusal::AddressOfAccount);
+}

@@ -1,0 +1,284 @@
+//! Notification emails: they state event, time and origin, and contain no secrets.
+
+use std::fmt::Debug;
+
+use postern_app::email::CodeForm;
+use postern_app::ui::path::Page;
+use postern_core::engine::Answer;
+use postern_core::factor::{recovery_codes, security_key, totp as app};
+use postern_core::model::{BrowserName, Language, Letter, Refusal};
+use postern_core::testing::Authenticator;
+
+use crate::accounts::setup::{
+    BOB, FRESH, MINUTE, plain_codes, recovery, totp, with_key, email_account, with_recovery_codes, with_totp,
+};
+use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor, code};
+use postern_app::i18n;
+use postern_app::i18n::Locale;
+
+/// Asserts that the action sends the owner one email with `parts`, the time and the origin.
+async fn assert_notifies<T: Debug>(ada: &Visitor, action: impl Future<Output = Answer<T>>, parts: &[&str]) -> Letter {
+    let app = &ada.app;
+    let mut emails = app.notifications_of(async { action.await.done() }).await;
+    assert_eq!(emails.len(), 1, "{emails:?}");
+    let email = emails.remove(0);
+    assert_eq!(email.to.to_string(), ADA);
+    assert_mentions(ada, &email, parts);
+    email
+}
+
+fn assert_mentions(ada: &Visitor, email: &Letter, parts: &[&str]) {
+    let (when, network) = (ada.app.now().human_readable(), ada.visit.network.to_string());
+    for part in parts.iter().copied().chain([when.as_str(), network.as_str(), "Firefox on Linux"]) {
+        let has_part = |text: &str| text.contains(part);
+        let content = [email.subject.expose(), email.text.expose(), email.html.expose()];
+        assert!(content.iter().any(|text| has_part(text)), "no {part:?} in {}", email.text.expose());
+    }
+}
+
+fn with_firefox(mut ada: Visitor) -> Visitor {
+    ada.visit.browser.name = BrowserName { browser: Some("Firefox".into()), system: Some("Linux".into()) };
+    ada
+}
+
+#[tokio::test]
+async fn account_creation_notifies_owner() {
+    let app = TestApp::open().await;
+    let visitor = with_firefox(app.visitor().await);
+    let action = async { Ok::<_, postern_core::engine::UseCaseError>(visitor.sign_in(ADA).await.level().await) };
+    Box::pin(assert_notifies(&visitor, action, &["Your account was created"])).await;
+}
+
+#[tokio::test]
+async fn adding_renaming_and_removing_factor_notifies_owner() {
+    let app = TestApp::open().await;
+    let ada = with_firefox(email_account(&app).await);
+    let portal = &app.portal;
+    let phone = ada.start_totp().await;
+    let right = phone.code(app.now());
+    let email =
+        assert_notifies(&ada, ada.submit_totp(&right), &["A factor was added to your account", "Authenticator app"]).await;
+    assert!(!email.text.expose().contains(&right));
+    let id = ada.factor(&app::KIND).await.expect("an app");
+    assert_notifies(
+        &ada,
+        portal.holders.rename_factor(&ada.visit, id, "Old phone"),
+        &["A factor of your account was renamed", "Old phone"],
+    )
+    .await;
+    assert_notifies(&ada, portal.holders.remove_factor(&ada.visit, id), &["A factor was removed from your account", "Old phone"])
+        .await;
+    let mut token = ada.start_hotp().await;
+    assert_notifies(&ada, ada.submit_hotp(&token.press()), &["A factor was added to your account", "Counter token"]).await;
+    assert_notifies(
+        &ada,
+        ada.try_register(&mut Authenticator::new(1)),
+        &["A factor was added to your account", "Security key 1"],
+    )
+    .await;
+}
+
+#[tokio::test]
+async fn unconfirmed_enrolment_and_step_up_send_no_notification() {
+    let app = TestApp::open().await;
+    let (ada, phone) = with_totp(&app).await;
+    let emails = app
+        .notifications_of(async {
+            ada.start_hotp().await;
+            app.portal.holders.abandon_enrolment(&ada.visit, &postern_core::factor::hotp::KIND).await.done();
+            ada.start_hotp().await;
+            app.portal.hotp.remove(&ada.visit).await.done();
+            ada.pass_totp(&phone).await.done();
+            app.portal.holders.sign_out(&ada.visit).await.done();
+        })
+        .await;
+    assert!(emails.is_empty(), "{emails:?}");
+}
+
+#[tokio::test]
+async fn session_revocation_export_and_deletion_notify_owner() {
+    let app = TestApp::open().await;
+    let ada = with_firefox(email_account(&app).await);
+    let other = email_account(&app).await;
+    let portal = &app.portal;
+    assert_notifies(
+        &ada,
+        portal.accounts.end_session(&ada.visit, other.visit.session.handle),
+        &["Sessions of your account were ended"],
+    )
+    .await;
+    assert!(app.notifications_of(portal.accounts.end_session(&ada.visit, other.visit.session.handle)).await.is_empty());
+    email_account(&app).await;
+    assert_notifies(&ada, portal.accounts.end_other_sessions(&ada.visit), &["Sessions of your account were ended"]).await;
+    assert_notifies(&ada, portal.accounts.export(&ada.visit), &["The data of your account was exported"]).await;
+    let deletion_notifications =
+        assert_notifies(&ada, portal.accounts.delete(&ada.visit, ADA, true), &["Your account was deleted"]).await;
+    assert!(!deletion_notifications.text.expose().contains("ticket="), "no report link");
+}
+
+#[tokio::test]
+async fn address_change_notifies_both_addresses() {
+    let app = TestApp::open().await;
+    let ada = with_firefox(email_account(&app).await);
+    let emails = app.notifications_of(ada.change_address(BOB)).await;
+    let to: Vec<_> = emails.iter().map(|email| email.to.to_string()).collect();
+    assert_eq!(to, [ADA, BOB]);
+    for email in &emails {
+        assert_mentions(&ada, email, &["The email address of your account was changed", "ticket="]);
+        assert!(!email.text.expose().contains(BOB), "the new address is masked");
+    }
+    // The link in the email to the old address works.
+    let text = emails[0].text.expose();
+    let link = text.lines().find_map(|line| line.split_once("ticket=")).expect("a link").1;
+    app.portal.reports.report(&app.visitor().await.visit, link).await.done();
+    assert!(!ada.is_admitted().await);
+}
+
+#[tokio::test]
+async fn sign_in_notifies_only_for_new_browser() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    let stranger = with_firefox(app.visitor().await);
+    let emails = app.notifications_of(stranger.sign_in(ADA)).await;
+    assert_eq!(emails.len(), 1);
+    assert_mentions(&stranger, &emails[0], &["Someone signed in from a new browser", "ticket="]);
+    assert!(app.notifications_of(async { ada.new_session().await.sign_in(ADA).await }).await.is_empty());
+}
+
+#[tokio::test]
+async fn browser_is_known_to_the_account_it_signed_in_to_and_to_no_other() {
+    let app = TestApp::open().await;
+    let (_, phone) = with_totp(&app).await;
+    let bob = app.visitor().await.sign_in(BOB).await;
+    let emails = app.notifications_of(async { bob.new_session().await.sign_in_with_totp(&phone).await }).await;
+    assert_eq!(emails.len(), 1);
+    // An email code alone does not mark the browser as known.
+    let stranger = app.visitor().await;
+    let stranger = stranger.begin_sign_in(ADA).await;
+    let next = stranger.new_session().await;
+    assert_eq!(app.notifications_of(next.sign_in_with_totp(&phone)).await.len(), 1);
+}
+
+#[tokio::test]
+async fn ending_other_sessions_forgets_other_browsers() {
+    let app = TestApp::open().await;
+    let (ada, other) = (email_account(&app).await, email_account(&app).await);
+    app.portal.accounts.end_other_sessions(&ada.visit).await.done();
+    assert_eq!(app.notifications_of(async { other.new_session().await.sign_in(ADA).await }).await.len(), 1);
+    assert!(app.notifications_of(async { ada.new_session().await.sign_in(ADA).await }).await.is_empty());
+}
+
+#[tokio::test]
+async fn recovery_code_notification_states_remaining_count() {
+    let app = TestApp::open().await;
+    let (_, _, codes) = with_recovery_codes(&app).await;
+    let visitor = with_firefox(app.visitor().await);
+    let mut emails = app.notifications_of(visitor.sign_in_with(ADA, &recovery(&codes[0]))).await;
+    emails.retain(|email| email.subject.expose().contains("recovery code"));
+    assert_eq!(emails.len(), 1);
+    assert_mentions(&visitor, &emails[0], &["A recovery code was used", "You have 9 codes left."]);
+    let secret = codes[0].replace('-', "");
+    let content = format!("{}{}", emails[0].text.expose(), emails[0].html.expose()).replace('-', "");
+    assert!(!content.contains(&secret));
+}
+
+#[tokio::test]
+async fn notification_of_new_recovery_codes_omits_the_codes() {
+    let app = TestApp::open().await;
+    let (ada, _) = with_totp(&app).await;
+    let ada = with_firefox(ada);
+    let before = app.notifications().await.len();
+    let codes = plain_codes(&app.portal.recovery_codes.generate(&ada.visit).await.done());
+    let emails = app.notifications().await.split_off(before);
+    assert_eq!(emails.len(), 1);
+    assert_mentions(&ada, &emails[0], &["You have new recovery codes"]);
+    assert!(codes.iter().all(|code| !emails[0].text.expose().contains(&code[..4])));
+    assert_eq!(ada.enrolled().await.last(), Some(&recovery_codes::KIND));
+}
+
+#[tokio::test]
+async fn cloned_key_at_sign_in_notifies_owner() {
+    let app = TestApp::open().await;
+    let (ada, mut key) = with_key(&app).await;
+    let mut copy = key.clone();
+    ada.step_up_with(&mut key).await;
+    let visitor = with_firefox(app.visitor().await);
+    let visitor = visitor.begin_sign_in(ADA).await;
+    let assertion = visitor.key_assertion(&mut copy).await;
+    let before = app.notifications().await.len();
+    let factor = ada.factor(&security_key::KIND).await.expect("a key");
+    assert_eq!(visitor.submit_factor(&assertion).await.refusal(), Refusal::Cloned { factor });
+    let emails = app.notifications().await.split_off(before);
+    assert_eq!(emails.len(), 1);
+    assert_mentions(&visitor, &emails[0], &["A security key of your account may have been copied", "Security key 1", "ticket="]);
+}
+
+#[tokio::test]
+async fn notifications_contain_no_codes() {
+    let app = TestApp::open().await;
+    let (ada, phone) = with_totp(&app).await;
+    ada.change_address(BOB).await;
+    app.advance(MINUTE);
+    let step_up = totp(&phone.code(app.now()));
+    app.portal.sign_in.step_up(&ada.visit, &step_up).await.done();
+    for email in app.notifications().await {
+        let text = email.text.expose();
+        let digits = |word: &&str| word.len() >= 6 && word.bytes().all(|byte| byte.is_ascii_digit());
+        assert_eq!(text.split(|c: char| !c.is_ascii_alphanumeric()).find(digits), None);
+        assert!(text.lines().all(|line| line.parse::<postern_core::model::Code>().is_err()));
+    }
+    assert!(code("123456").digits().len() == 6);
+}
+
+#[tokio::test]
+async fn visitors_get_no_notifications() {
+    let app = TestApp::open().await;
+    let visitor = app.visitor().await;
+    visitor.verify_address(ADA).await;
+    visitor.enrol_totp().await;
+    visitor.remove(&app::KIND).await.done();
+    assert!(app.notifications().await.is_empty());
+}
+
+#[tokio::test]
+async fn notifications_use_account_language() {
+    let app = TestApp::open().await;
+    let ada = email_account(&app).await;
+    app.portal.accounts.set_language(&ada.visit, Language::German).await.done();
+    let emails = app
+        .notifications_of(async {
+            for _ in 0..5 {
+                app.portal.accounts.export(&ada.visit).await.done();
+            }
+            app.portal.admin.end_all_sessions(&ADA.parse().expect("an address")).await.done();
+            app.advance(FRESH);
+        })
+        .await;
+    let titles = [
+        "Die Daten Ihres Kontos wurden exportiert",
+        "Die Daten Ihres Kontos wurden exportiert",
+        "Die Daten Ihres Kontos wurden exportiert",
+        "Sitzungen Ihres Kontos wurden beendet",
+    ];
+    assert_eq!(emails.len(), 5, "{emails:?}");
+    for (email, title) in emails.iter().zip(titles.into_iter().chain(["Weitere Änderungen an Ihrem Konto"])) {
+        assert!(email.subject.expose().ends_with(title), "{}", email.subject.expose());
+    }
+    assert!(emails[3].text.expose().contains("einem Betreiber des Portals"));
+}
+
+#[tokio::test]
+async fn code_is_sent_in_the_language_of_the_request() {
+    let app = TestApp::open().await;
+    let visitor = app.visitor().await;
+    let locale = Locale { language: Language::German, page: None };
+    i18n::scope(locale, visitor.request_sign_in(ADA)).await.done();
+    let email = app.emails().await.pop().expect("an email");
+    assert!(email.text.expose().contains("Geben Sie diesen Code ein, um sich anzumelden."));
+}
+
+#[test]
+fn email_with_a_code_leads_to_the_page_of_its_form() {
+    let pages = [Page::EmailCode, Page::SignIn, Page::StepUp, Page::ChangeAddress, Page::Clients, Page::DisableClient];
+    assert_eq!(CodeForm::ALL.map(CodeForm::path), pages.map(Page::path));
+}

@@ -1,0 +1,208 @@
+//! Email rate limits and code length.
+
+use std::net::IpAddr;
+use std::time::Duration;
+
+use postern_app::backend::Settings;
+use postern_core::model::{Refusal, SendLimit};
+
+use crate::harness::{ADA, ExpectAnswer, TestApp, Visitor};
+
+const PAUSE: Duration = Duration::from_secs(30);
+const HOUR: Duration = Duration::from_hours(1);
+
+fn network(n: u8) -> IpAddr {
+    IpAddr::from([192, 0, 2, n])
+}
+
+/// Requests one email from each of `sessions` new sessions. Returns how many were sent.
+async fn emails_from(app: &TestApp, network: IpAddr, address: impl Fn(u32) -> String, sessions: u32) -> u32 {
+    let mut sent = 0;
+    for n in 0..sessions {
+        match app.visitor_from(network).await.request_code(&address(n)).await {
+            Ok(_) => sent += 1,
+            refused => assert!(matches!(refused.refusal(), Refusal::TooManySends { .. })),
+        }
+    }
+    sent
+}
+
+#[tokio::test]
+async fn emails_of_one_session_are_half_a_minute_apart() {
+    let app = TestApp::open().await;
+    let ada = app.visitor().await;
+    let sent = ada.request_code(ADA).await.done();
+    let until = app.now() + PAUSE;
+    assert_eq!(sent.resend_at, until);
+    app.advance(Duration::from_millis(29_999));
+    assert_eq!(ada.request_code(ADA).await.refusal(), Refusal::SendTooSoon { until });
+    assert_eq!(ada.request_code("other@example.org").await.refusal(), Refusal::SendTooSoon { until });
+    app.advance(Duration::from_millis(1));
+    ada.request_code(ADA).await.done();
+    assert_eq!(app.emails().await.len(), 2);
+}
+
+#[tokio::test]
+async fn address_gets_five_emails_an_hour_from_one_network_in_any_spelling() {
+    let app = TestApp::open().await;
+    let start = app.now();
+    let spelling = |n: u32| if n.is_multiple_of(2) { ADA.to_owned() } else { ADA.to_ascii_uppercase() };
+    assert_eq!(emails_from(&app, network(1), spelling, 8).await, 5);
+    let refusal = app.visitor_from(network(1)).await.request_code(ADA).await.refusal();
+    assert_eq!(refusal, Refusal::TooManySends { until: start + HOUR, limit: SendLimit::AddressAndNetwork });
+    app.visitor_from(network(1)).await.request_code("other@example.org").await.done();
+    app.visitor_from(network(2)).await.request_code(ADA).await.done();
+    app.advance(HOUR);
+    app.visitor_from(network(1)).await.request_code(ADA).await.done();
+}
+
+#[tokio::test]
+async fn address_gets_twenty_emails_an_hour_in_all() {
+    let app = TestApp::open().await;
+    let mut sent = 0;
+    for n in 1..=6 {
+        sent += emails_from(&app, network(n), |_| ADA.to_owned(), 4).await;
+    }
+    assert_eq!(sent, 20);
+}
+
+#[tokio::test]
+async fn network_sends_twenty_emails_an_hour_and_an_ipv6_64_is_one_network() {
+    let app = TestApp::open().await;
+    let to = |n: u32| format!("reader{n}@example.org");
+    assert_eq!(emails_from(&app, network(1), to, 25).await, 20);
+    let mut sent = 0;
+    for host in 0..25_u16 {
+        let from = IpAddr::from([0x2001, 0xdb8, 1, 2, host, 0, 0, host]);
+        sent += emails_from(&app, from, |_| format!("host{host}@example.org"), 1).await;
+    }
+    assert_eq!(sent, 20);
+}
+
+#[tokio::test]
+async fn refused_emails_do_not_count_against_address_limit() {
+    let app = TestApp::open().await;
+    let elsewhere = |n: u32| format!("reader{n}@example.org");
+    emails_from(&app, network(1), elsewhere, 20).await;
+    assert_eq!(emails_from(&app, network(1), |_| ADA.to_owned(), 30).await, 0, "this network is used up");
+    let mut sent = 0;
+    for n in 2..=5 {
+        sent += emails_from(&app, network(n), |_| ADA.to_owned(), 5).await;
+    }
+    assert_eq!(sent, 20);
+}
+
+#[tokio::test]
+async fn ipv6_site_has_ten_times_the_email_limit() {
+    let app = TestApp::open().await;
+    let mut sent = 0;
+    for network in 0..300_u16 {
+        let from = IpAddr::from([0x2001, 0xdb8, 7, network, 0, 0, 0, 1]);
+        let to = format!("reader{network}@example.org");
+        match app.visitor_from(from).await.request_code(&to).await {
+            Ok(_) => sent += 1,
+            refused => assert_eq!(limit_of(refused.refusal()), SendLimit::Site),
+        }
+    }
+    assert_eq!(sent, 200);
+    let elsewhere = IpAddr::from([0x2001, 0xdb8, 8, 0, 0, 0, 0, 1]);
+    assert_eq!(emails_from(&app, elsewhere, |_| "other@example.org".to_owned(), 1).await, 1);
+}
+
+#[tokio::test]
+async fn plus_addresses_count_with_their_base_address() {
+    let app = TestApp::open().await;
+    let mut sent = 0;
+    for n in 1..=25 {
+        sent += emails_from(&app, network(n), |n| format!("Ada.Byron+{n}@example.org"), 1).await;
+    }
+    assert_eq!(sent, 20);
+    let refused = app.visitor().await.request_code("ada.byron@example.org").await.refusal();
+    assert_eq!(limit_of(refused), SendLimit::Address);
+    assert_eq!(emails_from(&app, network(30), |_| "ada@example.org".to_owned(), 1).await, 1, "another mailbox");
+    // They also share the limit of five per address and network.
+    assert_eq!(emails_from(&app, network(31), |n| format!("bob+{n}@example.org"), 9).await, 5);
+}
+
+#[tokio::test]
+async fn network_and_global_email_limits_are_configurable() {
+    let settings = Settings { emails_per_network: 3, emails_per_hour: Some(8), ..Settings::default() };
+    let app = TestApp::with(settings).await;
+    let to = |n: u32| format!("reader{n}@example.org");
+    assert_eq!(emails_from(&app, network(1), to, 5).await, 3);
+    let refused = app.visitor_from(network(1)).await.request_code("other@example.org").await.refusal();
+    assert_eq!(limit_of(refused), SendLimit::Network);
+    assert_eq!(app.portal.emails.next_bulk_email_at().await.expect("a store"), None);
+    assert_eq!(emails_from(&app, network(2), |n| format!("second{n}@example.org"), 3).await, 3);
+    // Bulk emails count towards the global limit when sent.
+    app.portal.emails.count_bulk().await.expect("a store");
+    assert_eq!(emails_from(&app, network(3), |n| format!("third{n}@example.org"), 3).await, 1);
+    let refused = app.visitor_from(network(4)).await.request_code("other@example.org").await.refusal();
+    assert_eq!(refused, Refusal::TooManySends { until: app.now() + HOUR, limit: SendLimit::Portal });
+    assert_eq!(app.portal.emails.next_bulk_email_at().await.expect("a store"), Some(app.now() + HOUR));
+    app.advance(HOUR);
+    assert_eq!(app.portal.emails.next_bulk_email_at().await.expect("a store"), None);
+    app.visitor_from(network(4)).await.request_code("other@example.org").await.done();
+}
+
+fn limit_of(refusal: Refusal) -> SendLimit {
+    match refusal {
+        Refusal::TooManySends { limit, .. } => limit,
+        other => panic!("another refusal: {other:?}"),
+    }
+}
+
+/// Submits wrong codes, five per session, each session from a new network.
+async fn submit_wrong_codes(app: &TestApp, address: &str, wrong: u32) {
+    let mut guesser: Option<Visitor> = None;
+    for n in 0..wrong {
+        if n % 5 == 0 {
+            let visitor = app.visitor().await;
+            visitor.request_code(address).await.done();
+            guesser = Some(visitor);
+        }
+        guesser.as_ref().expect("a guesser").fail_email_code().await;
+    }
+}
+
+async fn code_length(app: &TestApp, address: &str) -> usize {
+    let visitor = app.visitor().await;
+    visitor.request_code(address).await.done();
+    visitor.mailed_code().await.len()
+}
+
+#[tokio::test]
+async fn ten_wrong_guesses_switch_address_to_eight_digits_until_success() {
+    let app = TestApp::open().await;
+    submit_wrong_codes(&app, ADA, 9).await;
+    assert_eq!(code_length(&app, ADA).await, 6);
+    submit_wrong_codes(&app, "ada.byron@EXAMPLE.ORG", 1).await;
+    let ada = app.visitor().await;
+    ada.request_code(ADA).await.done();
+    let long = ada.mailed_code().await;
+    assert_eq!(long.len(), 8);
+    assert_eq!(code_length(&app, "other@example.org").await, 6, "nobody else's are longer");
+    ada.submit_email_code(&long).await.done();
+    assert_eq!(code_length(&app, ADA).await, 6);
+}
+
+#[tokio::test]
+async fn guesses_without_valid_pending_code_do_not_lengthen_codes() {
+    let app = TestApp::open().await;
+    submit_wrong_codes(&app, ADA, 5).await;
+    let eve = app.visitor().await;
+    eve.request_code(ADA).await.done();
+    for _ in 0..4 {
+        eve.fail_email_code().await;
+    }
+    for _ in 0..30 {
+        eve.submit_email_code(&eve.wrong_mailed_code().await).await.refusal();
+    }
+    assert_eq!(code_length(&app, ADA).await, 8, "the tenth guess counted");
+    submit_wrong_codes(&app, "other@example.org", 5).await;
+    let other = app.visitor().await;
+    for _ in 0..30 {
+        other.submit_email_code("123456").await.refusal();
+    }
+    assert_eq!(code_length(&app, "other@example.org").await, 6);
+}

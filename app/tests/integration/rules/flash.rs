@@ -1,0 +1,82 @@
+//! Flash messages: read once, and scoped to a session and page.
+
+use std::time::Duration;
+
+use postern_core::rules::record_sizes;
+
+use crate::harness::{TestApp, Visitor, concurrently};
+
+async fn put_flash(visitor: &Visitor, page: &str, note: &str) {
+    visitor.app.portal.notes.put(&visitor.visit, page, &note).await.expect("a store");
+}
+
+async fn take_flash(visitor: &Visitor, page: &str) -> Option<String> {
+    visitor.app.portal.notes.take(&visitor.visit, page).await.expect("a store")
+}
+
+#[tokio::test]
+async fn flash_message_is_read_once() {
+    let app = TestApp::open().await;
+    let ada = app.visitor().await;
+    put_flash(&ada, "/totp", "done").await;
+    assert_eq!(take_flash(&ada, "/totp").await.as_deref(), Some("done"));
+    assert_eq!(take_flash(&ada, "/totp").await, None);
+}
+
+#[tokio::test]
+async fn oversized_record_is_not_written() {
+    let app = TestApp::open().await;
+    let ada = app.visitor().await;
+    put_flash(&ada, "/totp", "done").await;
+    let refused = app
+        .portal
+        .notes
+        .put(&ada.visit, "/totp", &"x".repeat(record_sizes::max_bytes("note").expect("a size") + 1))
+        .await;
+    assert!(matches!(refused, Err(postern_core::engine::InternalError::TooLarge { .. })), "{refused:?}");
+    assert_eq!(take_flash(&ada, "/totp").await.as_deref(), Some("done"));
+}
+
+#[tokio::test]
+async fn concurrent_reads_return_flash_message_once() {
+    let app = TestApp::open().await;
+    let ada = app.visitor().await;
+    put_flash(&ada, "/totp", "done").await;
+    let taken = concurrently((0..50).map(|_| {
+        let tab = ada.clone();
+        async move { take_flash(&tab, "/totp").await }
+    }))
+    .await;
+    assert_eq!(taken.into_iter().flatten().count(), 1);
+}
+
+#[tokio::test]
+async fn flash_message_is_scoped_to_page_and_session() {
+    let app = TestApp::open().await;
+    let (ada, eve) = (app.visitor().await, app.visitor().await);
+    put_flash(&ada, "/totp", "done").await;
+    assert_eq!(take_flash(&ada, "/email-code").await, None);
+    assert_eq!(take_flash(&eve, "/totp").await, None);
+    assert_eq!(take_flash(&ada, "/totp").await.as_deref(), Some("done"));
+}
+
+#[tokio::test]
+async fn flash_message_replaces_unread_one_and_expires() {
+    let app = TestApp::open().await;
+    let ada = app.visitor().await;
+    put_flash(&ada, "/", "first").await;
+    put_flash(&ada, "/", "second").await;
+    assert_eq!(take_flash(&ada, "/").await.as_deref(), Some("second"));
+    put_flash(&ada, "/", "third").await;
+    app.advance(Duration::from_mins(10));
+    assert_eq!(take_flash(&ada, "/").await, None);
+}
+
+#[tokio::test]
+async fn flash_message_is_encrypted_in_store() {
+    let app = TestApp::open().await;
+    let ada = app.visitor().await;
+    put_flash(&ada, "/", "a word for Ada alone").await;
+    assert!(!app.store.holds(b"Ada alone"));
+    assert!(app.store.holds(b"note/"), "the record should exist");
+}

@@ -1,0 +1,99 @@
+//! Fifty consecutive failures lock a factor until another factor is verified.
+
+use std::time::Duration;
+
+use postern_core::model::{NextTry, Refusal};
+
+use crate::harness::{ADA, ExpectAnswer, Phone, TestApp, Visitor, concurrently};
+
+/// Submits 50 wrong codes, waiting out each back-off.
+async fn lock_totp(visitor: &Visitor, phone: &Phone) {
+    for failures in 1..=50 {
+        match visitor.fail_totp(phone).await {
+            NextTry::Left(_) => assert!(failures < 5),
+            NextTry::At(until) => visitor.app.clock.set(until),
+            NextTry::Never => assert_eq!(failures, 50),
+        }
+    }
+    visitor.app.advance(Duration::from_hours(1));
+}
+
+async fn with_locked_totp() -> (TestApp, Visitor, Phone) {
+    let app = TestApp::open().await;
+    let ada = app.long_lived_visitor().await;
+    ada.verify_address(ADA).await;
+    let phone = ada.enrol_totp().await;
+    lock_totp(&ada, &phone).await;
+    (app, ada, phone)
+}
+
+#[tokio::test]
+async fn lockout_after_50_failures_does_not_expire() {
+    let (app, ada, phone) = with_locked_totp().await;
+    for _ in 0..3 {
+        assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Blocked);
+        assert_eq!(
+            app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
+            NextTry::Never
+        );
+        app.advance(Duration::from_hours(24));
+    }
+}
+
+#[tokio::test]
+async fn only_verification_after_lockout_unlocks_factor() {
+    let (app, ada, phone) = with_locked_totp().await;
+    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Blocked);
+    ada.verify_address(ADA).await;
+    app.advance(Duration::from_secs(30));
+    ada.pass_totp(&phone).await.done();
+}
+
+#[tokio::test]
+async fn unlocked_factor_reports_five_attempts_left() {
+    let (app, ada, _) = with_locked_totp().await;
+    ada.verify_address(ADA).await;
+    assert_eq!(
+        app.portal.holders.next_attempt(&ada.visit, &postern_core::factor::totp::KIND).await.done(),
+        NextTry::Left(5)
+    );
+}
+
+#[tokio::test]
+async fn one_verification_unlocks_factor_only_once() {
+    let (_, ada, phone) = with_locked_totp().await;
+    ada.verify_address(ADA).await;
+    lock_totp(&ada, &phone).await;
+    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Blocked);
+}
+
+#[tokio::test]
+async fn only_five_concurrent_guesses_are_checked_after_unlock() {
+    let (app, ada, phone) = with_locked_totp().await;
+    ada.verify_address(ADA).await;
+    let instances = [app.clone(), app.second_instance().await];
+    let wrong = phone.wrong_code(app.now());
+    let answers = concurrently((0..200).map(|tab| {
+        let (tab, wrong) = (ada.via(&instances[tab % 2]), wrong.clone());
+        async move { tab.submit_totp(&wrong).await.refusal() }
+    }))
+    .await;
+    let checked = answers.iter().filter(|refusal| matches!(refusal, Refusal::Wrong { .. })).count();
+    assert_eq!(checked, 5);
+}
+
+#[tokio::test]
+async fn restarting_enrolment_does_not_clear_lockout() {
+    let app = TestApp::open().await;
+    let ada = app.long_lived_visitor().await;
+    for failures in 1..=50 {
+        let phone = ada.start_totp().await;
+        match ada.fail_totp(&phone).await {
+            NextTry::Left(_) => assert!(failures < 5),
+            NextTry::At(until) => app.clock.set(until),
+            NextTry::Never => assert_eq!(failures, 50),
+        }
+    }
+    let phone = ada.start_totp().await;
+    assert_eq!(ada.pass_totp(&phone).await.refusal(), Refusal::Blocked);
+}

@@ -1,0 +1,260 @@
+//! Startup and readiness checks of the store identity and master keys.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern_app::backend::Settings;
+use postern_app::maintenance::{NotReady, OpenError};
+use postern_core::port::{Expect, Key, Store, Write};
+use postern_core::testing::{MemoryStore, StoppedClock};
+
+use crate::harness::{ADA, ExpectAnswer, TestApp, concurrently};
+
+/// A store that persists across restarts.
+#[derive(Clone, Default)]
+struct Deployment {
+    store: Arc<MemoryStore>,
+    clock: Arc<StoppedClock>,
+}
+
+impl Deployment {
+    /// Starts an instance with a new random seed.
+    async fn start_with(&self, keys: &[u8]) -> Result<TestApp, OpenError> {
+        let seed = self.store.calls() + 100;
+        TestApp::over(self.store.clone(), self.clock.clone(), keys, seed, 1).await
+    }
+
+    async fn record(&self, name: &str) -> Option<Vec<u8>> {
+        let now = postern_core::port::Clock::now(&*self.clock);
+        let key = Key::new("postern", name);
+        self.store.load(&key, now).await.expect("a store").map(|stored| stored.value)
+    }
+
+    async fn put(&self, name: &str, value: &[u8]) {
+        let now = postern_core::port::Clock::now(&*self.clock);
+        let write = Write::new(Key::new("postern", name), Expect::Anything, value.to_vec(), None);
+        self.store.write(write, now).await.expect("a store");
+    }
+}
+
+#[tokio::test]
+async fn empty_store_is_set_up_and_the_same_key_opens_it_again() {
+    let deployment = Deployment::default();
+    let app = deployment.start_with(&[1]).await.expect("open");
+    assert_eq!(deployment.record("version").await.as_deref(), Some(b"4".as_slice()));
+    let ada = app.visitor().await;
+    let phone = ada.enrol_totp().await;
+    let records = (deployment.record("canary").await, deployment.record("lookup-key").await);
+    let again = deployment.start_with(&[1]).await.expect("open");
+    ada.via(&again).pass_totp(&phone).await.done();
+    assert_eq!((deployment.record("canary").await, deployment.record("lookup-key").await), records, "nothing is made twice");
+}
+
+#[tokio::test]
+async fn wrong_key_and_no_key_are_refused_and_change_nothing() {
+    let deployment = Deployment::default();
+    deployment.start_with(&[1]).await.expect("open");
+    let records = deployment.identity().await;
+    assert!(matches!(deployment.start_with(&[2]).await.err(), Some(OpenError::WrongMasterKey)));
+    assert!(matches!(deployment.start_with(&[2, 3]).await.err(), Some(OpenError::WrongMasterKey)));
+    assert!(matches!(deployment.start_with(&[]).await.err(), Some(OpenError::NoMasterKey)));
+    assert_eq!(deployment.identity().await, records);
+    deployment.start_with(&[1]).await.expect("open");
+    assert_eq!(deployment.record("version").await.as_deref(), Some(&b"4"[..]));
+}
+
+#[tokio::test]
+async fn newest_key_seals_and_the_older_is_needed_until_a_rotation() {
+    let deployment = Deployment::default();
+    let first = deployment.start_with(&[1]).await.expect("open");
+    let ada = first.visitor().await;
+    let phone = ada.enrol_totp().await;
+    ada.request_code(ADA).await.done();
+    let mailed = ada.mailed_code().await;
+    let before = (deployment.record("canary").await, deployment.record("lookup-key").await);
+
+    let both = deployment.start_with(&[2, 1]).await.expect("open");
+    let after = (deployment.record("canary").await, deployment.record("lookup-key").await);
+    assert!(before.0 != after.0 && before.1 != after.1, "identity records are resealed");
+    ada.via(&both).pass_totp(&phone).await.done();
+    ada.via(&both).submit_email_code(&mailed).await.done();
+
+    let newest_alone = deployment.start_with(&[2]).await.err();
+    assert!(matches!(newest_alone, Some(OpenError::MasterKeyMissing(_))), "records are left that the older key sealed");
+    assert!(matches!(deployment.start_with(&[1]).await.err(), Some(OpenError::WrongMasterKey)));
+}
+
+#[tokio::test]
+async fn unsupported_store_version_fails_startup() {
+    for version in ["1", "5", "10", "two", "", "-1"] {
+        let deployment = Deployment::default();
+        deployment.start_with(&[1]).await.expect("open");
+        deployment.put("version", version.as_bytes()).await;
+        match deployment.start_with(&[1]).await.err() {
+            Some(OpenError::UnsupportedVersion(reported)) => assert_eq!(reported, version),
+            other => panic!("{version:?}: {other:?}"),
+        }
+    }
+}
+
+#[tokio::test]
+async fn corrupt_canary_or_lookup_key_fails_startup() {
+    for name in ["canary", "lookup-key"] {
+        let deployment = Deployment::default();
+        deployment.start_with(&[1]).await.expect("open");
+        let mut damaged = deployment.record(name).await.expect("a record");
+        damaged[30] ^= 1;
+        deployment.put(name, &damaged).await;
+        assert!(matches!(deployment.start_with(&[1]).await.err(), Some(OpenError::WrongMasterKey)), "{name}");
+    }
+}
+
+#[tokio::test]
+async fn two_instances_that_open_an_empty_store_at_once_agree_on_the_lookup_key() {
+    for seed in 0..30 {
+        let deployment = Deployment::default();
+        let app = |seed| TestApp::over(deployment.store.clone(), deployment.clock.clone(), &[1], seed, 1);
+        let (first, second) = tokio::join!(app(seed), app(100 + seed));
+        let (first, second) = (first.expect("open"), second.expect("open"));
+        let ada = first.visitor().await;
+        ada.request_code(ADA).await.done();
+        ada.via(&second).submit_email_code(&ada.mailed_code().await).await.done();
+    }
+}
+
+#[tokio::test]
+async fn two_instances_that_rotate_at_once_both_open() {
+    let deployment = Deployment::default();
+    deployment.start_with(&[1]).await.expect("open");
+    let instances = concurrently((0..2).map(|n| {
+        let Deployment { store, clock } = deployment.clone();
+        async move { TestApp::over(store, clock, &[2, 1], 100 + n, 1).await.expect("open") }
+    }))
+    .await;
+    assert_eq!(instances.len(), 2);
+    deployment.start_with(&[2, 1]).await.expect("open");
+}
+
+const IDENTITY: [&str; 3] = ["version", "canary", "lookup-key"];
+
+impl Deployment {
+    async fn delete(&self, name: &str) {
+        let now = postern_core::port::Clock::now(&*self.clock);
+        assert!(self.store.delete(&Key::new("postern", name), Expect::Anything, now).await.expect("a store"));
+    }
+
+    async fn identity(&self) -> Vec<Option<Vec<u8>>> {
+        let [version, canary, lookup] = IDENTITY.map(|name| self.record(name));
+        vec![version.await, canary.await, lookup.await]
+    }
+}
+
+#[tokio::test]
+async fn store_that_lost_a_record_of_its_identity_is_not_set_up_again() {
+    for lost in [&IDENTITY[..1], &IDENTITY[1..2], &IDENTITY[2..], &IDENTITY[..]] {
+        let deployment = Deployment::default();
+        let app = deployment.start_with(&[1]).await.expect("open");
+        app.visitor().await.enrol_totp().await;
+        for name in lost {
+            deployment.delete(name).await;
+        }
+        let before = deployment.identity().await;
+        for keys in [&[1][..], &[9]] {
+            let refusal = deployment.start_with(keys).await.err();
+            assert!(matches!(&refusal, Some(OpenError::IdentityLost(name)) if name == lost[0]), "{refusal:?}");
+        }
+        assert_eq!(deployment.identity().await, before, "nothing was made");
+    }
+}
+
+#[tokio::test]
+async fn interrupted_first_start_is_completed() {
+    for lost in [&IDENTITY[1..], &IDENTITY[2..]] {
+        let deployment = Deployment::default();
+        deployment.start_with(&[1]).await.expect("open");
+        for name in lost {
+            deployment.delete(name).await;
+        }
+        deployment.start_with(&[1]).await.expect("open");
+    }
+}
+
+#[tokio::test]
+async fn empty_or_other_store_is_refused_where_one_was_in_use_before() {
+    let deployment = Deployment::default();
+    let app = deployment.start_with(&[1]).await.expect("open");
+    let known = app.portal.maintenance.store_identity().to_owned();
+    let expecting = Settings { expected_store: Some(known.clone()), ..Settings::default() };
+    app.restarted(expecting.clone()).await;
+
+    let refusal = TestApp::try_start(Deployment::default().store, expecting.clone()).await.err();
+    assert!(matches!(&refusal, Some(OpenError::StoreEmptied(expected)) if *expected == known), "{refusal:?}");
+
+    let other = Deployment::default();
+    // The seed depends on the call count, so this extra call yields a different identity.
+    other.record("version").await;
+    other.start_with(&[1]).await.expect("open");
+    let refusal = TestApp::try_start(other.store, expecting).await.err();
+    assert!(matches!(&refusal, Some(OpenError::OtherStore { expected, .. }) if *expected == known), "{refusal:?}");
+}
+
+#[tokio::test]
+async fn emptied_store_regains_identity_and_fails_readiness_for_a_minute() {
+    let deployment = Deployment::default();
+    let app = deployment.start_with(&[1]).await.expect("open");
+    assert_eq!(app.portal.maintenance.check_readiness().await, Ok(()));
+    let before = deployment.identity().await;
+    deployment.store.restore_snapshot(&MemoryStore::default().snapshot());
+    assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::StoreEmptied));
+    assert_eq!(deployment.identity().await, before, "what was in memory was put back");
+    app.advance(Duration::from_secs(59));
+    assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::StoreEmptied));
+    app.advance(Duration::from_secs(1));
+    assert_eq!(app.portal.maintenance.check_readiness().await, Ok(()));
+    deployment.start_with(&[1]).await.expect("with the same key");
+}
+
+#[tokio::test]
+async fn swapped_store_fails_readiness() {
+    let (deployment, other) = (Deployment::default(), Deployment::default());
+    let app = deployment.start_with(&[1]).await.expect("open");
+    let before = deployment.store.snapshot();
+    // The seed depends on the call count, so this extra call yields a different identity.
+    other.record("version").await;
+    other.start_with(&[1]).await.expect("open");
+    deployment.store.restore_snapshot(&other.store.snapshot());
+    assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::OtherStore));
+    deployment.store.restore_snapshot(&before);
+    assert_eq!(app.portal.maintenance.check_readiness().await, Ok(()));
+    deployment.put("version", b"5").await;
+    assert_eq!(app.portal.maintenance.check_readiness().await, Err(NotReady::NewerStore));
+}
+
+#[tokio::test]
+async fn store_that_takes_no_writes_is_not_ready() {
+    let deployment = Deployment::default();
+    let app = deployment.start_with(&[1]).await.expect("open");
+    // The ping and three reads succeed; the write fails.
+    deployment.store.fail_after(4);
+    assert!(matches!(app.portal.maintenance.check_readiness().await, Err(NotReady::Store(_))));
+    deployment.store.set_down(false);
+    assert_eq!(app.portal.maintenance.check_readiness().await, Ok(()));
+    let stored = deployment.store.records().into_iter().filter(|(key, _)| key.name().contains("probe"));
+    assert_eq!(stored.count(), 0, "a probe leaves nothing behind");
+}
+
+#[tokio::test]
+async fn resealing_identity_keeps_other_instance_ready() {
+    let deployment = Deployment::default();
+    let both = deployment.start_with(&[2, 1]).await.expect("open");
+    let old = TestApp::over(deployment.store.clone(), deployment.clock.clone(), &[1, 2], 7, 1).await.expect("open");
+    assert_eq!(old.portal.maintenance.check_readiness().await, Ok(()));
+    assert_eq!(both.portal.maintenance.check_readiness().await, Ok(()));
+}
+
+#[tokio::test]
+async fn store_outage_at_startup_is_reported_as_store_error() {
+    let deployment = Deployment::default();
+    deployment.store.set_down(true);
+    assert!(matches!(deployment.start_with(&[1]).await.err(), Some(OpenError::Store(_))));
+}

@@ -1,0 +1,48 @@
+//! Changes stay atomic and quota usage stays correct when the store fails.
+
+use postern_app::vault::{Replacement, UseCaseError};
+
+use crate::vault::app::{ENTRY_BYTES, TestApp, blob, entries, network, user};
+
+/// More calls than any use case makes here.
+const CALLS: u64 = 12;
+
+#[tokio::test]
+async fn add_is_atomic_under_store_failure() {
+    for call in 0..CALLS {
+        let app = TestApp::within(3 * ENTRY_BYTES).await;
+        app.add("ada", &["a", "b"]).await;
+        app.store.fail_after(call);
+        let added = app.vaults.add(&user("ada"), network(1), entries(&["c"])).await;
+        app.store.set_down(false);
+        let list = app.list("ada").await.expect("a list");
+        match added {
+            Ok(_) => assert_eq!(list, ["a", "b", "c"]),
+            Err(UseCaseError::InternalError(_)) => assert!(list == ["a", "b"] || list == ["a", "b", "c"], "{list:?}"),
+            Err(error) => panic!("{error:?}"),
+        }
+        // A sweep frees what the interrupted change had reserved.
+        app.vaults.sweep().await.expect("a sweep");
+        let left = 3 - list.len();
+        let more = if left == 0 { vec![] } else { vec!["d"] };
+        app.add("ada", &more).await;
+        let over = app.try_add("ada", 1, entries(&["e"])).await;
+        assert!(over.is_err(), "the total is what is there, after a fault at call {call}");
+    }
+}
+
+#[tokio::test]
+async fn replace_is_atomic_under_store_failure() {
+    for call in 0..CALLS {
+        let app = TestApp::open().await;
+        app.add("ada", &["0"]).await;
+        app.store.fail_after(call);
+        let replacement = Replacement { replaces: blob("0"), enc_secret: blob("1"), name: None };
+        let moved = app.vaults.replace(&user("ada"), network(1), &replacement).await;
+        app.store.set_down(false);
+        let list = app.list("ada").await.expect("a list");
+        assert!(list == ["0"] && moved.is_err() || list == ["1"], "{list:?}");
+        let again = app.replace("ada", "0", "1", None).await;
+        assert_eq!(again.is_ok(), list == ["0"], "call {call}");
+    }
+}

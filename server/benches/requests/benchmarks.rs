@@ -1,0 +1,273 @@
+//! The measured requests, and the sessions, vaults and API keys that they need.
+
+use std::net::Ipv4Addr;
+
+use axum::body::Bytes;
+use http::header::{CONTENT_TYPE, COOKIE, HOST};
+use http::{Method, Request};
+use postern::platform::SystemClock;
+use postern_core::port::Clock as _;
+use postern_core::testing::Authenticator;
+use serde_json::{Value, json};
+use testkit::browser::{Answer, Browser};
+use testkit::phone::Phone;
+use testkit::process::Process;
+use testkit::service::Service;
+use testkit::smtp::SmtpServer;
+
+use crate::load::RequestSequence;
+
+/// A measured kind of request: a row of the table.
+pub struct Benchmark {
+    pub name: &'static str,
+    /// How many records the floor loads from Redis, how many signatures it verifies, and how many bytes it responds with.
+    pub round_trips: usize,
+    pub signatures: usize,
+    pub bytes: usize,
+    scenario: Scenario,
+}
+
+#[derive(Clone, Copy)]
+enum Scenario {
+    /// Wrong codes of a visitor, as many as the throttle allows without a wait.
+    WrongCode,
+    /// Correct codes of a visitor, one after the other.
+    ValidCode,
+    /// Wrong codes of a client's users.
+    ClientWrongCode,
+    /// Assertions of a visitor's security key.
+    SecurityKey,
+    /// A page requested without a session, which starts one.
+    FirstVisit,
+    Page(&'static str),
+    /// All entries of a vault.
+    VaultPull,
+    /// Forward-auth requests for a signed-in browser.
+    Gate,
+}
+
+pub const BENCHMARKS: &[Benchmark] = &[
+    Benchmark { name: "POST /api/v1/totp/verify, wrong", round_trips: 2, signatures: 0, bytes: 20, scenario: Scenario::WrongCode },
+    Benchmark { name: "POST /api/v1/hotp/verify, right", round_trips: 3, signatures: 0, bytes: 30, scenario: Scenario::ValidCode },
+    Benchmark {
+        name: "POST /api/v1/mfa/totp/{id}/validate, wrong",
+        round_trips: 3,
+        signatures: 0,
+        bytes: 120,
+        scenario: Scenario::ClientWrongCode,
+    },
+    Benchmark {
+        name: "PUT /api/v1/security-keys/authentication",
+        round_trips: 4,
+        signatures: 1,
+        bytes: 60,
+        scenario: Scenario::SecurityKey,
+    },
+    Benchmark { name: "GET /, first visit", round_trips: 3, signatures: 0, bytes: 6_000, scenario: Scenario::FirstVisit },
+    Benchmark { name: "GET / of a visitor", round_trips: 1, signatures: 0, bytes: 6_000, scenario: Scenario::Page("/") },
+    Benchmark { name: "GET /totp of a visitor", round_trips: 3, signatures: 0, bytes: 6_000, scenario: Scenario::Page("/totp") },
+    Benchmark { name: "GET /api/v1/vault/totps, 100 entries", round_trips: 1, signatures: 0, bytes: 18_000, scenario: Scenario::VaultPull },
+    Benchmark { name: "GET /api/v1/forward-auth", round_trips: 1, signatures: 0, bytes: 0, scenario: Scenario::Gate },
+];
+
+/// The settings of a portal with a gate, and the rules in its folder.
+const GATE: [(&str, &str); 3] = [
+    ("POSTERN_PUBLIC_ORIGIN", "https://mfa.example.org"),
+    ("POSTERN_GATE_COOKIE_DOMAINS", "example.org"),
+    ("POSTERN_GATE_RULES_FILE", "gate.toml"),
+];
+const RULES: &str = "[[rule]]\nhosts = \"*.example.org\"\nlevel = 1\n";
+
+/// The number of wrong codes that the throttle allows without a wait.
+const FREE_ATTEMPTS: usize = 5;
+
+/// A wrong code. It is correct for about one in 300,000 secrets, which does not affect the results.
+const WRONG_CODE: &str = "000000";
+
+/// The number of sessions from one simulated network, within the limits for new sessions and new vaults.
+const SESSIONS_PER_NETWORK: usize = 10;
+
+impl Benchmark {
+    /// Writes what a process needs for these requests, before it starts.
+    pub fn configure(&self, postern: &mut Process) {
+        if matches!(self.scenario, Scenario::Gate) {
+            std::fs::write(postern.folder().join("gate.toml"), RULES).expect("written");
+            for (name, value) in GATE {
+                postern.set(name, value);
+            }
+        }
+    }
+
+    /// Prepares the requests of a round, with new sessions for each round.
+    pub async fn prepare(&self, postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
+        let (sessions, requests) = match self.scenario {
+            Scenario::ClientWrongCode => return client_user_requests(postern, mail, round).await,
+            Scenario::Gate => return vec![vec![forward_auth_request(postern, mail, round).await; 500]; 32],
+            Scenario::WrongCode => (400, FREE_ATTEMPTS),
+            Scenario::SecurityKey => (400, 5),
+            Scenario::ValidCode => (200, 20),
+            Scenario::FirstVisit => (8_000, 1),
+            Scenario::Page(_) => (64, 125),
+            Scenario::VaultPull => (32, 60),
+        };
+        let mut sequences = Vec::with_capacity(sessions);
+        for number in 0..sessions {
+            let client = Client::new(postern, round * sessions + number);
+            sequences.push(self.sequence(client, requests).await);
+        }
+        sequences
+    }
+
+    async fn sequence(&self, mut client: Client, requests: usize) -> RequestSequence {
+        match self.scenario {
+            Scenario::WrongCode => {
+                let phone = client.enrol("totp").await;
+                // The first code confirms the enrolment. Wrong codes before that cost more, as the portal searches for
+                // their cause.
+                let first = phone.code_at(SystemClock.now().unix_secs());
+                client.send(Method::POST, "/api/v1/totp/verify", &json!({ "otp": first })).await.expect(200);
+                let wrong = json!({ "otp": WRONG_CODE });
+                vec![client.request(Method::POST, "/api/v1/totp/verify", &wrong); requests]
+            }
+            Scenario::ValidCode => {
+                let codes = client.enrol("hotp").await.first_codes(requests as u64);
+                let verify = |code| client.request(Method::POST, "/api/v1/hotp/verify", &json!({ "otp": code }));
+                codes.iter().map(verify).collect()
+            }
+            Scenario::SecurityKey => client.assertion_requests(requests).await,
+            Scenario::FirstVisit => vec![client.request(Method::GET, "/", &Value::Null); requests],
+            Scenario::Page(path) => {
+                client.send(Method::GET, "/", &Value::Null).await;
+                vec![client.request(Method::GET, path, &Value::Null); requests]
+            }
+            Scenario::VaultPull => {
+                let entry = |number: usize| json!({ "enc_secret": format!("{number:0>120}"), "name": format!("Shop {number}") });
+                let entries: Vec<Value> = (0..100).map(entry).collect();
+                client.send(Method::POST, "/api/v1/vault/totps", &json!({ "totps": entries })).await.expect(200);
+                vec![client.request(Method::GET, "/api/v1/vault/totps", &Value::Null); requests]
+            }
+            Scenario::ClientWrongCode | Scenario::Gate => Vec::new(),
+        }
+    }
+}
+
+/// Creates users of a new client, each with as many wrong codes as the throttle allows without a wait.
+async fn client_user_requests(postern: &Process, mail: &SmtpServer, round: usize) -> Vec<RequestSequence> {
+    let program = Browser::program(postern.address, &postern.origin());
+    let mut service = Service::of(&program, mail, &format!("team-{round}@example.org")).await;
+    let mut sequences = Vec::new();
+    for _ in 0..400 {
+        let user = service.post("/totp", json!({ "label": "Byron" })).await.expect(200);
+        let request = Request::post(format!("/api/v1/mfa/totp/{}/validate", user["uuid"].as_str().expect("an id")))
+            .header(HOST, program.origin.trim_start_matches("http://"))
+            .header("x-mfa-apikey", &service.key)
+            .header("x-mfa-apisecret", &service.secret)
+            .header(CONTENT_TYPE, "application/json")
+            .body(Bytes::from(json!({ "code": WRONG_CODE }).to_string()));
+        sequences.push(vec![request.expect("a request"); FREE_ATTEMPTS]);
+    }
+    sequences
+}
+
+/// Signs in and returns the forward-auth request that Caddy would send for this browser.
+async fn forward_auth_request(postern: &Process, mail: &SmtpServer, round: usize) -> Request<Bytes> {
+    const PATH: &str = "/api/v1/forward-auth";
+    let mut headers = vec![
+        ("x-forwarded-method", "GET".to_owned()),
+        ("x-forwarded-proto", "https".to_owned()),
+        ("x-forwarded-host", "wiki.example.org".to_owned()),
+        ("x-forwarded-uri", "/page?a=b".to_owned()),
+        ("accept", "text/html".to_owned()),
+    ];
+    let proxy = Browser::program(postern.address, "https://wiki.example.org");
+    let authorize = async |headers: &[(&str, String)]| {
+        let request = proxy.request(Method::GET, PATH);
+        proxy.clone().send(headers.iter().fold(request, |request, (name, value)| request.header(*name, value))).await
+    };
+    let mut browser = Browser::new(postern.address, GATE[0].1);
+    let before = mail.received().len();
+    let page = browser.open("/sign-in").await;
+    let page = browser.submit(&page, "/forms/sign-in/send", &[("address", &format!("ada-{round}@example.org"))]).await;
+    let subject = mail.wait_for(before + 1).await.pop().expect("an email").subject;
+    let code = subject.split(' ').find(|word| word.bytes().all(|byte| byte.is_ascii_digit())).expect("a code");
+    browser.submit(&page, "/forms/sign-in/check", &[("code", code)]).await;
+    let redirect = authorize(&headers).await.location().expect("a location");
+    browser.open(redirect.strip_prefix(GATE[0].1).expect("the portal")).await;
+    let cookie_name = "__Secure-postern-gate";
+    headers.push(("cookie", format!("{cookie_name}={}", browser.cookies[cookie_name])));
+    assert_eq!(authorize(&headers).await.status, 200);
+    let request = Request::get(PATH).header(HOST, "wiki.example.org");
+    let request = headers.into_iter().fold(request, |request, (name, value)| request.header(name, value));
+    request.body(Bytes::new()).expect("a request")
+}
+
+/// A simulated caller, in a network that it shares with few others.
+struct Client {
+    browser: Browser,
+    network: Ipv4Addr,
+    vault: String,
+}
+
+impl Client {
+    fn new(postern: &Process, number: usize) -> Self {
+        let network = u32::try_from(number / SESSIONS_PER_NETWORK * 256).expect("fits in u32");
+        Self {
+            browser: Browser::program(postern.address, &postern.origin()),
+            network: Ipv4Addr::from(u32::from(Ipv4Addr::new(10, 0, 0, 1)) + network),
+            vault: format!("vault-{number}"),
+        }
+    }
+
+    /// Begins an enrolment in a new session and returns its authenticator app.
+    async fn enrol(&mut self, kind: &str) -> Phone {
+        self.send(Method::GET, "/", &Value::Null).await;
+        let enrolment = self.send(Method::POST, &format!("/api/v1/{kind}"), &json!({})).await.expect(201);
+        Phone::scan(enrolment["uri"].as_str().expect("a link"))
+    }
+
+    /// Registers a security key in a new session and returns requests with its assertions.
+    async fn assertion_requests(&mut self, requests: usize) -> RequestSequence {
+        const REGISTRATION: &str = "/api/v1/security-keys/registration";
+        const AUTHENTICATION: &str = "/api/v1/security-keys/authentication";
+        let mut key = Authenticator { id: self.vault.clone().into_bytes(), counts: false, ..Authenticator::new(1) };
+        let origin = self.browser.origin.clone();
+        self.send(Method::GET, "/", &Value::Null).await;
+        let options = self.send(Method::POST, REGISTRATION, &json!({})).await.expect(200);
+        self.send(Method::PUT, REGISTRATION, &key.create(&options, &origin, |_| {})).await.expect(201);
+        // The first assertion raises the level, which gives the session a new id.
+        let options = self.send(Method::POST, AUTHENTICATION, &json!({})).await.expect(200);
+        self.send(Method::PUT, AUTHENTICATION, &key.get(&options, &origin, |_| {})).await.expect(200);
+        let mut assertions = Vec::with_capacity(requests);
+        for _ in 0..requests {
+            let options = self.send(Method::POST, AUTHENTICATION, &json!({})).await.expect(200);
+            assertions.push(self.request(Method::PUT, AUTHENTICATION, &key.get(&options, &origin, |_| {})));
+        }
+        assertions
+    }
+
+    fn headers(&self) -> [(&'static str, String); 2] {
+        [("x-forwarded-for", self.network.to_string()), ("x-user-hash", self.vault.clone())]
+    }
+
+    async fn send(&mut self, method: Method, path: &str, body: &Value) -> Answer {
+        let request = self.browser.request(method, path);
+        let request = if body.is_null() { request } else { request.json(body) };
+        let request = self.headers().into_iter().fold(request, |request, (name, value)| request.header(name, value));
+        self.browser.send(request).await
+    }
+
+    /// Builds the request that `send` would send, for the load generator.
+    fn request(&self, method: Method, path: &str, body: &Value) -> Request<Bytes> {
+        let host = self.browser.origin.trim_start_matches("http://");
+        let mut request = Request::builder().method(method).uri(path).header(HOST, host);
+        for (name, value) in self.headers() {
+            request = request.header(name, value);
+        }
+        if !self.browser.session_id().is_empty() {
+            request = request.header(COOKIE, format!("postern={}", self.browser.session_id()));
+        }
+        let request = if body.is_null() { request } else { request.header(CONTENT_TYPE, "application/json") };
+        let body = if body.is_null() { Bytes::new() } else { Bytes::from(body.to_string()) };
+        request.body(body).expect("a request")
+    }
+}

@@ -1,0 +1,172 @@
+//! A buffered HTTP response, with assertions and accessors for JSON and HTML bodies.
+
+use reqwest::StatusCode;
+use reqwest::header::{LOCATION, SET_COOKIE};
+use scraper::{ElementRef, Html, Selector};
+use serde_json::Value;
+
+#[derive(Clone, Debug)]
+pub struct Answer {
+    pub status: u16,
+    pub headers: reqwest::header::HeaderMap,
+    pub body: String,
+    /// The path of the request.
+    pub path: String,
+}
+
+impl Answer {
+    pub fn header(&self, name: &str) -> Option<&str> {
+        self.headers.get(name).map(|value| value.to_str().expect("ASCII"))
+    }
+
+    /// Returns the values of all `Set-Cookie` headers.
+    pub fn cookies(&self) -> Vec<String> {
+        self.headers.get_all(SET_COOKIE).iter().map(|cookie| cookie.to_str().expect("ASCII").to_owned()).collect()
+    }
+
+    /// Returns the body without the submission token, which differs each time a page is rendered.
+    pub fn body_without_token(&self) -> String {
+        let mut parts = self.body.split("name=\"submission\" value=\"");
+        let first = parts.next().unwrap_or_default().to_owned();
+        parts.fold(first, |body, part| body + part.split_once('"').map_or("", |(_, rest)| rest))
+    }
+
+    /// Returns the target of a redirect.
+    pub fn location(&self) -> Option<String> {
+        let is_redirect = StatusCode::from_u16(self.status).is_ok_and(|status| status.is_redirection());
+        is_redirect.then(|| self.headers[LOCATION].to_str().expect("ASCII").to_owned())
+    }
+
+    #[track_caller]
+    pub fn json(&self) -> Value {
+        self.body.parse().unwrap_or_else(|error| panic!("{error}: {self:?}"))
+    }
+
+    /// Checks the status and returns the JSON body, or `null` if the body is empty.
+    #[track_caller]
+    pub fn expect(&self, status: u16) -> Value {
+        assert_eq!(self.status, status, "{}: {}", self.path, self.body);
+        if self.body.is_empty() { Value::Null } else { self.json() }
+    }
+
+    /// Checks that the response is a problem document (RFC 9457) with the additional member `message`, and returns it.
+    #[track_caller]
+    pub fn problem(&self, status: u16, code: &str) -> Value {
+        assert_eq!(self.status, status, "{}: {}", self.path, self.body);
+        assert_eq!(self.header("content-type"), Some("application/problem+json"));
+        let problem = self.json();
+        assert_eq!(problem["type"], format!("urn:postern:{code}"), "{problem}");
+        assert_eq!(problem["status"], status);
+        assert!(problem["title"].as_str().is_some_and(|title| !title.is_empty()), "{problem}");
+        assert!(problem["detail"].as_str().is_some_and(|detail| !detail.is_empty()), "{problem}");
+        assert_eq!(problem["message"], problem["detail"]);
+        let is_retryable = matches!(status, 429 | 503) || code == "throttled";
+        assert_eq!(self.header("retry-after").is_some(), is_retryable, "{self:?}");
+        problem
+    }
+
+    /// Returns the value of `Retry-After` in seconds.
+    #[track_caller]
+    pub fn retry_after(&self) -> u64 {
+        self.header("retry-after").expect("Retry-After").parse().expect("whole seconds")
+    }
+
+    /// Checks that the response is a page of the portal with this status and this text in its heading.
+    #[track_caller]
+    pub fn page(&self, status: u16, heading: &str) {
+        assert_eq!(self.status, status, "{}: {}", self.path, self.text());
+        assert_eq!(self.header("content-type"), Some("text/html; charset=utf-8"));
+        let found = self.texts("h1").concat();
+        assert!(found.contains(heading), "{found:?}, not {heading:?}");
+    }
+
+    pub fn html(&self) -> Html {
+        Html::parse_document(&self.body)
+    }
+
+    /// Returns the visible text in one line.
+    pub fn text(&self) -> String {
+        self.texts("body").concat()
+    }
+
+    /// Returns the text of every element that matches a selector.
+    pub fn texts(&self, selector: &str) -> Vec<String> {
+        let (html, selector) = (self.html(), select(selector));
+        html.select(&selector).map(visible_text).collect()
+    }
+
+    /// Returns the message about the previous request, if the page has one.
+    pub fn note(&self) -> Option<String> {
+        self.texts(".note").into_iter().next()
+    }
+
+    /// Returns an attribute of the first element that matches a selector.
+    pub fn attribute(&self, selector: &str, name: &str) -> Option<String> {
+        let html = self.html();
+        html.select(&select(selector)).next()?.attr(name).map(str::to_owned)
+    }
+
+    /// Returns an attribute of every element that matches a selector.
+    pub fn attributes(&self, selector: &str, name: &str) -> Vec<String> {
+        let (html, selector) = (self.html(), select(selector));
+        html.select(&selector).filter_map(|found| found.attr(name)).map(str::to_owned).collect()
+    }
+
+    pub fn has_form(&self, action: &str) -> bool {
+        self.attribute(&format!("form[action='{action}']"), "method").is_some()
+    }
+
+    /// Returns the names and values of the fields that a form would send without further input.
+    #[track_caller]
+    pub fn form(&self, action: &str) -> Vec<(String, String)> {
+        let html = self.html();
+        let form = html.select(&select(&format!("form[method='post'][action='{action}']"))).next();
+        let form = form.unwrap_or_else(|| panic!("no form posts to {action}: {}", self.text()));
+        form.select(&select("[name]")).filter_map(field).collect()
+    }
+}
+
+fn select(selector: &str) -> Selector {
+    Selector::parse(selector).expect("a selector")
+}
+
+fn visible_text(element: ElementRef<'_>) -> String {
+    let mut text = String::new();
+    collect_text(element, &mut text);
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Separates the text of elements by spaces, except for elements that only mark line breaks within a word.
+fn collect_text(element: ElementRef<'_>, text: &mut String) {
+    let is_within_word = element.value().name() == "wbr" || element.value().classes().any(|class| class == "whole");
+    let gap = if is_within_word { "" } else { " " };
+    text.push_str(gap);
+    for child in element.children() {
+        match (child.value().as_text(), ElementRef::wrap(child)) {
+            (Some(content), _) => text.push_str(content),
+            (_, Some(inner)) => collect_text(inner, text),
+            _ => {}
+        }
+    }
+    text.push_str(gap);
+}
+
+fn field(field: ElementRef<'_>) -> Option<(String, String)> {
+    let name = field.attr("name")?.to_owned();
+    let value = match (field.value().name(), field.attr("type")) {
+        ("button", _) => return None,
+        ("input", Some("radio" | "checkbox")) => {
+            field.attr("checked")?;
+            field.attr("value").unwrap_or("on")
+        }
+        ("textarea", _) => return Some((name, field.text().collect())),
+        ("select", _) => return Some((name, selected_option(field))),
+        _ => field.attr("value").unwrap_or_default(),
+    };
+    Some((name, value.to_owned()))
+}
+
+fn selected_option(list: ElementRef<'_>) -> String {
+    let option = list.select(&select("option[selected]")).next().or_else(|| list.select(&select("option")).next());
+    option.and_then(|option| option.attr("value")).unwrap_or_default().to_owned()
+}

@@ -1,0 +1,106 @@
+//! Runs the shell examples in `docs/` unchanged against the real binary.
+
+use std::io::Write as _;
+use std::net::SocketAddr;
+use std::path::Path;
+use std::process::{Child, Command, Stdio};
+
+use tempfile::TempDir;
+use testkit::process::Process;
+use testkit::smtp::SmtpServer;
+
+const CLIENTS: &str = include_str!("../../../../docs/clients.md");
+const MAIL: &str = include_str!("../../../../docs/mail.md");
+const QUORUM: &str = include_str!("../../../../docs/quorum.md");
+
+/// Returns the document's shell code block at `index`.
+fn commands(document: &'static str, index: usize) -> &'static str {
+    let block = document.split("```sh\n").nth(index + 1).expect("a block");
+    block.split_once("\n```").expect("a closing delimiter").0
+}
+
+/// Runs commands with `localhost:3000` routed to `to`: through `.curlrc` for curl, as an HTTP proxy for `postern`.
+fn bash(commands: &str, to: SocketAddr) -> (Child, TempDir) {
+    let home = tempfile::tempdir().expect("a folder");
+    let curlrc = format!("connect-to = \"localhost:3000:{to}\"\nnoproxy = \"*\"\n");
+    std::fs::write(home.path().join(".curlrc"), curlrc).expect("a file");
+    let bin_dir = Path::new(env!("CARGO_BIN_EXE_postern")).parent().expect("a folder").display().to_string();
+    let bash = Command::new("bash")
+        .args(["-euo", "pipefail", "-c", commands])
+        .env("CURL_HOME", home.path())
+        .env("http_proxy", format!("http://{to}"))
+        .env("PATH", format!("{bin_dir}:{}", env!("PATH")))
+        .current_dir(home.path())
+        .stdin(Stdio::piped())
+        .stdout(Stdio::piped())
+        .spawn()
+        .expect("bash is installed");
+    (bash, home)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn service_gets_its_key_and_checks_a_code_by_the_documented_commands() {
+    let mail = SmtpServer::start().await;
+    let process = Process::start(&[
+        ("POSTERN_SMTP_URL", &mail.url()),
+        ("POSTERN_MAIL_FROM", "mfa@example.org"),
+        ("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000"),
+    ]);
+    let (mut bash, _home) = bash(commands(CLIENTS, 0), process.address);
+    let email = mail.wait_for(1).await.pop().expect("an email");
+    let is_key = |word: &&str| word.len() == 40 && word.bytes().all(|byte| byte.is_ascii_hexdigit());
+    let key = email.text.split_whitespace().find(is_key).expect("a key");
+    writeln!(bash.stdin.take().expect("piped stdin"), "{key}").expect("the write succeeds");
+    let output = bash.wait_with_output().expect("the command finishes");
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    assert!(output.status.success(), "{stdout}");
+    let lines: Vec<&str> = stdout.lines().collect();
+    let [right, replayed, removed] = lines[..] else { panic!("{lines:?}") };
+    assert_eq!(right, r#"{"message":"Valid","status":200}"#);
+    assert!(replayed.contains("urn:postern:wrong") && replayed.contains("401"), "{replayed}");
+    assert_eq!(removed, "204");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn mail_server_is_tested_by_the_documented_commands() {
+    let mail = SmtpServer::start().await;
+    let settings = format!("export POSTERN_SMTP_URL='{}' POSTERN_MAIL_FROM=mfa@example.org", mail.url());
+    let (bash, _home) = bash(&format!("{settings}\n{}", commands(MAIL, 0)), ([127, 0, 0, 1], 0).into());
+    let output = bash.wait_with_output().expect("the command finishes");
+    let stdout = String::from_utf8_lossy(&output.stdout);
+    assert_eq!(stdout, "pass%2Fword%2B\nThe mail server accepted an email to you@example.org.\n");
+}
+
+#[test]
+fn three_of_five_custodians_make_a_code_by_the_documented_commands() {
+    let process = Process::start(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
+    // Retries once, because the time step may change between the two codes.
+    let tries = (0..2).map(|_| {
+        let (bash, _home) = bash(commands(QUORUM, 0), process.address);
+        let output = bash.wait_with_output().expect("the command finishes");
+        let stdout = String::from_utf8_lossy(&output.stdout).into_owned();
+        assert!(output.status.success(), "{stdout}");
+        let lines: Vec<&str> = stdout.lines().collect();
+        let [first, second, progress, code_line, oathtool, ended] = lines[..] else { panic!("{lines:?}") };
+        assert_eq!([first, second, ended], ["share joined", "share joined", "204"]);
+        assert!(progress.starts_with(r#"{"complete":true,"#), "{progress}");
+        code_line.starts_with(&format!(r#"{{"totp":"{oathtool}","expires_in":"#))
+    });
+    assert!(tries.into_iter().any(|same| same));
+}
+
+#[test]
+fn custodians_create_a_code_by_the_documented_commands_of_postern() {
+    let process = Process::start(&[("POSTERN_PUBLIC_ORIGIN", "http://localhost:3000")]);
+    let (bash, _home) = bash(commands(QUORUM, 1), process.address);
+    let output = bash.wait_with_output().expect("the command finishes");
+    let stdout = String::from_utf8_lossy(&output.stdout).into_owned();
+    assert!(output.status.success(), "{stdout}");
+    let lines: Vec<&str> = stdout.lines().skip_while(|line| !line.starts_with("Your share")).collect();
+    let [first, second, progress, code_line, ended] = lines[..] else { panic!("{stdout}") };
+    assert_eq!([first, second], ["Your share was accepted."; 2]);
+    assert!(progress.contains("3 of 3 custodians have joined"), "{progress}");
+    let code = code_line.split_once(" (expires in ").expect("a code").0;
+    assert!(code.len() == 6 && code.bytes().all(|byte| byte.is_ascii_digit()), "{code_line}");
+    assert_eq!(ended, "The session has ended, and its shares are deleted.");
+}

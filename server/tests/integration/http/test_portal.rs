@@ -1,0 +1,179 @@
+//! A portal on a store that the test supplies, and introspection of its routes.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::SocketAddr;
+use std::sync::Arc;
+use std::time::Duration;
+
+use axum::Router;
+use postern::config::{Config, ConfigSources};
+use postern::health::{Health, StoreHealth};
+use postern::mail::MailHealth;
+use postern::platform::SystemEntropy;
+use postern::router::{self, RouterConfig};
+use postern_app::Services;
+use postern_app::backend::{Adapters, Settings};
+use postern_app::factors;
+use postern_app::gate::{Gate, GateSettings};
+use postern_app::quorum::Streams;
+use postern_app::session::{EncryptedSessionStore, Sessions};
+use postern_app::vault::Vaults;
+use postern_core::model::{ApiKey, Network, Secret};
+use postern_core::port::{BlockingPool, Clock, Lane, Store};
+use postern_core::testing::{InlinePool, MemoryStore, StoppedClock};
+use reqwest::Method;
+use testkit::browser::Browser;
+use tokio::net::TcpListener;
+use tokio_util::sync::CancellationToken;
+
+pub struct TestPortal {
+    pub router: Router,
+    pub clock: Arc<StoppedClock>,
+    store: Arc<dyn Store>,
+    portal: Arc<Services>,
+}
+
+impl TestPortal {
+    /// Builds a portal with default settings.
+    pub async fn new(store: Arc<dyn Store>, demo: bool) -> Self {
+        Self::with_pool(store, demo, Arc::new(InlinePool)).await
+    }
+
+    /// Like [`Self::new`], with a custom blocking pool.
+    pub async fn with_pool(store: Arc<dyn Store>, demo: bool, heavy: Arc<dyn BlockingPool>) -> Self {
+        let _ = any_spawner::Executor::init_tokio();
+        let config = Config::load(&ConfigSources::default()).unwrap_or_else(|errors| panic!("{errors}"));
+        let clock = Arc::new(StoppedClock::default());
+        let adapters = Adapters {
+            store: Arc::clone(&store),
+            clock: clock.clone(),
+            entropy: Arc::new(SystemEntropy),
+            heavy,
+            on_email_queued: Arc::new(|| ()),
+        };
+        let origin = config.public_origin.as_str();
+        let settings = Settings { origin: origin.to_owned(), ..Settings::default() };
+        let factors = factors::built_in(1);
+        let portal = Services::open(adapters, &[Secret::new([7; 32])], settings, factors.methods()).await;
+        let portal = Arc::new(portal.expect("the services start"));
+        let sessions =
+            Arc::new(Sessions::new(EncryptedSessionStore::new(portal.backend.clone()), portal.holders.clone(), false));
+        let (shared_store, shared_portal) = (Arc::clone(&store), Arc::clone(&portal));
+        let router = router::router(RouterConfig {
+            factors,
+            config: &config,
+            services: &portal,
+            sessions,
+            is_demo: demo,
+            vaults: Vaults::new(portal.backend.clone()),
+            gate: Gate::new(portal.holders.clone(), GateSettings::default()),
+            health: Health {
+                store: Arc::new(StoreHealth::new(shared_portal.maintenance.clone())),
+                mail: Arc::new(MailHealth::default()),
+                draining: CancellationToken::new(),
+            },
+            streams: Streams::new(64),
+            operators: None,
+        });
+        Self { router, clock, store: shared_store, portal: shared_portal }
+    }
+
+    /// Dequeues emails until one has a code, and returns that code. No mail worker runs here.
+    pub async fn next_code(&self) -> String {
+        let now = self.clock.now();
+        loop {
+            let job = self
+                .store
+                .lease(Lane::Urgent, now + Duration::from_mins(1), now)
+                .await
+                .expect("a store")
+                .expect("an email");
+            self.store.finish(job.id).await.expect("a store");
+            let email = self.portal.emails.open_job(&job).await.expect("the job decrypts").expect("the job has an email");
+            let mut words = email.subject.expose().split_whitespace();
+            if let Some(code) = words.find(|word| word.len() >= 6 && word.bytes().all(|b| b.is_ascii_digit())) {
+                return code.to_owned();
+            }
+        }
+    }
+
+    /// Creates an API client and returns its key and secret.
+    pub async fn client(&self) -> (String, String) {
+        let (clients, network, ada) = (self.portal.clients.clone(), Network::LOCAL, "ada@example.org");
+        clients.request_key(network, ada, None).await.expect("an email");
+        let now = self.clock.now();
+        let job = self
+            .store
+            .lease(Lane::Urgent, now + Duration::from_mins(1), now)
+            .await
+            .expect("a store")
+            .expect("an email");
+        self.store.finish(job.id).await.expect("a store");
+        let email = self.portal.emails.open_job(&job).await.expect("the job decrypts").expect("the job has an email").text;
+        let key = email.expose().lines().find(|line| line.parse::<ApiKey>().is_ok()).expect("a key").to_owned();
+        let secret = clients.activate(network, ada, &key).await.expect("a secret");
+        (key, secret.to_text().expose().clone())
+    }
+
+    pub fn now(&self) -> u64 {
+        self.clock.now().unix_secs()
+    }
+
+    /// Serves the router until the test ends, and returns a browser for it.
+    pub async fn browser(&self) -> Browser {
+        let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
+        let address = listener.local_addr().expect("bound");
+        let service = self.router.clone().into_make_service_with_connect_info::<SocketAddr>();
+        tokio::spawn(axum::serve(listener, service).into_future());
+        Browser::new(address, "http://localhost:3000")
+    }
+}
+
+/// A well-formed id that was never issued.
+pub const UNKNOWN_ID: &str = "AAAAAAAAAAAAAAAAAAAAAA";
+
+pub fn needs_client_auth(path: &str) -> bool {
+    path.starts_with("/api/v1/mfa/") && !path.starts_with("/api/v1/mfa/api-key") && path != "/api/v1/mfa/status"
+}
+
+/// Parses the route templates and their methods from the router's `Debug` output.
+pub fn route_templates(router: &Router) -> BTreeMap<String, Vec<Method>> {
+    let printed = format!("{router:?}");
+    // The first node holds the paths. The rest belongs to the fallback.
+    let (routes, node) = printed.split_once("node: Node { paths: {").expect("axum prints its table");
+    let (node, _) = node.split_once("\"}").expect("a closing delimiter");
+    let mut methods: BTreeMap<&str, Vec<Method>> = entries(routes)
+        .filter_map(|(id, route)| Some((id, route.split_once("allow_header: Bytes(b\"")?.1.split('"').next()?)))
+        .map(|(id, allowed)| (id, allowed.split(',').map(|name| name.parse().expect("a method")).collect()))
+        .collect();
+    let paths = entries(node).filter_map(|(id, path)| Some((id, path.strip_prefix('"')?.split('"').next()?)));
+    let table: BTreeMap<_, _> =
+        paths.map(|(id, path)| (path.to_owned(), methods.remove(id).expect("its methods"))).collect();
+    assert!(table.len() >= 25 && methods.is_empty(), "axum prints its table in another way: {printed}");
+    table
+}
+
+/// Returns the portal's routes, with [`UNKNOWN_ID`] for path parameters.
+pub async fn route_table(demo: bool) -> BTreeMap<String, Vec<Method>> {
+    let portal = TestPortal::new(Arc::new(MemoryStore::default()), demo).await;
+    route_templates(&portal.router).into_iter().map(|(path, methods)| (with_unknown_ids(&path), methods)).collect()
+}
+
+/// Returns the paths of the forms that need a session. Only those also answer `GET`, with a redirect to their page.
+pub async fn session_forms() -> BTreeSet<String> {
+    let routes = route_table(false).await.into_iter();
+    routes
+        .filter(|(path, methods)| path.starts_with("/forms/") && methods.contains(&Method::GET))
+        .map(|(path, _)| path)
+        .collect()
+}
+
+/// Replaces path parameters with [`UNKNOWN_ID`].
+pub fn with_unknown_ids(template: &str) -> String {
+    let parts = template.split('/').map(|part| if part.starts_with('{') { UNKNOWN_ID } else { part });
+    parts.collect::<Vec<_>>().join("/")
+}
+
+fn entries(printed: &str) -> impl Iterator<Item = (&str, &str)> {
+    printed.split("RouteId(").filter_map(|entry| entry.split_once("): "))
+}

@@ -1,0 +1,76 @@
+//! The server detects a store that was emptied or removed, and never treats it as new.
+
+use std::io::{Read, Write};
+use std::net::{SocketAddr, TcpStream};
+
+use testkit::process::{MASTER_KEY, Process};
+use testkit::redis::{RedisServer, free_port};
+
+const IDENTITY_KEYS: [&str; 3] =
+    ["postern:{postern}:r:version", "postern:{postern}:r:canary", "postern:{postern}:r:lookup-key"];
+
+fn start(redis: &RedisServer) -> Process {
+    let settings =
+        [("POSTERN_REDIS_URL", &*redis.url()), ("POSTERN_MASTER_KEY", MASTER_KEY), ("POSTERN_REDIS_START_WAIT", "0")];
+    Process::start(&settings)
+}
+
+fn get_readyz(address: SocketAddr) -> String {
+    get(address, "/readyz")
+}
+
+/// Returns a response: its head and its body.
+fn get(address: SocketAddr, path: &str) -> String {
+    let mut socket = TcpStream::connect(address).expect("a connection");
+    let request = format!("GET {path} HTTP/1.1\r\nhost: localhost:{}\r\nconnection: close\r\n\r\n", address.port());
+    socket.write_all(request.as_bytes()).expect("the write succeeds");
+    let mut response = String::new();
+    socket.read_to_string(&mut response).expect("a response");
+    response
+}
+
+#[test]
+fn flushed_redis_regains_identity_records_and_readyz_returns_503() {
+    let redis = RedisServer::start();
+    let metrics = SocketAddr::from(([127, 0, 0, 1], free_port()));
+    let mut postern = Process::new(&[
+        ("POSTERN_REDIS_URL", &redis.url()),
+        ("POSTERN_MASTER_KEY", MASTER_KEY),
+        ("POSTERN_METRICS_ADDRESS", &metrics.to_string()),
+    ]);
+    postern.start_again();
+    assert!(get_readyz(postern.address).starts_with("HTTP/1.1 200 "));
+    assert!(!get(metrics, "/metrics").contains("\npostern_store_emptied_timestamp_seconds "));
+    assert_eq!(redis.cli(&["flushall"]), "OK");
+    // The process detects the loss without a request.
+    while IDENTITY_KEYS.iter().any(|record| redis.cli(&["exists", record]) != "1") {
+        std::thread::yield_now();
+    }
+    let response = get_readyz(postern.address);
+    assert!(response.starts_with("HTTP/1.1 503 ") && response.contains("the store lost its records"), "{response}");
+    assert!(get(metrics, "/metrics").contains("\npostern_store_emptied_timestamp_seconds "));
+    postern.stop();
+}
+
+#[test]
+fn startup_fails_if_previously_used_redis_is_empty() {
+    let redis = RedisServer::start();
+    let mut postern = start(&redis);
+    postern.kill();
+    assert_eq!(redis.cli(&["flushall"]), "OK");
+    let output = postern.command(&[]).output().expect("the binary is built");
+    let stderr = String::from_utf8_lossy(&output.stderr);
+    assert_eq!(output.status.code(), Some(1));
+    assert!(stderr.contains("the store is empty, but was in use before") && stderr.contains("store-id"), "{stderr}");
+    assert_eq!(redis.cli(&["dbsize"]), "0", "nothing was made");
+    std::fs::remove_file(postern.folder().join("store-id")).expect("a marker");
+    postern.start_again();
+    assert!(get_readyz(postern.address).starts_with("HTTP/1.1 200 "));
+}
+
+#[test]
+fn process_ends_with_exit_code_1_when_its_data_file_was_removed() {
+    let mut postern = Process::start(&[]);
+    std::fs::remove_file(postern.folder().join("postern.redb")).expect("a file");
+    assert_eq!(postern.ended(), Some(1));
+}

@@ -1,0 +1,394 @@
+//! Differential test: applies random sequences of operations to the memory, embedded and Redis stores and compares the
+//! results. A failing sequence is shrunk and printed.
+
+use std::collections::HashMap;
+use std::fmt::Debug;
+use std::sync::Arc;
+use std::time::Duration;
+
+use postern::store::{EmbeddedStore, RedisStore};
+use postern_core::model::Timestamp;
+use postern_core::port::{
+    Expect, JobId, Key, Lane, LoadedRecord, LogEntry, NewJob, Revision, SideEffects, Store, Tally, Window, Write,
+    WriteOutcome,
+};
+use postern_core::rules::throttle::Policy;
+use postern_core::testing::MemoryStore;
+use proptest::collection::vec;
+use proptest::option;
+use proptest::prelude::*;
+use proptest::sample::select;
+use proptest::test_runner::TestRunner;
+use testkit::redis::RedisServer;
+use tokio::runtime::Runtime;
+
+const NOW: Timestamp = Timestamp::from_secs(1_000_000_000);
+
+/// Small, so that operations often use the same key.
+const KEY_COUNT: u8 = 2;
+
+const POLICY: Policy = Policy {
+    free_attempts: 1,
+    first_wait: Duration::from_secs(30),
+    longest_wait: Duration::from_mins(1),
+    escalates_at: 4,
+    longest_escalated: Duration::from_mins(5),
+    blocked_at: 6,
+    memory: Duration::from_hours(1),
+};
+
+const WINDOW: Window = Window { limit: 3, span: Duration::from_mins(1) };
+
+/// What a write or a deletion expects to find.
+#[derive(Clone, Copy, Debug)]
+enum Expected {
+    Absent,
+    Anything,
+    /// A revision that the record had: 0 is the newest that was seen.
+    Seen(usize),
+}
+
+/// One store call. Times are seconds from now; jobs are indexed in the order of their first lease.
+#[derive(Clone, Debug)]
+enum Operation {
+    Load(u8),
+    LoadEach(Vec<u8>),
+    Write { record: u8, expected: Expected, value: u8, ttl_secs: Option<u64>, effects: Effects },
+    Delete(u8, Expected),
+    Take(u8),
+    Attempt { count: u8, record: u8 },
+    TakeBack { count: u8, attempt: u32 },
+    ThrottleState(u8),
+    ResetAttempts(u8),
+    Tally(TallyChange),
+    Count(u8),
+    FullUntil(u8),
+    Append(Entry),
+    Recent { log: u8, limit: usize },
+    Enqueue { lane: Lane, value: u8, delay_secs: u64, ttl_secs: u64 },
+    Lease(Lane, u64),
+    Finish(usize),
+    Postpone(usize, u64),
+    Slots(u8),
+}
+
+#[derive(Clone, Debug)]
+struct Effects {
+    reset: Option<u8>,
+    event: Option<Entry>,
+    /// At most one change to a second record: `None` deletes it.
+    other_record: Vec<Option<u8>>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Entry {
+    log: u8,
+    value: u8,
+    limit: usize,
+    ttl_secs: Option<u64>,
+}
+
+#[derive(Clone, Copy, Debug)]
+struct TallyChange {
+    name: u8,
+    by: i64,
+    limit: u64,
+}
+
+fn name() -> impl Strategy<Value = u8> + Clone {
+    0..KEY_COUNT
+}
+
+/// Durations from a small set, so that steps often land exactly on an expiry.
+fn seconds() -> impl Strategy<Value = u64> + Clone {
+    select(vec![0, 1, 30, 60, 300, 3_600])
+}
+
+fn expected() -> impl Strategy<Value = Expected> {
+    prop_oneof![Just(Expected::Absent), Just(Expected::Anything), (0..2_usize).prop_map(Expected::Seen)]
+}
+
+fn entry() -> impl Strategy<Value = Entry> {
+    (name(), any::<u8>(), 0..4_usize, option::build(seconds())).prop_map(|(log, value, limit, ttl_secs)| Entry {
+        log,
+        value,
+        limit,
+        ttl_secs,
+    })
+}
+
+fn tally_change() -> impl Strategy<Value = TallyChange> {
+    (name(), -5..9_i64, 0..12_u64).prop_map(|(name, by, limit)| TallyChange { name, by, limit })
+}
+
+fn effects() -> impl Strategy<Value = Effects> {
+    let parts = (option::build(name()), option::build(entry()), vec(option::build(any::<u8>()), 0..2));
+    parts.prop_map(|(reset, event, other_record)| Effects { reset, event, other_record })
+}
+
+fn record_operations() -> impl Strategy<Value = Operation> {
+    let write = (name(), expected(), any::<u8>(), option::build(seconds()), effects());
+    let write = write.prop_map(|(record, expected, value, ttl_secs, effects)| Operation::Write {
+        record,
+        expected,
+        value,
+        ttl_secs,
+        effects,
+    });
+    prop_oneof![
+        4 => write,
+        2 => name().prop_map(Operation::Load),
+        1 => vec(name(), 0..4).prop_map(Operation::LoadEach),
+        1 => (name(), expected()).prop_map(|(record, expected)| Operation::Delete(record, expected)),
+        1 => name().prop_map(Operation::Take),
+        1 => tally_change().prop_map(Operation::Tally),
+        1 => entry().prop_map(Operation::Append),
+        1 => (name(), 0..5_usize).prop_map(|(log, limit)| Operation::Recent { log, limit }),
+        1 => name().prop_map(Operation::Slots),
+    ]
+}
+
+fn counter_operations() -> impl Strategy<Value = Operation> {
+    prop_oneof![
+        6 => (name(), name()).prop_map(|(count, record)| Operation::Attempt { count, record }),
+        2 => (name(), 1..4_u32).prop_map(|(count, attempt)| Operation::TakeBack { count, attempt }),
+        2 => name().prop_map(Operation::ThrottleState),
+        1 => name().prop_map(Operation::ResetAttempts),
+        4 => name().prop_map(Operation::Count),
+        2 => name().prop_map(Operation::FullUntil),
+    ]
+}
+
+fn job_operations() -> impl Strategy<Value = Operation> {
+    let lane = || select(Lane::ALL.to_vec());
+    prop_oneof![
+        3 => (lane(), any::<u8>(), seconds(), seconds())
+            .prop_map(|(lane, value, delay_secs, ttl_secs)| Operation::Enqueue { lane, value, delay_secs, ttl_secs }),
+        4 => (lane(), seconds()).prop_map(|(lane, secs)| Operation::Lease(lane, secs)),
+        1 => (0..4_usize).prop_map(Operation::Finish),
+        1 => (0..4_usize, seconds()).prop_map(|(job, secs)| Operation::Postpone(job, secs)),
+    ]
+}
+
+/// Generates operations of one kind, which interact more often, or of all kinds.
+fn sequence() -> impl Strategy<Value = Vec<(Timing, Operation)>> {
+    const STEPS: std::ops::Range<usize> = 1..100;
+    prop_oneof![
+        vec((timing(), record_operations()), STEPS),
+        vec((timing(), counter_operations()), STEPS),
+        vec((timing(), job_operations()), STEPS),
+        vec((timing(), prop_oneof![record_operations(), counter_operations(), job_operations()]), STEPS),
+    ]
+}
+
+impl Operation {
+    /// Returns whether the result is specified after a fast clock is corrected. A record that has expired by any clock
+    /// may be removed.
+    fn survives_clock_ahead(&self) -> bool {
+        matches!(
+            self,
+            Self::Attempt { .. } | Self::Count(_) | Self::Enqueue { .. } | Self::Lease(..) | Self::Postpone(..)
+        )
+    }
+}
+
+/// When an operation happens.
+#[derive(Clone, Copy, Debug)]
+enum Timing {
+    /// This number of seconds after the previous operation.
+    After(u64),
+    /// At once, in a process whose clock is a day ahead.
+    Ahead,
+}
+
+fn timing() -> impl Strategy<Value = Timing> {
+    prop_oneof![6 => Just(Timing::After(0)), 4 => seconds().prop_map(Timing::After), 1 => Just(Timing::Ahead)]
+}
+
+/// A store and the revisions and job ids that it has assigned.
+struct StoreUnderTest {
+    label: &'static str,
+    store: Arc<dyn Store>,
+    /// By record, in the order in which they were seen.
+    revisions: HashMap<Key, Vec<Revision>>,
+    jobs: Vec<JobId>,
+}
+
+impl StoreUnderTest {
+    fn new(label: &'static str, store: Arc<dyn Store>) -> Self {
+        Self { label, store, revisions: HashMap::new(), jobs: Vec::new() }
+    }
+
+    /// Maps a revision to an index that is the same in every store.
+    fn revision_index(&mut self, key: &Key, revision: Revision) -> usize {
+        let known = self.revisions.entry(key.clone()).or_default();
+        known.iter().position(|seen| *seen == revision).unwrap_or_else(|| {
+            known.push(revision);
+            known.len() - 1
+        })
+    }
+
+    fn expect(&self, key: &Key, expected: Expected) -> Expect {
+        let seen = |back| self.revisions.get(key)?.iter().rev().nth(back).copied();
+        match expected {
+            Expected::Absent => Expect::Absent,
+            Expected::Anything => Expect::Anything,
+            Expected::Seen(back) => seen(back).map_or(Expect::Absent, Expect::Revision),
+        }
+    }
+
+    fn normalize(&mut self, key: &Key, stored: Option<LoadedRecord>) -> Option<(Vec<u8>, usize)> {
+        stored.map(|LoadedRecord { value, revision }| (value, self.revision_index(key, revision)))
+    }
+
+    /// Applies an operation and formats the result, with indexes in place of revisions and ids.
+    async fn apply(&mut self, operation: &Operation, now: Timestamp) -> String {
+        let store = Arc::clone(&self.store);
+        let result: Result<Box<dyn Debug>, _> = match operation {
+            Operation::Load(record) => {
+                let key = key(*record);
+                store.load(&key, now).await.map(|stored| Box::new(self.normalize(&key, stored)) as _)
+            }
+            Operation::LoadEach(records) => {
+                let keys: Vec<Key> = records.iter().map(|record| key(*record)).collect();
+                store.load_each(&keys, now).await.map(|loaded| {
+                    let each = keys.iter().zip(loaded).map(|(key, stored)| self.normalize(key, stored));
+                    Box::new(each.collect::<Vec<_>>()) as _
+                })
+            }
+            Operation::Write { record, expected, value, ttl_secs, effects } => {
+                let key = key(*record);
+                let write = Write::new(key.clone(), self.expect(&key, *expected), vec![*value], expiry(*ttl_secs, now));
+                let written = store.write(write.effects(effects.build(*record, now)), now).await;
+                written.map(|written| match written {
+                    WriteOutcome::Done(revision) => Box::new(self.revision_index(&key, revision)) as _,
+                    refused @ WriteOutcome::Conflict => Box::new(refused) as _,
+                })
+            }
+            Operation::Delete(record, expected) => {
+                let key = key(*record);
+                store.delete(&key, self.expect(&key, *expected), now).await.map(boxed)
+            }
+            Operation::Take(record) => store.take(&key(*record), now).await.map(boxed),
+            Operation::Attempt { count, record } => {
+                let record = key(*record);
+                let attempt = store.attempt(&key(*count), &POLICY, &record, now).await;
+                attempt.map(|(attempt, stored)| Box::new((attempt, self.normalize(&record, stored))) as _)
+            }
+            Operation::TakeBack { count, attempt } => store.take_back(&key(*count), *attempt, now).await.map(boxed),
+            Operation::ThrottleState(count) => store.throttle_state(&key(*count), now).await.map(boxed),
+            Operation::ResetAttempts(count) => store.reset_attempts(&key(*count)).await.map(boxed),
+            Operation::Tally(tally_change) => store.tally(&tally_change.build()).await.map(boxed),
+            Operation::Count(window) => store.count(&key(*window), &WINDOW, now).await.map(boxed),
+            Operation::FullUntil(window) => store.full_until(&key(*window), &WINDOW, now).await.map(boxed),
+            Operation::Append(entry) => store.append(entry.build(now), now).await.map(boxed),
+            Operation::Recent { log, limit } => store.recent(&key(*log), *limit, now).await.map(boxed),
+            Operation::Enqueue { lane, value, delay_secs, ttl_secs } => {
+                let (due, expires_at) = (now + Duration::from_secs(*delay_secs), now + Duration::from_secs(*ttl_secs));
+                store.enqueue(NewJob { lane: *lane, value: vec![*value], due, ends: expires_at }, now).await.map(boxed)
+            }
+            Operation::Lease(lane, secs) => {
+                let leased = store.lease(*lane, now + Duration::from_secs(*secs), now).await;
+                leased.map(|leased| boxed(leased.map(|job| (self.job_index(job.id), job.value, job.lease, job.ends))))
+            }
+            Operation::Finish(job) => match self.jobs.get(*job) {
+                Some(job) => store.finish(*job).await.map(boxed),
+                None => Ok(boxed(())),
+            },
+            Operation::Postpone(job, secs) => match self.jobs.get(*job) {
+                Some(job) => store.postpone(*job, now + Duration::from_secs(*secs)).await.map(boxed),
+                None => Ok(boxed(())),
+            },
+            Operation::Slots(name) => store.slots(key(*name).name(), now).await.map(boxed),
+        };
+        format!("{result:?}")
+    }
+
+    fn job_index(&mut self, id: JobId) -> usize {
+        self.jobs.iter().position(|known| *known == id).unwrap_or_else(|| {
+            self.jobs.push(id);
+            self.jobs.len() - 1
+        })
+    }
+}
+
+fn boxed(result: impl Debug + 'static) -> Box<dyn Debug> {
+    Box::new(result)
+}
+
+fn key(name: u8) -> Key {
+    Key::new("slot", name)
+}
+
+fn expiry(ttl_secs: Option<u64>, now: Timestamp) -> Option<Timestamp> {
+    ttl_secs.map(|secs| now + Duration::from_secs(secs))
+}
+
+impl Effects {
+    fn build(&self, record: u8, now: Timestamp) -> SideEffects {
+        let other = key((record + 1) % KEY_COUNT);
+        SideEffects {
+            reset: self.reset.map(key),
+            event: self.event.map(|entry| entry.build(now)),
+            records: self.other_record.iter().map(|value| (other.clone(), value.map(|value| vec![value]))).collect(),
+        }
+    }
+}
+
+impl Entry {
+    fn build(self, now: Timestamp) -> LogEntry {
+        LogEntry { log: key(self.log), value: vec![self.value], most: self.limit, ends: expiry(self.ttl_secs, now) }
+    }
+}
+
+impl TallyChange {
+    fn build(self) -> Tally {
+        Tally { key: key(self.name), by: self.by, most: self.limit }
+    }
+}
+
+async fn compare(redis: &Arc<RedisStore>, steps: Vec<(Timing, Operation)>) -> Result<(), TestCaseError> {
+    let folder = tempfile::tempdir().expect("a folder");
+    let embedded = EmbeddedStore::open(folder.path()).expect("a store");
+    let mut subjects = [
+        StoreUnderTest::new("memory", Arc::new(MemoryStore::default())),
+        StoreUnderTest::new("embedded", Arc::new(embedded)),
+        StoreUnderTest::new("redis", Arc::clone(redis) as _),
+    ];
+    let mut now = NOW;
+    for (number, (timing, operation)) in steps.iter().enumerate() {
+        let clock = match timing {
+            Timing::Ahead if operation.survives_clock_ahead() => now + Duration::from_hours(24),
+            Timing::Ahead => now,
+            Timing::After(secs) => {
+                now = now + Duration::from_secs(*secs);
+                now
+            }
+        };
+        let mut results = Vec::new();
+        for subject in &mut subjects {
+            results.push((subject.label, subject.apply(operation, clock).await));
+        }
+        // After a timeout the state of a store is unknown.
+        if results.iter().any(|(_, result)| result.starts_with("Err")) {
+            return Err(TestCaseError::reject(format!("{operation:?}: {results:?}")));
+        }
+        let all_equal = results.iter().all(|(_, result)| *result == results[0].1);
+        prop_assert!(all_equal, "step {number}, {operation:?}: {results:#?}");
+    }
+    Ok(())
+}
+
+#[test]
+fn stores_return_equal_results_for_any_sequence_of_operations() {
+    let runtime = Runtime::new().expect("a runtime");
+    let server = RedisServer::start();
+    let redis = Arc::new(runtime.block_on(RedisStore::connect(&server.url())).expect("a connection"));
+    let defaults = ProptestConfig::default();
+    let config = ProptestConfig { cases: defaults.cases / 10, max_global_rejects: 3, source_file: Some(file!()), ..defaults };
+    let outcome = TestRunner::new(config).run(&sequence(), |steps| {
+        assert_eq!(server.cli(&["flushall"]), "OK");
+        runtime.block_on(compare(&redis, steps))
+    });
+    outcome.unwrap_or_else(|error| panic!("{error}"));
+}

@@ -1,0 +1,72 @@
+//! Session store fixtures for both backends, with a stopped clock.
+
+use std::sync::Arc;
+
+use postern::platform::SystemEntropy;
+use postern::store::sessions::RedisSessions;
+use postern::store::{EmbeddedStore, RedisStore};
+use postern_app::Services;
+use postern_app::backend::{Adapters, Settings};
+use postern_app::session::{EncryptedSessionStore, Sessions};
+use postern_core::model::Secret;
+use postern_core::port::Store;
+use postern_core::testing::{InlinePool, MemoryStore, StoppedClock};
+use tempfile::TempDir;
+use testkit::redis::RedisServer;
+
+#[derive(Clone)]
+pub struct Fixture {
+    pub sessions: Arc<EncryptedSessionStore>,
+    pub service: Arc<Sessions>,
+    pub clock: Arc<StoppedClock>,
+    pub backend: Arc<Backend>,
+}
+
+pub enum Backend {
+    Redis(RedisServer),
+    Embedded(TempDir),
+}
+
+impl Backend {
+    pub fn dump(&self) -> Vec<u8> {
+        match self {
+            Self::Redis(server) => server.dump(),
+            Self::Embedded(folder) => std::fs::read(folder.path().join("postern.redb")).expect("the file"),
+        }
+    }
+}
+
+async fn fixture(store: Arc<dyn Store>, redis: Option<RedisStore>, backend: Backend) -> Fixture {
+    let clock = Arc::new(StoppedClock::default());
+    let adapters = Adapters {
+        store,
+        clock: clock.clone(),
+        entropy: Arc::new(SystemEntropy),
+        heavy: Arc::new(InlinePool),
+        on_email_queued: Arc::new(|| ()),
+    };
+    let portal = Services::open(adapters, &[Secret::new([7; 32])], Settings::default(), Vec::new()).await;
+    let portal = Arc::new(portal.expect("the services start"));
+    let sessions = || match &redis {
+        Some(redis) => {
+            EncryptedSessionStore::with_records(RedisSessions::new(redis, clock.clone()), portal.backend.clone())
+        }
+        None => EncryptedSessionStore::new(portal.backend.clone()),
+    };
+    let service = Arc::new(Sessions::new(sessions(), portal.holders.clone(), false));
+    Fixture { sessions: Arc::new(sessions()), service, clock, backend: Arc::new(backend) }
+}
+
+/// Redis holds nothing but the sessions.
+pub async fn on_redis() -> Fixture {
+    let server = RedisServer::start();
+    let redis = RedisStore::connect(&server.url()).await.expect("a connection");
+    fixture(Arc::new(MemoryStore::default()), Some(redis), Backend::Redis(server)).await
+}
+
+pub async fn on_both_stores(test: impl AsyncFn(Fixture)) {
+    let folder = tempfile::tempdir().expect("a folder");
+    let store = Arc::new(EmbeddedStore::open(folder.path()).expect("a store"));
+    test(fixture(store, None, Backend::Embedded(folder)).await).await;
+    test(on_redis().await).await;
+}
