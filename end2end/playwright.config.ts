@@ -13,7 +13,7 @@ export default defineConfig<Options>({
   fullyParallel: true,
   forbidOnly: Boolean(process.env.CI),
   retries: 0,
-  // More than the cores, because a test is idle while it waits for a frame or an email.
+  // More workers than cores, because tests idle while waiting for a frame or an email.
   workers: "150%",
   // Long enough for a busy machine: a thousand entries of a vault are decrypted in one step.
   timeout: 120_000,

@@ -1,15 +1,15 @@
 // @ts-check
-/** Copy buttons. They are hidden in the page, and shown here if the browser can copy. They report whether it worked. */
+/** Copy buttons. Shown only if the browser can copy. */
 
-/** @param {string} shown a key in groups */
-export function withoutSpaces(shown) {
-  return shown.replace(/\s+/gu, "");
+/** @param {string} text a key in groups */
+export function withoutSpaces(text) {
+  return text.replace(/\s+/gu, "");
 }
 
 /** @param {Element} source an element with one text, or with several lines */
-function shown(source) {
+function getText(source) {
   const lines = [...source.querySelectorAll("[data-line]")];
-  // Text for programs is copied unchanged, including its spaces.
+  // Machine-readable text is copied with its spaces.
   if (source.hasAttribute("data-as-is")) return (source.textContent ?? "").trim();
   if (lines.length === 0) return withoutSpaces(source.textContent ?? "");
   return lines.map((line) => withoutSpaces(line.textContent ?? "")).join("\n");
@@ -17,21 +17,21 @@ function shown(source) {
 
 function start() {
   if (!navigator.clipboard) return;
-  for (const place of document.querySelectorAll("[data-copy]")) {
-    const source = document.getElementById(place.getAttribute("data-copy") ?? "");
-    const button = place.querySelector("button");
-    const said = place.querySelector("[role=status]");
-    if (!source || !button || !said) continue;
+  for (const root of document.querySelectorAll("[data-copy]")) {
+    const source = document.getElementById(root.getAttribute("data-copy") ?? "");
+    const button = root.querySelector("button");
+    const status = root.querySelector("[role=status]");
+    if (!source || !button || !status) continue;
     button.addEventListener("click", async () => {
-      said.textContent = "";
+      status.textContent = "";
       try {
-        await navigator.clipboard.writeText(shown(source));
-        said.textContent = place.getAttribute("data-copied");
+        await navigator.clipboard.writeText(getText(source));
+        status.textContent = root.getAttribute("data-copied");
       } catch {
-        said.textContent = place.getAttribute("data-not-copied");
+        status.textContent = root.getAttribute("data-not-copied");
       }
     });
-    place.removeAttribute("hidden");
+    root.removeAttribute("hidden");
   }
 }
 

@@ -23,33 +23,33 @@ export function span(secs, forms) {
 /**
  * Returns the whole seconds left, and whether the time is over.
  * @param {number} left seconds at the beginning
- * @param {number} gone seconds since then
- * @param {number} [again] seconds of each further round
+ * @param {number} elapsed seconds since then
+ * @param {number} [period] seconds of each further round
  */
-export function remaining(left, gone, again) {
-  const rest = left - gone;
+export function remaining(left, elapsed, period) {
+  const rest = left - elapsed;
   if (rest > 0) return { secs: Math.ceil(rest), over: false };
-  if (!again) return { secs: 0, over: true };
-  return { secs: Math.ceil(again - (-rest % again)), over: false };
+  if (!period) return { secs: 0, over: true };
+  return { secs: Math.ceil(period - (-rest % period)), over: false };
 }
 
 function start() {
-  const began = performance.now();
+  const startMs = performance.now();
   const ticking = new Set(document.querySelectorAll("[data-left]"));
   const bars = [...document.querySelectorAll("progress[data-drain]")].map((bar) => ({ bar, full: Number(bar.getAttribute("value")) }));
 
   function tick() {
-    const gone = (performance.now() - began) / 1000;
-    for (const { bar, full } of bars) bar.setAttribute("value", String(Math.max(0, Math.round(full - gone))));
-    for (const element of ticking) show(element, gone);
-    if (ticking.size > 0) setTimeout(tick, 1000 - ((performance.now() - began) % 1000));
+    const elapsed = (performance.now() - startMs) / 1000;
+    for (const { bar, full } of bars) bar.setAttribute("value", String(Math.max(0, Math.round(full - elapsed))));
+    for (const element of ticking) show(element, elapsed);
+    if (ticking.size > 0) setTimeout(tick, 1000 - ((performance.now() - startMs) % 1000));
   }
 
-  /** @param {Element} element @param {number} gone */
-  function show(element, gone) {
+  /** @param {Element} element @param {number} elapsed */
+  function show(element, elapsed) {
     const left = Math.max(1, Number(element.getAttribute("data-left")));
-    const again = Number(element.getAttribute("data-again") ?? 0);
-    const { secs, over } = remaining(left, gone, again);
+    const period = Number(element.getAttribute("data-again") ?? 0);
+    const { secs, over } = remaining(left, elapsed, period);
     if (!over) {
       const n = element.querySelector("[data-n]");
       const text = span(secs, (element.getAttribute("data-forms") ?? "").split("|"));

@@ -3,40 +3,40 @@
 
 /**
  * Returns the time of day, with the date if it is not today, and with the year if it is not this year.
- * @param {Date} moment
+ * @param {Date} date
  * @param {Date} now
  * @param {string} [zone] an IANA name; by default the viewer's time zone
  * @param {string} [locale] by default the viewer's
  */
-export function inWords(moment, now, zone, locale) {
+export function formatTime(date, now, zone, locale) {
   const day = new Intl.DateTimeFormat("en-CA", { dateStyle: "short", timeZone: zone });
   /** @type {Intl.DateTimeFormatOptions} */
-  const form = { hour: "2-digit", minute: "2-digit", timeZone: zone };
-  if (day.format(moment) !== day.format(now)) {
-    form.day = "numeric";
-    form.month = "short";
-    if (year(moment, zone) !== year(now, zone)) form.year = "numeric";
+  const options = { hour: "2-digit", minute: "2-digit", timeZone: zone };
+  if (day.format(date) !== day.format(now)) {
+    options.day = "numeric";
+    options.month = "short";
+    if (year(date, zone) !== year(now, zone)) options.year = "numeric";
   }
-  return new Intl.DateTimeFormat(locale, form).format(moment);
+  return new Intl.DateTimeFormat(locale, options).format(date);
 }
 
-/** @param {Date} moment @param {string} [zone] */
-function year(moment, zone) {
-  return new Intl.DateTimeFormat("en-CA", { year: "numeric", timeZone: zone }).format(moment);
+/** @param {Date} date @param {string} [zone] */
+function year(date, zone) {
+  return new Intl.DateTimeFormat("en-CA", { year: "numeric", timeZone: zone }).format(date);
 }
 
 /** Returns the viewer's variant of the page's language if there is one, so that a British reader sees British times. */
 function locale() {
   const page = document.documentElement.lang;
-  return navigator.languages.find((own) => own.split("-")[0] === page) ?? page;
+  return navigator.languages.find((tag) => tag.split("-")[0] === page) ?? page;
 }
 
 function start() {
   for (const time of document.querySelectorAll("time[data-local]")) {
-    const moment = new Date(time.getAttribute("datetime") ?? "");
-    if (Number.isNaN(moment.getTime())) continue;
+    const date = new Date(time.getAttribute("datetime") ?? "");
+    if (Number.isNaN(date.getTime())) continue;
     time.setAttribute("title", time.textContent ?? "");
-    time.textContent = inWords(moment, new Date(), undefined, locale());
+    time.textContent = formatTime(date, new Date(), undefined, locale());
   }
 }
 

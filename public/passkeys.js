@@ -8,22 +8,22 @@
 /** @typedef {(details: Record<string, unknown>) => Promise<void>} Signal */
 
 /**
- * @param {DOMStringMap} told the account's credential ids with spaces between (`passkeys`), its `user.id` (`user`) and its address
+ * @param {DOMStringMap} state the account's credential ids with spaces between (`passkeys`), its `user.id` (`user`) and its address
  * @param {string} rpId
  * @param {{ signalAllAcceptedCredentials?: Signal, signalCurrentUserDetails?: Signal } | undefined} browser
  */
-export async function signal(told, rpId, browser) {
-  const { user: userId, name = "", passkeys = "" } = told;
+export async function signal(state, rpId, browser) {
+  const { user: userId, name = "", passkeys = "" } = state;
   const allAcceptedCredentialIds = passkeys.split(" ").filter(Boolean);
   try {
     await browser?.signalAllAcceptedCredentials?.({ rpId, userId, allAcceptedCredentialIds });
     await browser?.signalCurrentUserDetails?.({ rpId, userId, name, displayName: name });
   } catch {
-    // The browser refuses details of another site, for instance on a test address.
+    // The browser rejects a mismatched RP ID, such as on a test host.
   }
 }
 
 if (typeof document !== "undefined") {
-  const place = /** @type {HTMLElement | null} */ (document.querySelector("template[data-passkeys]"));
-  if (place) void signal(place.dataset, location.hostname, /** @type {any} */ (window).PublicKeyCredential);
+  const root = /** @type {HTMLElement | null} */ (document.querySelector("template[data-passkeys]"));
+  if (root) void signal(root.dataset, location.hostname, /** @type {any} */ (window).PublicKeyCredential);
 }

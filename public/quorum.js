@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * Updates the page of a quorum session. `#live[data-events]` names the stream that reports every change. The asker's
+ * Updates the page of a quorum session. `#live[data-events]` names the stream that reports every change. The requester's
  * page (`data-whole`) is reloaded, because there may be a code. On a custodian's page only the changed sentence is
  * replaced, because the custodian may be typing.
  *
@@ -10,32 +10,32 @@
 
 /**
  * Decides how the page reacts to an event of the stream.
- * @param {{ complete: boolean }} told
- * @param {boolean} first whether the event describes the state that the page already shows
- * @param {boolean} whole whether the page is reloaded at every change
+ * @param {{ complete: boolean }} state
+ * @param {boolean} unchanged whether the event describes the state that the page already shows
+ * @param {boolean} fullPage whether the page is reloaded at every change
  * @param {boolean} typing whether a field has been filled in
  * @returns {"nothing" | "reload" | "sentence"}
  */
-export function move(told, first, whole, typing) {
-  if (first) return "nothing";
-  return whole || (told.complete && !typing) ? "reload" : "sentence";
+export function actionFor(state, unchanged, fullPage, typing) {
+  if (unchanged) return "nothing";
+  return fullPage || (state.complete && !typing) ? "reload" : "sentence";
 }
 
 /** @param {Element} live */
 function watch(live) {
   const events = live.getAttribute("data-events") ?? "";
-  // After a refused share, the address of this page is that of the form, which can only be sent.
+  // After a rejected share, the current URL is the form's POST-only action.
   const page = events.replace(/\/events$/u, "");
   const stream = new EventSource(events);
-  const whole = live.hasAttribute("data-whole");
+  const fullPage = live.hasAttribute("data-whole");
   let shown = live.getAttribute("data-shown");
   const typing = () => [...document.querySelectorAll("textarea")].some((field) => field.value.trim() !== "");
   stream.addEventListener("progress", async ({ data }) => {
-    const first = data === shown;
+    const unchanged = data === shown;
     shown = data;
-    const next = move(JSON.parse(data), first, whole, typing());
+    const next = actionFor(JSON.parse(data), unchanged, fullPage, typing());
     if (next === "reload") location.replace(page);
-    if (next === "sentence") await sentence(live, page);
+    if (next === "sentence") await updateStatus(live, page);
   });
   stream.addEventListener("over", () => {
     stream.close();
@@ -44,38 +44,38 @@ function watch(live) {
 }
 
 /** @param {Element} live @param {string} page its path */
-async function sentence(live, page) {
-  const answer = await fetch(page);
-  if (!answer.ok) return;
-  const anew = new DOMParser().parseFromString(await answer.text(), "text/html").querySelector("#live [role=status]");
-  const here = live.querySelector("[role=status]");
-  if (anew && here) here.textContent = anew.textContent;
+async function updateStatus(live, page) {
+  const response = await fetch(page);
+  if (!response.ok) return;
+  const latest = new DOMParser().parseFromString(await response.text(), "text/html").querySelector("#live [role=status]");
+  const current = live.querySelector("[role=status]");
+  if (latest && current) current.textContent = latest.textContent;
 }
 
-/** @param {Element} place */
-function offerPicture(place) {
-  const [field, input, said] = [
-    /** @type {HTMLTextAreaElement | null} */ (document.getElementById(place.getAttribute("data-picture") ?? "")),
-    place.querySelector("input"),
-    place.querySelector("[role=status]"),
+/** @param {Element} root */
+function offerPicture(root) {
+  const [field, input, status] = [
+    /** @type {HTMLTextAreaElement | null} */ (document.getElementById(root.getAttribute("data-picture") ?? "")),
+    root.querySelector("input"),
+    root.querySelector("[role=status]"),
   ];
-  if (!field || !input || !said) return;
+  if (!field || !input || !status) return;
   input.addEventListener("change", async () => {
     const picture = input.files?.[0];
     if (!picture) return;
-    said.textContent = "";
-    const { readFile } = await import(place.getAttribute("data-reader") ?? "");
+    status.textContent = "";
+    const { readFile } = await import(root.getAttribute("data-reader") ?? "");
     const text = await readFile(picture);
     // Reset, so that the same picture can be chosen again.
     input.value = "";
-    if (text === null) said.textContent = place.getAttribute("data-none");
+    if (text === null) status.textContent = root.getAttribute("data-none");
     else field.value = text;
   });
-  place.removeAttribute("hidden");
+  root.removeAttribute("hidden");
 }
 
 function start() {
-  for (const place of document.querySelectorAll("[data-picture]")) offerPicture(place);
+  for (const root of document.querySelectorAll("[data-picture]")) offerPicture(root);
   const live = document.querySelector("#live[data-events]");
   if (live) watch(live);
 }

@@ -30,7 +30,7 @@ export function request(method, path, fields) {
  * Returns a response as text: the status, then the body, with JSON formatted on several lines.
  * @param {Response} response
  */
-async function told(response) {
+async function formatResponse(response) {
   const body = await response.text();
   const status = `${response.status} ${response.statusText}`.trim();
   try {
@@ -41,7 +41,7 @@ async function told(response) {
 }
 
 /** @param {HTMLFormElement} form */
-function offer(form) {
+function bindForm(form) {
   const { method = "", path = "", failed = "" } = form.dataset;
   const output = form.querySelector("[role=status]");
   form.addEventListener("submit", async (event) => {
@@ -49,7 +49,7 @@ function offer(form) {
     const inputs = /** @type {NodeListOf<HTMLInputElement>} */ (form.querySelectorAll("[data-in]"));
     const fields = [...inputs].map(({ name, value, dataset }) => ({ name, value, in: dataset.in ?? "" }));
     const { url, init } = request(method, path, fields);
-    const text = await fetch(url, init).then(told, () => failed);
+    const text = await fetch(url, init).then(formatResponse, () => failed);
     if (!output) return;
     output.textContent = text;
     output.removeAttribute("hidden");
@@ -58,13 +58,13 @@ function offer(form) {
 }
 
 /** Opens the operation that the URL's fragment names. */
-function unfold() {
+function openTarget() {
   const target = document.getElementById(decodeURIComponent(location.hash.slice(1)));
   if (target instanceof HTMLDetailsElement) target.open = true;
 }
 
 if (typeof document !== "undefined") {
-  for (const form of document.querySelectorAll("form[data-path]")) offer(/** @type {HTMLFormElement} */ (form));
-  window.addEventListener("hashchange", unfold);
-  unfold();
+  for (const form of document.querySelectorAll("form[data-path]")) bindForm(/** @type {HTMLFormElement} */ (form));
+  window.addEventListener("hashchange", openTarget);
+  openTarget();
 }

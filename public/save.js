@@ -35,17 +35,17 @@ function linesOf(source) {
 }
 
 function start() {
-  for (const place of document.querySelectorAll("[data-download]")) {
-    const source = document.getElementById(place.getAttribute("data-of") ?? "");
+  for (const root of document.querySelectorAll("[data-download]")) {
+    const source = document.getElementById(root.getAttribute("data-of") ?? "");
     if (!source) continue;
-    place.querySelector("button")?.addEventListener("click", () => {
-      download(place.getAttribute("data-download") ?? "", file(linesOf(source)));
+    root.querySelector("button")?.addEventListener("click", () => {
+      download(root.getAttribute("data-download") ?? "", file(linesOf(source)));
     });
-    place.removeAttribute("hidden");
+    root.removeAttribute("hidden");
   }
-  for (const place of document.querySelectorAll("[data-print]")) {
-    place.querySelector("button")?.addEventListener("click", () => print());
-    place.removeAttribute("hidden");
+  for (const root of document.querySelectorAll("[data-print]")) {
+    root.querySelector("button")?.addEventListener("click", () => print());
+    root.removeAttribute("hidden");
   }
 }
 

@@ -6,7 +6,7 @@
  * (`template[data-when]`).
  */
 
-/** @typedef {{ type: PublicKeyCredentialType, id: string, transports?: AuthenticatorTransport[] }} Described */
+/** @typedef {{ type: PublicKeyCredentialType, id: string, transports?: AuthenticatorTransport[] }} Descriptor */
 
 /**
  * Encodes bytes as unpadded base64url.
@@ -31,12 +31,12 @@ export function decode(text) {
  * @param {any} json
  */
 export function options(json) {
-  const described = (/** @type {Described[]} */ list) => list.map((one) => ({ ...one, id: decode(one.id) }));
-  const made = { ...json, challenge: decode(json.challenge) };
-  if (json.user) made.user = { ...json.user, id: decode(json.user.id) };
-  if (json.excludeCredentials) made.excludeCredentials = described(json.excludeCredentials);
-  if (json.allowCredentials) made.allowCredentials = described(json.allowCredentials);
-  return made;
+  const decodeIds = (/** @type {Descriptor[]} */ list) => list.map((item) => ({ ...item, id: decode(item.id) }));
+  const result = { ...json, challenge: decode(json.challenge) };
+  if (json.user) result.user = { ...json.user, id: decode(json.user.id) };
+  if (json.excludeCredentials) result.excludeCredentials = decodeIds(json.excludeCredentials);
+  if (json.allowCredentials) result.allowCredentials = decodeIds(json.allowCredentials);
+  return result;
 }
 
 /**
@@ -49,10 +49,10 @@ export function withoutPasskey(publicKey) {
 }
 
 /**
- * Returns the same options for a key that can also open a vault. Some keys enable this only when they are registered.
+ * Adds the PRF extension, used to unlock a vault. Some keys enable it only at registration.
  * @param {any} publicKey
  */
-export function forVaults(publicKey) {
+export function withPrf(publicKey) {
   return { ...publicKey, extensions: { ...publicKey.extensions, credProps: true, prf: {} } };
 }
 
@@ -60,35 +60,35 @@ export function forVaults(publicKey) {
  * Converts a browser's answer into RegistrationResponseJSON or AuthenticationResponseJSON.
  * @param {any} credential
  */
-export function answer(credential) {
+export function serialize(credential) {
   // Some extensions return neither a credential nor an error when the user closes their window.
   if (!credential?.response) throw new DOMException("The ceremony gave nothing.", "NotAllowedError");
   const { response } = credential;
   const { credProps } = credential.getClientExtensionResults();
-  const made = {
+  const result = {
     id: credential.id,
     rawId: encode(credential.rawId),
     type: credential.type,
     authenticatorAttachment: credential.authenticatorAttachment ?? undefined,
-    // Never all of the browser's results, which can contain the secret of a vault.
+    // Other extension results are omitted: they can contain the PRF secret.
     clientExtensionResults: credProps ? { credProps } : {},
     response: { clientDataJSON: encode(response.clientDataJSON) },
   };
   /** @type {Record<string, unknown>} */
-  const inside = made.response;
+  const fields = result.response;
   if (response.attestationObject) {
-    inside.attestationObject = encode(response.attestationObject);
-    inside.transports = response.getTransports?.() ?? [];
+    fields.attestationObject = encode(response.attestationObject);
+    fields.transports = response.getTransports?.() ?? [];
   } else {
-    inside.authenticatorData = encode(response.authenticatorData);
-    inside.signature = encode(response.signature);
-    inside.userHandle = response.userHandle?.byteLength ? encode(response.userHandle) : null;
+    fields.authenticatorData = encode(response.authenticatorData);
+    fields.signature = encode(response.signature);
+    fields.userHandle = response.userHandle?.byteLength ? encode(response.userHandle) : null;
   }
-  return made;
+  return result;
 }
 
 /** The portal refused the request for options. */
-export class Refused extends Error {
+export class HttpError extends Error {
   /** @param {number} status */
   constructor(status) {
     super(`status ${status}`);
@@ -97,18 +97,18 @@ export class Refused extends Error {
 }
 
 /** The portal could not be reached, or its response cannot be read. */
-export class Unreachable extends Error {}
+export class NetworkError extends Error {}
 
 /**
- * Returns the name of the text that describes an error, or `null` if the page must be reloaded to show it.
+ * Returns the message key for an error, or `null` if the page must be reloaded to show it.
  * @param {unknown} error
  */
-export function sentence(error) {
-  if (error instanceof Refused) {
+export function messageKey(error) {
+  if (error instanceof HttpError) {
     if (error.status === 429) return "often";
     return error.status < 500 ? null : "away";
   }
-  if (error instanceof Unreachable) return "away";
+  if (error instanceof NetworkError) return "away";
   // Extensions that replace the browser's dialog throw a TypeError when the user closes their window.
   if (error instanceof TypeError) return "cancelled";
   switch (/** @type {any} */ (error)?.name) {
@@ -133,63 +133,63 @@ export function sentence(error) {
  * @param {string} path
  * @param {string} [name] the name of a new key
  */
-async function asked(path, name) {
+async function fetchOptions(path, name) {
   const headers = { accept: "application/json", "content-type": "application/json" };
   const body = JSON.stringify({ name });
-  const response = await reached(() => fetch(path, { method: "POST", headers, body }));
-  if (!response.ok) throw new Refused(response.status);
-  return reached(async () => options((await response.json()).publicKey));
+  const response = await tryNetwork(() => fetch(path, { method: "POST", headers, body }));
+  if (!response.ok) throw new HttpError(response.status);
+  return tryNetwork(async () => options((await response.json()).publicKey));
 }
 
 /**
- * Runs a call to the portal, and throws `Unreachable` if it fails, to distinguish this from errors of a ceremony.
+ * Maps a failed request to `NetworkError`.
  * @template T
- * @param {() => Promise<T>} act
+ * @param {() => Promise<T>} fn
  */
-export async function reached(act) {
+export async function tryNetwork(fn) {
   try {
-    return await act();
+    return await fn();
   } catch (error) {
-    throw new Unreachable("no answer", { cause: error });
+    throw new NetworkError("no answer", { cause: error });
   }
 }
 
-/** After how many milliseconds the browser gets a new challenge for the passkeys that it offers. */
-const RENEWAL = 4 * 60 * 1000;
+/** Challenge refresh interval for passkey autofill, in milliseconds. */
+const RENEW_MS = 4 * 60 * 1000;
 
-/** The key in the session storage for the id of the credential that was sent last. */
-const SENT = "postern-credential";
+/** Session storage key of the last credential id. */
+const LAST_ID_KEY = "postern-credential";
 
 /** Tells the browser's password managers if no account has the passkey that was sent last (WebAuthn Level 3, 5.1.10). */
 function forgetUnknown() {
-  const credentialId = sessionStorage.getItem(SENT);
-  sessionStorage.removeItem(SENT);
+  const credentialId = sessionStorage.getItem(LAST_ID_KEY);
+  sessionStorage.removeItem(LAST_ID_KEY);
   if (!credentialId || !document.querySelector("template[data-unknown-passkey]")) return;
   const browser = /** @type {any} */ (PublicKeyCredential);
   void browser.signalUnknownCredential?.({ rpId: location.hostname, credentialId })?.catch(() => {});
 }
 
 function start() {
-  const place = document.querySelector("[data-says]");
+  const root = document.querySelector("[data-says]");
   const forms = /** @type {NodeListOf<HTMLFormElement>} */ (document.querySelectorAll("form[data-ceremony]"));
-  /** Ends the offer of passkeys in the address field. @type {AbortController | undefined} */
-  let offered;
+  /** Aborts passkey autofill. @type {AbortController | undefined} */
+  let autofill;
 
-  /** @param {string} when */
-  function say(when) {
-    const template = document.querySelector(`template[data-when="${when}"]`);
-    if (place && template instanceof HTMLTemplateElement) place.replaceChildren(template.content.cloneNode(true));
+  /** @param {string} key */
+  function notify(key) {
+    const template = document.querySelector(`template[data-when="${key}"]`);
+    if (root && template instanceof HTMLTemplateElement) root.replaceChildren(template.content.cloneNode(true));
   }
 
   /** @param {boolean} busy */
-  function waits(busy) {
+  function setBusy(busy) {
     for (const form of forms) for (const button of form.querySelectorAll("button")) button.disabled = busy;
   }
 
   /** @param {HTMLFormElement} form @param {any} publicKey */
   function create(form, publicKey) {
     const plain = /** @type {HTMLInputElement | null} */ (form.querySelector("[data-without-passkey] input"))?.checked;
-    return navigator.credentials.create({ publicKey: forVaults(plain ? withoutPasskey(publicKey) : publicKey) });
+    return navigator.credentials.create({ publicKey: withPrf(plain ? withoutPasskey(publicKey) : publicKey) });
   }
 
   /** @param {HTMLFormElement} form */
@@ -197,48 +197,48 @@ function start() {
     const name = /** @type {HTMLInputElement | null} */ (form.elements.namedItem("name"))?.value;
     // The server reports an invalid name, before the key is needed.
     if (name?.trim() === "") return form.submit();
-    const creates = form.dataset.ceremony === "create";
-    offered?.abort();
-    waits(true);
-    say("waiting");
+    const isCreate = form.dataset.ceremony === "create";
+    autofill?.abort();
+    setBusy(true);
+    notify("waiting");
     try {
-      const publicKey = await asked(form.dataset.options ?? "", name);
-      const credential = creates ? await create(form, publicKey) : await navigator.credentials.get({ publicKey });
+      const publicKey = await fetchOptions(form.dataset.options ?? "", name);
+      const credential = isCreate ? await create(form, publicKey) : await navigator.credentials.get({ publicKey });
       send(form, credential);
     } catch (error) {
       // The server's response to the form names the factor that must be passed first.
-      if (error instanceof Refused && error.status === 403) return form.submit();
-      const when = sentence(error);
-      if (when === null) return location.reload();
-      waits(false);
-      const nothing = creates && when === "cancelled";
-      say(nothing ? "cancelled-new" : when);
-      if (nothing) form.querySelector("[data-without-passkey]")?.removeAttribute("hidden");
+      if (error instanceof HttpError && error.status === 403) return form.submit();
+      const key = messageKey(error);
+      if (key === null) return location.reload();
+      setBusy(false);
+      const cancelled = isCreate && key === "cancelled";
+      notify(cancelled ? "cancelled-new" : key);
+      if (cancelled) form.querySelector("[data-without-passkey]")?.removeAttribute("hidden");
       form.querySelector("button")?.focus();
-      void offer();
+      void startAutofill();
     }
   }
 
   /** @param {HTMLFormElement} form @param {any} credential */
   function send(form, credential) {
     const field = /** @type {HTMLInputElement} */ (form.elements.namedItem("answer"));
-    field.value = JSON.stringify(answer(credential));
-    sessionStorage.setItem(SENT, credential.id);
+    field.value = JSON.stringify(serialize(credential));
+    sessionStorage.setItem(LAST_ID_KEY, credential.id);
     form.submit();
   }
 
   /**
-   * Lets the browser offer its passkeys in the address field, until another ceremony begins. Nobody asked for it, so
-   * errors are not shown.
+   * Starts passkey autofill (conditional UI) until another ceremony begins. Errors are silent, as the user did not
+   * start it.
    */
-  async function offer() {
+  async function startAutofill() {
     const form = /** @type {HTMLFormElement | null} */ (document.querySelector("form[data-offered]"));
     if (!form || !(await PublicKeyCredential.isConditionalMediationAvailable?.())) return;
-    offered?.abort();
+    autofill?.abort();
     const current = new AbortController();
-    offered = current;
+    autofill = current;
     try {
-      const publicKey = await asked(form.dataset.options ?? "");
+      const publicKey = await fetchOptions(form.dataset.options ?? "");
       if (current.signal.aborted) return;
       const credential = await navigator.credentials.get({ mediation: "conditional", publicKey, signal: current.signal });
       if (!current.signal.aborted) send(form, credential);
@@ -247,7 +247,7 @@ function start() {
     }
   }
 
-  if (!window.PublicKeyCredential) return document.querySelector("form[data-offered]") ? undefined : say("unsupported");
+  if (!window.PublicKeyCredential) return document.querySelector("form[data-offered]") ? undefined : notify("unsupported");
   forgetUnknown();
   for (const form of forms) {
     form.addEventListener("submit", (event) => {
@@ -256,18 +256,18 @@ function start() {
     });
     form.hidden = false;
   }
-  void offer();
-  // The challenge is valid for 5 minutes. A page in the background asks again when it is looked at.
+  void startAutofill();
+  // The challenge is valid for 5 minutes. A hidden tab renews it on becoming visible.
   let offeredAt = Date.now();
   const renew = () => {
-    if (document.hidden || Date.now() - offeredAt < RENEWAL) return;
+    if (document.hidden || Date.now() - offeredAt < RENEW_MS) return;
     offeredAt = Date.now();
-    // A ceremony that was begun by a button goes on.
-    if (!offered?.signal.aborted) void offer();
+    // Does not interrupt a user-started ceremony.
+    if (!autofill?.signal.aborted) void startAutofill();
   };
-  setInterval(renew, RENEWAL);
+  setInterval(renew, RENEW_MS);
   document.addEventListener("visibilitychange", renew);
-  // When the user navigates back, the browser may show this page in its old state.
+  // The back/forward cache restores a stale page.
   addEventListener("pageshow", (event) => {
     if (event.persisted) location.reload();
   });

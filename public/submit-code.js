@@ -9,16 +9,16 @@ const SETTING = "submit-codes";
 /**
  * Returns whether a text is a complete code. Like the server, ignores white space, dashes and invisible characters, and
  * accepts digits of every script.
- * @param {string} typed
+ * @param {string} text
  * @param {number} digits
  */
-export function isWhole(typed, digits) {
-  const code = typed.replace(/[\s\p{Pd}\p{Cf}\u2212]/gu, "");
+export function isComplete(text, digits) {
+  const code = text.replace(/[\s\p{Pd}\p{Cf}\u2212]/gu, "");
   return /^\p{Nd}+$/u.test(code) && [...code].length === digits;
 }
 
 /** Reads the setting. If storage is disabled, the setting lasts only as long as the page. */
-function isWanted() {
+function isEnabled() {
   try {
     return localStorage.getItem(SETTING) !== "off";
   } catch {
@@ -26,29 +26,29 @@ function isWanted() {
   }
 }
 
-/** @param {boolean} wanted */
-function remember(wanted) {
+/** @param {boolean} enabled */
+function remember(enabled) {
   try {
-    localStorage.setItem(SETTING, wanted ? "on" : "off");
+    localStorage.setItem(SETTING, enabled ? "on" : "off");
   } catch {
-    // Storage is disabled; see `isWanted`.
+    // Storage is disabled; see `isEnabled`.
   }
 }
 
 function start() {
-  for (const place of document.querySelectorAll("[data-submit-at]")) {
-    const box = place.querySelector("input");
-    const form = place.closest("form");
+  for (const root of document.querySelectorAll("[data-submit-at]")) {
+    const box = root.querySelector("input");
+    const form = root.closest("form");
     const field = /** @type {HTMLInputElement | null | undefined} */ (form?.querySelector("[data-digits]"));
     const button = /** @type {HTMLElement | null | undefined} */ (form?.querySelector("[type=submit]"));
     if (!box || !field || !button) continue;
     const digits = Number(field.getAttribute("data-digits"));
-    box.checked = isWanted();
+    box.checked = isEnabled();
     box.addEventListener("change", () => remember(box.checked));
     field.addEventListener("input", () => {
-      if (box.checked && isWhole(field.value, digits)) button.click();
+      if (box.checked && isComplete(field.value, digits)) button.click();
     });
-    place.removeAttribute("hidden");
+    root.removeAttribute("hidden");
   }
 }
 

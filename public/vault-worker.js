@@ -18,14 +18,14 @@ async function removeOldVersions() {
   for (const name of await caches.keys()) if (name !== version) await caches.delete(name);
 }
 
-/** Returns the page of the portal or, if that fails, the stored one. @param {Request} request */
+/** Fetches the page, falling back to the cache. @param {Request} request */
 async function open(request) {
   const response = await fetch(request).catch(() => null);
   if (response && response.status < 500) return response;
   return (await caches.match(page)) ?? response ?? Response.error();
 }
 
-/** A file never changes under its path. @param {Request} request */
+/** Asset URLs are immutable. @param {Request} request */
 async function load(request) {
   return (await caches.match(request)) ?? fetch(request);
 }

@@ -31,7 +31,7 @@ async function signIn(browser: Browser, origin: string) {
   await browser.open(`${origin}/sign-in`);
   await browser.fill("Email address", ADA);
   await browser.press("Send code");
-  await browser.shows(texts.enterEmailCode);
+  await browser.waitForText(texts.enterEmailCode);
   const code = await mailedCode(browser, origin);
   await browser.open(`${origin}/sign-in`);
   await browser.enter(texts.emailCode, code);
@@ -41,31 +41,31 @@ for (const scripts of [true, false]) {
   test(`recovery codes still sign in after navigating back, ${scripts ? "with" : "without"} scripts`, async ({ portal, start }) => {
     const browser = await start({ scripts });
     await signIn(browser, portal.origin);
-    await browser.shows("Your account has been created.");
+    await browser.waitForText("Your account has been created.");
     await browser.open(`${portal.origin}/totp`);
     await browser.press(texts.showQr);
-    await browser.shows(texts.connectTotp);
+    await browser.waitForText(texts.connectTotp);
     const app = new TotpApp((await browser.text("#key")).replace(/\s/gu, ""));
     await browser.enter("Code from the app", app.now());
-    await browser.shows("Save your recovery codes");
+    await browser.waitForText("Save your recovery codes");
     const codes = await browser.texts("ol.codes li");
     expect(codes).toHaveLength(10);
     await browser.follow("I’ve saved them");
-    await browser.shows("10 of 10 codes left.");
+    await browser.waitForText("10 of 10 codes left.");
     await browser.back();
     await browser.open(`${portal.origin}/account`);
     await browser.press("Sign out");
 
     const again = await start({ scripts });
     await signIn(again, portal.origin);
-    await again.shows("Confirm your second factor");
+    await again.waitForText("Confirm your second factor");
     await again.open(`${portal.origin}/sign-in?with=recovery`);
     await again.enter("Recovery code", codes[0] ?? "");
-    await again.shows("You signed in with a recovery code.");
+    await again.waitForText("You signed in with a recovery code.");
   });
 }
 
-test("a new vault shows the correct code for an added key", async ({ portal, start }) => {
+test("new vault shows the correct code for an added key", async ({ portal, start }) => {
   const browser = await start();
   await browser.open(`${portal.origin}/vault`);
   await browser.press("Create a vault");
@@ -74,41 +74,41 @@ test("a new vault shows the correct code for an added key", async ({ portal, sta
   await browser.fill("Setup key", KEY);
   await browser.fill("Service", "Example");
   await browser.press("Add");
-  await browser.shows("Example");
+  await browser.waitForText("Example");
   const app = new TotpApp(KEY);
   const before = app.now();
   const shown = (await browser.text("li.vault-row [data-code]")).replace(/\s/gu, "");
   expect([before, app.now()]).toContain(shown);
 });
 
-test("an approval updates the requester's open page", async ({ portal, start }) => {
-  const [asker, custodian] = [await start(), await start()];
-  await asker.open(`${portal.origin}/quorum`);
-  await asker.fill("Setup key", KEY);
-  await asker.fill("Custodians", "2");
-  await asker.fill("Needed for a code", "2");
-  await asker.press("Create shares");
-  await asker.shows("Give out these shares now");
-  const shares = await asker.texts("article.share [role=group]");
+test("approval updates the requester's open page", async ({ portal, start }) => {
+  const [requester, custodian] = [await start(), await start()];
+  await requester.open(`${portal.origin}/quorum`);
+  await requester.fill("Setup key", KEY);
+  await requester.fill("Custodians", "2");
+  await requester.fill("Needed for a code", "2");
+  await requester.press("Create shares");
+  await requester.waitForText("Give out these shares now");
+  const shares = await requester.texts("article.share [role=group]");
   expect(shares.length).toBe(2);
-  await asker.open(`${portal.origin}/quorum/ask`);
-  await asker.fill("Your share", shares[0] ?? "");
-  await asker.press("Request code");
-  await asker.shows("Your request for a code");
-  const link = await asker.address();
+  await requester.open(`${portal.origin}/quorum/ask`);
+  await requester.fill("Your share", shares[0] ?? "");
+  await requester.press("Request code");
+  await requester.waitForText("Your request for a code");
+  const link = await requester.address();
   await custodian.open(link);
   await custodian.fill("Your share for this group", shares[1] ?? "");
   await custodian.press("Approve with this share");
-  await custodian.shows("Your share was accepted.");
-  await asker.shows("Your request was approved");
+  await custodian.waitForText("Your share was accepted.");
+  await requester.waitForText("Your request was approved");
 });
 
-test("a registered security key verifies", { tag: "@firefox-only" }, async ({ portal, start }) => {
+test("registered security key verifies", { tag: "@firefox-only" }, async ({ portal, start }) => {
   const browser = await start();
   await browser.addSecurityKey();
   await browser.open(`${portal.origin}/security-keys`);
   await browser.press("Register key");
-  await browser.shows("Security key 1 is registered.");
+  await browser.waitForText("Security key 1 is registered.");
   await browser.press("Try it now");
-  await browser.shows("Security key 1 works.");
+  await browser.waitForText("Security key 1 works.");
 });

@@ -6,14 +6,14 @@ import { toolPath } from "../fixtures/tools.ts";
 
 export type Kind = "firefox" | "webkit";
 
-/** Makes Firefox use security keys in software instead of those that are plugged in. */
+/** Makes Firefox use virtual security keys instead of USB devices. */
 const SOFTWARE_KEYS = {
   "security.webauth.webauthn_enable_softtoken": true,
   "security.webauth.webauthn_enable_usbtoken": false,
 };
 
 /** The driver and the options of each browser. */
-const KINDS = {
+const BROWSERS = {
   firefox: (scripts: boolean) => ({
     driver: [process.env.GECKODRIVER ?? toolPath("geckodriver"), "--port"],
     options: {
@@ -40,7 +40,7 @@ export class Browser {
   private constructor(private readonly driver: ChildProcess, private readonly session: string) {}
 
   static async start(kind: Kind, { scripts = true } = {}): Promise<Browser> {
-    const { driver: [program = "", flag = ""], options } = KINDS[kind](scripts);
+    const { driver: [program = "", flag = ""], options } = BROWSERS[kind](scripts);
     const port = await freePort();
     const driver = spawn(program, kind === "webkit" ? [`${flag}=${port}`] : [flag, `${port}`], { stdio: "ignore" });
     const failed = once(driver, "error").then(([error]) => Promise.reject(error));
@@ -91,7 +91,7 @@ export class Browser {
   }
 
   /** Waits until the page contains a text. */
-  async shows(text: string) {
+  async waitForText(text: string) {
     await this.find(`//body//*[contains(normalize-space(),"${text}")]`);
   }
 
@@ -109,7 +109,7 @@ export class Browser {
     return Promise.all(found.map((element) => call<string>("GET", `${this.session}/element/${element[ELEMENT]}/text`)));
   }
 
-  /** Plugs in a security key that is always touched, and knows its user. Only Firefox can do this. */
+  /** Adds a virtual authenticator with automatic user presence and verification. Firefox only. */
   async addSecurityKey() {
     const script = `Cc["@mozilla.org/webauthn/service;1"].getService(Ci.nsIWebAuthnService)
       .addVirtualAuthenticator("ctap2_1", "usb", true, true, true, true)`;
@@ -149,14 +149,14 @@ async function call<T>(method: string, url: string, body?: object): Promise<T> {
   return value;
 }
 
-/** Repeats an attempt until it succeeds or the time is up. */
+/** Retries until success or timeout. */
 async function poll<T>(attempt: () => Promise<T>): Promise<T> {
-  const until = Date.now() + TIMEOUT_MS;
+  const deadline = Date.now() + TIMEOUT_MS;
   for (;;) {
     try {
       return await attempt();
     } catch (error) {
-      if (Date.now() > until) throw error;
+      if (Date.now() > deadline) throw error;
       await new Promise((resolve) => setTimeout(resolve, 100));
     }
   }

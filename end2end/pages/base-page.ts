@@ -5,7 +5,7 @@ import { t } from "./i18n.ts";
 
 export class BasePage {
   readonly heading: Locator;
-  /** The message: what happened, then what to do. */
+  /** The flash message. */
   readonly note: Locator;
 
   constructor(readonly page: Page, readonly monitor: Monitor, readonly path: string) {
@@ -49,7 +49,7 @@ export class BasePage {
     await this.page.locator("summary").filter({ hasText: t(summary) }).click();
   }
 
-  /** Fills in more characters than the field allows, as a program could send them. */
+  /** Fills in a field, bypassing its length limit. */
   async fillUnrestricted(field: Locator, text: string) {
     await field.evaluate((input) => input.removeAttribute("maxlength"));
     await field.fill(text);
@@ -65,9 +65,9 @@ export class BasePage {
 
   /** Runs an action that leads to another page, and waits until that page is loaded and its response was read. */
   async navigate(leave: () => Promise<unknown>) {
-    const there = this.page.waitForEvent("load");
+    const loaded = this.page.waitForEvent("load");
     await leave();
-    await there;
+    await loaded;
     await this.monitor.settled();
   }
 }

@@ -1,4 +1,4 @@
-// The request for a second factor, at sign-in and step-up: one factor in the middle, the others below.
+// The second-factor challenge at sign-in and step-up.
 import type { Locator } from "@playwright/test";
 import { BasePage } from "./base-page.ts";
 import { texts } from "./texts.ts";

@@ -1,4 +1,4 @@
-// API keys: the list with its two steps, the page of a secret, and the pages for single actions.
+// Page objects for listing, activating, rotating and disabling API keys.
 import { type Locator, type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";

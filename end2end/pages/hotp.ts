@@ -23,7 +23,7 @@ export class Hotp extends BasePage {
     await this.press(texts.showQr);
   }
 
-  /** Returns the key in the form in which a person would type it. */
+  /** Returns the setup key for manual entry. */
   async key(): Promise<string> {
     return ((await this.page.locator("#key").textContent()) ?? "").trim();
   }

@@ -13,24 +13,24 @@ export class Outbox extends BasePage {
 
   /** Returns the API key in the newest email. */
   newestKey(): Promise<string> {
-    return this.inTheNewest(/^[0-9a-f]{40}$/m);
+    return this.findInNewest(/^[0-9a-f]{40}$/m);
   }
 
   /** Returns the code in the newest email. */
   newestCode(): Promise<string> {
-    return this.inTheNewest(/^(\d{6}|\d{8})$/m);
+    return this.findInNewest(/^(\d{6}|\d{8})$/m);
   }
 
   /** Emails are queued, so one may arrive a moment after the page was opened. */
-  private async inTheNewest(what: RegExp): Promise<string> {
-    const look = async () => {
+  private async findInNewest(pattern: RegExp): Promise<string> {
+    const poll = async () => {
       const [newest = ""] = await this.emails.allInnerTexts();
-      return what.exec(newest)?.[0] ?? "";
+      return pattern.exec(newest)?.[0] ?? "";
     };
     await expect(async () => {
-      if (!(await look())) await this.reload();
-      expect(await look()).not.toBe("");
+      if (!(await poll())) await this.reload();
+      expect(await poll()).not.toBe("");
     }).toPass();
-    return look();
+    return poll();
   }
 }

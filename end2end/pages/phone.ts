@@ -26,7 +26,7 @@ export class Phone extends BasePage {
     return this.entries.first().locator(".digits").innerText();
   }
 
-  /** The entry of the counter-based token. */
+  /** The HOTP token's entry. */
   get token() {
     return this.entries.filter({ hasText: "HOTP" });
   }

@@ -39,7 +39,7 @@ export class Quorum extends BasePage {
     await this.names.fill(names.join("\n"));
   }
 
-  /** With scripts, this and the next one load no other page. */
+  /** With scripts, checking the key and creating shares do not navigate. */
   async check() {
     await this.page.getByRole("button", { name: t("Check the key") }).click();
   }
@@ -62,15 +62,15 @@ export class QuorumRequest extends BasePage {
     return this.page.getByLabel(t("Your share"));
   }
 
-  async ask(share: string, why = "", lasts = "1 hour") {
+  async ask(share: string, reason = "", duration = "1 hour") {
     await this.share.fill(share);
-    await this.page.getByLabel(t("Reason")).fill(why);
-    await this.page.getByLabel(t(lasts)).check();
+    await this.page.getByLabel(t("Reason")).fill(reason);
+    await this.page.getByLabel(t(duration)).check();
     await this.press("Request code");
   }
 }
 
-/** The page of one quorum session, for the asker or a custodian. */
+/** The page of one quorum session, for the requester or a custodian. */
 export class QuorumSessionPage extends BasePage {
   constructor(page: Page, monitor: Monitor, path: string) {
     super(page, monitor, path);
@@ -96,7 +96,7 @@ export class QuorumSessionPage extends BasePage {
     return this.page.getByRole("group", { name: t("Public key of this request") });
   }
 
-  async agree(share: string) {
+  async approve(share: string) {
     await this.share.fill(share);
     await this.press("Approve with this share");
   }

@@ -1,4 +1,4 @@
-// The API reference: operations that unfold, each with a form that sends a request.
+// The API reference: collapsible operations, each with a request form.
 import { type Locator, type Page, expect } from "@playwright/test";
 import type { Monitor } from "../fixtures/monitor.ts";
 import { BasePage } from "./base-page.ts";
@@ -20,7 +20,7 @@ export class Reference extends BasePage {
   }
 
   /** Sends the request with its prefilled values, and returns the response. */
-  async tries(summary: string): Promise<string> {
+  async sendRequest(summary: string): Promise<string> {
     const operation = await this.expandOperation(summary);
     await operation.locator("summary").filter({ hasText: t("Try it") }).click();
     await operation.getByRole("button", { name: t("Send request") }).click();

@@ -16,7 +16,7 @@ export class SaveToAccount extends BasePage {
     return this.page.getByRole("checkbox", { name: t(name) });
   }
 
-  async keep() {
+  async save() {
     await this.press("Create account");
   }
 }

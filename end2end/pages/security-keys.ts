@@ -5,7 +5,7 @@ import { texts } from "./texts.ts";
 import { t } from "./i18n.ts";
 
 const REGISTER = texts.registerKey;
-const TRY = /^(Try it now|Verify with a key)$/;
+const VERIFY = /^(Try it now|Verify with a key)$/;
 
 export class SecurityKeys extends BasePage {
   constructor(page: Page, monitor: Monitor) {
@@ -31,8 +31,8 @@ export class SecurityKeys extends BasePage {
     await this.press(REGISTER);
   }
 
-  async try() {
-    await this.press(TRY);
+  async verify() {
+    await this.press(VERIFY);
   }
 
   /** Tries to register a key that the browser refuses, which leaves the page open. */
@@ -43,26 +43,26 @@ export class SecurityKeys extends BasePage {
   }
 
   async attemptVerification() {
-    await this.page.getByRole("button", { name: t(TRY) }).click();
+    await this.page.getByRole("button", { name: t(VERIFY) }).click();
     await expect(this.note).not.toContainText(t("Your browser is asking for the key."));
   }
 
   /** Stops after the portal has answered and before the browser asks for the key. Returns a function that continues. */
-  async pauseCeremony(what: "register" | "try"): Promise<() => Promise<void>> {
+  async pauseCeremony(ceremony: "register" | "try"): Promise<() => Promise<void>> {
     const pattern = "**/api/v1/security-keys/*";
     let release = () => {};
-    const asked = new Promise<void>((said) => {
+    const intercepted = new Promise<void>((onIntercept) => {
       void this.page.route(pattern, async (route) => {
         const response = await route.fetch();
-        said();
-        await new Promise<void>((go) => {
-          release = go;
+        onIntercept();
+        await new Promise<void>((resume) => {
+          release = resume;
         });
         await route.fulfill({ response });
       });
     });
-    await this.page.getByRole("button", { name: what === "register" ? REGISTER : TRY }).click();
-    await asked;
+    await this.page.getByRole("button", { name: ceremony === "register" ? REGISTER : VERIFY }).click();
+    await intercepted;
     return async () => {
       await this.page.bringToFront();
       await this.navigate(async () => release());

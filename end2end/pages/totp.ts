@@ -42,7 +42,7 @@ export class Totp extends BasePage {
     await this.press(texts.showQr);
   }
 
-  /** Returns the key in the form in which a person would type it. */
+  /** Returns the setup key for manual entry. */
   async key(): Promise<string> {
     return ((await this.shownKey.textContent()) ?? "").trim();
   }

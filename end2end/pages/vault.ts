@@ -53,8 +53,8 @@ export class VaultPage extends BasePage {
     await expect(async () => expect(await this.code(name)).toBe(app.now())).toPass();
   }
 
-  /** Presses a button whose action stays on the page. */
-  async do(name: string | RegExp, within: Page | Locator = this.page) {
+  /** Clicks a button that does not navigate. */
+  async clickButton(name: string | RegExp, within: Page | Locator = this.page) {
     await within.getByRole("button", { name: t(name), exact: true }).click();
   }
 
@@ -66,8 +66,8 @@ export class VaultPage extends BasePage {
    * Runs an action whose first write reaches the server, but whose response is lost. With `staysAway`, the requests
    * after it do not reach the server either.
    */
-  async losingResponse(act: () => Promise<void>, { staysAway = false } = {}) {
-    this.monitor.allowsLostResponses();
+  async withLostResponse(action: () => Promise<void>, { staysAway = false } = {}) {
+    this.monitor.allowLostResponses();
     const pattern = "**/api/v1/vault/totps";
     let isLost = false;
     await this.page.route(pattern, async (route) => {
@@ -76,22 +76,22 @@ export class VaultPage extends BasePage {
       await route.fetch();
       await route.abort();
     });
-    await act();
+    await action();
     await this.page.unroute(pattern);
   }
 
   /** Creates a vault from the closed page, and returns its ID. */
-  async make(): Promise<string> {
-    await this.do("Create a vault");
+  async create(): Promise<string> {
+    await this.clickButton("Create a vault");
     const id = await this.newId.innerText();
-    await this.do("I’ve saved it");
+    await this.clickButton("I’ve saved it");
     await this.expectOpen();
     return id;
   }
 
   async openWith(id: string) {
     await this.idField.fill(id);
-    await this.do("Open vault");
+    await this.clickButton("Open vault");
   }
 
   async expectOpen() {
@@ -101,12 +101,12 @@ export class VaultPage extends BasePage {
   /** Chooses an item of the menu. */
   async choose(name: "Refresh" | "Import and export" | "Open with a security key" | "Close vault") {
     await this.page.locator("summary", { hasText: t("More") }).click();
-    await this.do(name);
+    await this.clickButton(name);
   }
 
-  async useOffline(isWanted: boolean) {
+  async useOffline(enabled: boolean) {
     await this.page.locator("summary", { hasText: t("More") }).click();
-    await this.page.getByLabel(t("Use offline on this device")).setChecked(isWanted);
+    await this.page.getByLabel(t("Use offline on this device")).setChecked(enabled);
   }
 
   async orderBy(order: string) {
@@ -117,7 +117,7 @@ export class VaultPage extends BasePage {
 
   /** Opens the dialog for a new entry. */
   async openAddDialog(): Promise<Locator> {
-    if (!(await this.dialog.isVisible())) await this.do("Add entry");
+    if (!(await this.dialog.isVisible())) await this.clickButton("Add entry");
     return this.dialog;
   }
 
@@ -128,7 +128,7 @@ export class VaultPage extends BasePage {
     if (account !== undefined) await form.getByLabel(t("Account")).fill(account);
     const other = { type, algorithm, digits, period, counter };
     const settings = form.locator("details");
-    if (Object.values(other).some((it) => it !== undefined) && (await settings.getAttribute("open")) === null) {
+    if (Object.values(other).some((item) => item !== undefined) && (await settings.getAttribute("open")) === null) {
       await settings.locator("summary").click();
     }
     if (type) await form.getByLabel(t("Type of code")).selectOption(type);
@@ -137,29 +137,29 @@ export class VaultPage extends BasePage {
     if (period !== undefined) await form.getByLabel(t("Seconds for each code")).fill(String(period));
     if (counter !== undefined) await form.getByLabel(t("Counter")).fill(String(counter));
     if (old) await form.getByLabel(t("Save it for the open2fa program")).check();
-    await this.do("Add");
+    await this.clickButton("Add");
   }
 
   async edit(name: string) {
-    await this.do(`Edit ${name}`);
+    await this.clickButton(`Edit ${name}`);
     await expect(this.dialog).toBeVisible();
   }
 
   async importLinks(lines: string) {
     await this.choose("Import and export");
     await this.dialog.getByLabel(t("otpauth links")).fill(lines);
-    await this.do("Import");
+    await this.clickButton("Import");
   }
 
   /** Returns the exported lines. */
   async exportLinks(): Promise<string[]> {
     if (!(await this.dialog.isVisible())) await this.choose("Import and export");
-    await this.do("Show all keys");
+    await this.clickButton("Show all keys");
     return this.page.locator("#out [data-line]").allInnerTexts();
   }
 
   /** Closes the dialog. */
-  async leave() {
+  async closeDialog() {
     await this.dialog.getByRole("button", { name: t(/^(Close|Cancel)$/) }).click();
     await expect(this.dialog).toBeHidden();
   }

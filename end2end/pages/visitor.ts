@@ -38,7 +38,7 @@ export class Visitor {
   readonly signIn: SignIn;
   readonly stepUp: Challenge;
   readonly account: Account;
-  readonly keep: SaveToAccount;
+  readonly saveToAccount: SaveToAccount;
   readonly recoveryCodes: RecoveryCodes;
   readonly removeFactor: RemoveFactor;
   readonly endSessions: EndSessions;
@@ -74,7 +74,7 @@ export class Visitor {
     this.signIn = new SignIn(page, monitor);
     this.stepUp = new Challenge(page, monitor, "/step-up");
     this.account = new Account(page, monitor);
-    this.keep = new SaveToAccount(page, monitor);
+    this.saveToAccount = new SaveToAccount(page, monitor);
     this.recoveryCodes = new RecoveryCodes(page, monitor);
     this.removeFactor = new RemoveFactor(page, monitor, "/account/remove");
     this.endSessions = new EndSessions(page, monitor);
@@ -122,7 +122,7 @@ export class Visitor {
     await this.verifyEmail("/email-code", address);
   }
 
-  /** Signs in by email: to an account without a second factor, or up to the request for one. */
+  /** Signs in by email. Stops at the second-factor challenge, if any. */
   async signInByEmail(address = ADA) {
     await this.verifyEmail("/sign-in", address);
   }

@@ -5,7 +5,7 @@ import { RULES, appPasswordScenario, applicationScenario } from "../visual/gate-
 import { inspect } from "../visual/inspect.ts";
 import { storeOutageScenario } from "../visual/scenarios.ts";
 
-test("the walkthrough and account pages pass axe and do not overflow", async ({ visitor }) => {
+test("walkthrough and account pages pass axe and do not overflow", async ({ visitor }) => {
   await visitor.overview.open();
   await inspect(visitor.page, "overview-new");
   await visitor.signInByEmail();
@@ -37,7 +37,7 @@ for (const [language, locale, tag] of [["English", "en-GB", "@en"], ["German", "
     test.describe(() => {
       test.use({ store: "redis" });
 
-      test("the store outage page passes axe and does not overflow", async ({ visitor, redis }) => {
+      test("store outage page passes axe and does not overflow", async ({ visitor, redis }) => {
         await storeOutageScenario(visitor, (state) => inspect(visitor.page, state), redis);
       });
     });

@@ -4,7 +4,7 @@ import { ADA } from "../pages/visitor.ts";
 
 test.use({ mailDelivery: "mail server" });
 
-test("a session ended from another browser gets 401 at its next request", { tag: "@redis" }, async ({ visitor, newVisitor, mail }) => {
+test("session ended from another browser gets 401 at its next request", { tag: "@redis" }, async ({ visitor, newVisitor, mail }) => {
   const other = await newVisitor();
   await visitor.signInByEmail();
   await other.signInByEmail();
@@ -46,7 +46,7 @@ test("ending all other sessions keeps the current one", { tag: "@slow" }, async 
   await expect(endSessions.page.getByText("You are signed in only here.")).toBeVisible();
 });
 
-test("adding the first second factor ends other sessions and rejects their forms", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
+test("enabling two-factor authentication ends other sessions and rejects their forms", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const other = await newVisitor();
   await visitor.signInByEmail();
   await other.signInByEmail();
@@ -94,7 +94,7 @@ test("reporting a change from the signed-in browser shows the result and signs o
   await visitor.signIn.expectHeading("Sign in");
 });
 
-test("a truncated report link shows an error", { tag: "@slow" }, async ({ visitor }) => {
+test("truncated report link shows an error", { tag: "@slow" }, async ({ visitor }) => {
   for (const path of ["/not-me", "/not-me?ticket=", "/not-me?ticket=abc"]) {
     await visitor.at(path).open();
     await visitor.at(path).expectHeading("This link no longer works");

@@ -122,7 +122,7 @@ test("changing the email address notifies both addresses and ends other sessions
   await changeAddress.requestCode(ADA);
   await changeAddress.expectMessage("This is your current email address.");
   await changeAddress.requestCode(GRACE);
-  // The pause between two codes in one session, after the code of the sign-in. The page counts down by itself.
+  // The sign-in code started the resend cooldown. The countdown runs in the browser.
   await changeAddress.expectMessage(texts.sentAMomentAgo);
   portal.clock.advance(COOLDOWN_SECONDS);
   await visitor.page.clock.fastForward(COOLDOWN_SECONDS * 1000);
@@ -151,21 +151,21 @@ test("changing the email address notifies both addresses and ends other sessions
   await signIn.expectMessage("An account recently changed its email address from this one to another.");
 });
 
-test("the data export contains the account's data but no secrets", async ({ visitor, mail }) => {
+test("data export contains the account's data but no secrets", async ({ visitor, mail }) => {
   const { page } = visitor;
   await visitor.signInByEmail();
   const app = await visitor.enrolTotp();
   const token = await visitor.enrolHotp();
   const codes = visitor.firstCodes;
-  const saving = page.waitForEvent("download");
+  const downloadEvent = page.waitForEvent("download");
   await page.getByRole("button", { name: "Export data" }).click();
-  const file = await saving;
+  const file = await downloadEvent;
   expect(file.suggestedFilename()).toMatch(/\.json$/);
   const text = await readFile(await file.path(), "utf8");
-  const told = JSON.parse(text);
-  expect(told).toMatchObject({ address: ADA, sessions: [{ browser: "Chrome on Linux" }] });
-  expect(told.factors.map(({ name }: { name: string }) => name)).toEqual(expect.arrayContaining(["Authenticator app", "Counter token"]));
-  expect(told.activity.length).toBeGreaterThanOrEqual(4);
+  const exported = JSON.parse(text);
+  expect(exported).toMatchObject({ address: ADA, sessions: [{ browser: "Chrome on Linux" }] });
+  expect(exported.factors.map(({ name }: { name: string }) => name)).toEqual(expect.arrayContaining(["Authenticator app", "Counter token"]));
+  expect(exported.activity.length).toBeGreaterThanOrEqual(4);
   for (const secret of [app.key, token.replaceAll(" ", ""), ...codes, ...codes.map((code) => code.slice(5))]) expect(text).not.toContain(secret);
   for (const { value } of await page.context().cookies()) expect(text).not.toContain(value);
   await mail?.read(ADA, /: The data of your account was exported$/);

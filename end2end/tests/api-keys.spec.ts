@@ -11,7 +11,7 @@ for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
     test.use({ javaScriptEnabled });
 
-    test("a confirmed address gets an API key that works until it is disabled", async ({ visitor }) => {
+    test("confirmed address gets an API key that works until it is disabled", async ({ visitor }) => {
       const { overview, clients, clientSecret, disableClient, page } = visitor;
       await overview.open();
       await overview.followLink("API");
@@ -29,14 +29,14 @@ for (const javaScriptEnabled of [true, false]) {
       expect(pair.key).toBe(key);
       expect(pair.secret).toMatch(SECRET);
       await expect(clientSecret.example).toContainText(`x-mfa-apikey: ${key}`);
-      expect(await calls(visitor, pair)).toBe(200);
+      expect(await apiStatus(visitor, pair)).toBe(200);
 
       await clientSecret.confirmSaved();
       await clients.expectState(key, "active");
       await expect(clients.row(key)).toContainText("0 users with an authenticator app, 0 with a security key, no failed attempts");
       await clients.reload();
-      const showing = visitor.monitor.responses.filter(({ body }) => body.includes(pair.secret));
-      expect(showing.map(({ url, method }) => `${method} ${new URL(url).pathname}`)).toEqual(["POST /forms/clients/activate"]);
+      const matchingResponses = visitor.monitor.responses.filter(({ body }) => body.includes(pair.secret));
+      expect(matchingResponses.map(({ url, method }) => `${method} ${new URL(url).pathname}`)).toEqual(["POST /forms/clients/activate"]);
 
       await clients.startDisabling(key);
       await disableClient.expectHeading(`Disable key ${key.slice(0, 8)}…`);
@@ -44,10 +44,10 @@ for (const javaScriptEnabled of [true, false]) {
       await disableClient.confirm();
       await clients.expectMessage("The key was disabled.");
       await clients.expectState(key, "disabled");
-      expect(await calls(visitor, pair)).toBe(401);
+      expect(await apiStatus(visitor, pair)).toBe(401);
     });
 
-    test("a key can be disabled with its secret and no confirmed address", async ({ visitor, newVisitor }) => {
+    test("key can be disabled with its secret and no confirmed address", async ({ visitor, newVisitor }) => {
       await visitor.signInByEmail();
       const pair = await visitor.createApiKey();
       const { clients, disableBySecret, page } = await newVisitor({ javaScriptEnabled });
@@ -59,10 +59,10 @@ for (const javaScriptEnabled of [true, false]) {
       await expect(page.getByLabel("API secret")).toHaveValue("");
       await disableBySecret.disable(pair);
       await clients.expectMessage("The key was disabled.");
-      expect(await calls(visitor, pair)).toBe(401);
+      expect(await apiStatus(visitor, pair)).toBe(401);
     });
 
-    test("an address with an account must sign in and then returns to its keys", async ({ visitor, newVisitor, portal }) => {
+    test("address with an account must sign in and then returns to its keys", async ({ visitor, newVisitor, portal }) => {
       await visitor.signInByEmail();
       const { key } = await visitor.createApiKey();
       const other = await newVisitor({ javaScriptEnabled });
@@ -71,7 +71,7 @@ for (const javaScriptEnabled of [true, false]) {
       await other.clients.expectHeading("Sign in to manage these keys");
       await expect(other.clients.rows).toHaveCount(0);
       await other.clients.navigate(() => other.page.getByRole("main").getByRole("button", { name: "Sign in" }).click());
-      // The code that proved the address was sent moments ago, and the next one can be requested after half a minute.
+      // The confirmation code started the 30-second resend cooldown.
       portal.clock.advance(COOLDOWN_SECONDS);
       await other.signIn.requestCode(ADA);
       await other.signIn.expectHeading(texts.enterEmailCode);
@@ -82,7 +82,7 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-test("an unsaved secret can be replaced from the list of keys", { tag: "@slow" }, async ({ visitor }) => {
+test("unsaved secret can be replaced from the list of keys", { tag: "@slow" }, async ({ visitor }) => {
   const { clients, clientSecret } = visitor;
   await visitor.signInByEmail();
   const first = await visitor.createApiKey();
@@ -95,7 +95,7 @@ test("an unsaved secret can be replaced from the list of keys", { tag: "@slow" }
   await clients.expectState(first.key, "active");
 });
 
-test("the copy button puts the secret on the clipboard", { tag: "@slow" }, async ({ visitor }) => {
+test("copy button puts the secret on the clipboard", { tag: "@slow" }, async ({ visitor }) => {
   const { rotateClient, page } = visitor;
   await visitor.signInByEmail();
   const pair = await visitor.createApiKey();
@@ -114,7 +114,7 @@ test("rotating a key moves its users, and the old key gets 401", async ({ visito
   const { clients, rotateClient, page } = visitor;
   await visitor.signInByEmail();
   const old = await visitor.createApiKey();
-  expect(await calls(visitor, old)).toBe(200);
+  expect(await apiStatus(visitor, old)).toBe(200);
   await clients.open();
   await clients.press("Email me a key");
   await clients.expectMessage("a moment ago");
@@ -133,13 +133,13 @@ test("rotating a key moves its users, and the old key gets 401", async ({ visito
   await clients.open();
   await clients.expectState(old.key, "replaced");
   await clients.expectState(fresh.key, "active");
-  expect(await calls(visitor, old)).toBe(401);
-  expect(await calls(visitor, fresh)).toBe(200);
+  expect(await apiStatus(visitor, old)).toBe(401);
+  expect(await apiStatus(visitor, fresh)).toBe(200);
 });
 
 /** Returns the status of an API call with this key and secret. */
-async function calls({ page }: Visitor, { key, secret }: Pair): Promise<number> {
+async function apiStatus({ page }: Visitor, { key, secret }: Pair): Promise<number> {
   const headers = { "x-mfa-apikey": key, "x-mfa-apisecret": secret };
-  const answer = await page.request.post("/api/v1/mfa/totp", { headers, data: {} });
-  return answer.status();
+  const response = await page.request.post("/api/v1/mfa/totp", { headers, data: {} });
+  return response.status();
 }

@@ -5,7 +5,7 @@ import { Reference } from "../pages/reference.ts";
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("the reference lists every operation of the OpenAPI document", async ({ visitor }) => {
+  test("reference lists every operation of the OpenAPI document", async ({ visitor }) => {
     const { page, monitor } = visitor;
     const reference = new Reference(page, monitor);
     await reference.open();
@@ -28,10 +28,10 @@ test("sending a request from the reference shows its response", async ({ visitor
   const { page, monitor } = visitor;
   const reference = new Reference(page, monitor);
   await reference.open();
-  expect(await reference.tries("Get the session")).toContain('"level": 0');
-  const begun = await reference.tries("Set up an authenticator app");
-  expect(begun).toMatch(/^201 Created\s+\{/);
-  expect(begun).toContain("otpauth://totp/");
-  expect(await reference.tries("End the session")).toBe("204 No Content");
+  expect(await reference.sendRequest("Get the session")).toContain('"level": 0');
+  const enrolment = await reference.sendRequest("Set up an authenticator app");
+  expect(enrolment).toMatch(/^201 Created\s+\{/);
+  expect(enrolment).toContain("otpauth://totp/");
+  expect(await reference.sendRequest("End the session")).toBe("204 No Content");
   expect(await page.context().cookies()).toEqual([]);
 });

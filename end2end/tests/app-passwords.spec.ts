@@ -1,4 +1,4 @@
-// An app password, from the page that shows it once to the gate that lets a program in with it.
+// App passwords: creation, use with forward auth, and removal.
 import { expect, test } from "../fixtures/test.ts";
 import { ADA } from "../pages/visitor.ts";
 
@@ -6,14 +6,14 @@ const HOST = "calendar.postern.localhost";
 
 test.use({ rules: `[[rule]]\nhosts = "${HOST}"\nlevel = 1\n`, ignoreHTTPSErrors: true });
 
-test("an app password passes forward auth until it is removed", async ({ visitor, portal, request }) => {
+test("app password passes forward auth until it is removed", async ({ visitor, portal, request }) => {
   const { account, appPassword } = visitor;
   await visitor.signInByEmail();
   await account.open();
   const section = account.part("App passwords");
   await expect(section).toContainText("You have no app passwords.");
   await account.followLink("Create app password");
-  // The only application is chosen already.
+  // The only application is preselected.
   await appPassword.create("Calendar");
   await appPassword.expectMessage("This app password is shown only once.");
   const password = (await appPassword.value.textContent()) ?? "";
@@ -22,7 +22,7 @@ test("an app password passes forward auth until it is removed", async ({ visitor
   await expect(section.getByRole("listitem")).toContainText(["Calendar"]);
   expect(await account.page.content()).not.toContain(password);
 
-  // As the reverse proxy asks about a request of the program.
+  // Simulates the reverse proxy's forward auth request.
   const gate = `${portal.origin.replace("mfa.postern.localhost", "127.0.0.1")}/api/v1/forward-auth`;
   const headers = {
     "x-forwarded-method": "PROPFIND",

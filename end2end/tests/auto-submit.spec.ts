@@ -3,7 +3,7 @@ import { TotpApp } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
 
-test("a complete code is submitted automatically until the user switches that off", async ({ visitor: { totp, page } }) => {
+test("complete code is submitted automatically until the user switches that off", async ({ visitor: { totp, page } }) => {
   await totp.open();
   await totp.choose();
   const app = new TotpApp(await totp.key());

@@ -6,7 +6,7 @@ for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
     test.use({ javaScriptEnabled });
 
-    test("the outbox and the demo authenticator are enough to verify three factors", async ({ visitor }) => {
+    test("outbox and the demo authenticator are enough to verify three factors", async ({ visitor }) => {
       const { overview, emailCode, outbox, phone, totp, hotp } = visitor;
       await overview.open();
       await expect(visitor.page.getByRole("complementary", { name: "Demo" })).toContainText(texts.demo);
@@ -19,9 +19,9 @@ for (const javaScriptEnabled of [true, false]) {
       await expect(emailCode.heading).toHaveText(texts.enterEmailCode);
       await emailCode.followLink("outbox");
       await expect(outbox.emails).toHaveCount(1);
-      const mailed = await outbox.newestCode();
+      const emailedCode = await outbox.newestCode();
       await outbox.followLink(texts.backToEmailCode);
-      await emailCode.type(mailed);
+      await emailCode.type(emailedCode);
       await emailCode.expectMessage(texts.accepted);
       await emailCode.expectHeading(texts.addressConfirmed);
       await expect(visitor.page.getByText("ada@example.org", { exact: true })).toBeVisible();
@@ -31,9 +31,9 @@ for (const javaScriptEnabled of [true, false]) {
       await totp.followLink(texts.toPhone);
       await phone.scan();
       await phone.expectMessage("Scanned.");
-      const shown = await phone.shownCode();
+      const appCode = await phone.shownCode();
       await phone.followLink(texts.backToTotp);
-      await totp.type(shown);
+      await totp.type(appCode);
       await totp.expectMessage(texts.accepted);
       await totp.expectEnrolled();
 
@@ -58,7 +58,7 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-test("the outbox and the demo authenticator show nothing from other sessions", async ({ visitor, newVisitor }) => {
+test("outbox and the demo authenticator show nothing from other sessions", async ({ visitor, newVisitor }) => {
   await visitor.requestEmailCode();
   await visitor.totp.open();
   await visitor.totp.choose();
@@ -75,7 +75,7 @@ test("the outbox and the demo authenticator show nothing from other sessions", a
 test.describe("with a mail server", () => {
   test.use({ mailDelivery: "mail server" });
 
-  test("the demo pages return 404 and the banner is hidden", async ({ visitor }) => {
+  test("demo pages return 404 and the banner is hidden", async ({ visitor }) => {
     for (const path of ["/outbox", "/phone"]) {
       const nowhere = visitor.at(path);
       await nowhere.open();

@@ -1,4 +1,4 @@
-// All results of an email code.
+// Email code verification: success and error cases.
 import { expect, test } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
 import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
@@ -6,9 +6,9 @@ import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 /** Returns a code that differs in the last digit. */
 const wrong = (code: string) => code.slice(0, -1) + ((Number(code.at(-1)) + 1) % 10);
 
-test("an invalid address is rejected and stays in the field", { tag: "@slow" }, async ({ visitor: { emailCode } }) => {
+test("invalid address is rejected and stays in the field", { tag: "@slow" }, async ({ visitor: { emailCode } }) => {
   await emailCode.open();
-  for (const [typed, told] of [
+  for (const [typed, message] of [
     ["", "Enter your email address."],
     ["ada", texts.notAnAddress],
     ["ada@localhost", texts.notAnAddress],
@@ -17,13 +17,13 @@ test("an invalid address is rejected and stays in the field", { tag: "@slow" }, 
     [`${"a".repeat(65)}@example.org`, "That address is too long."],
   ] as const) {
     await emailCode.requestCode(typed);
-    await emailCode.expectMessage(told);
+    await emailCode.expectMessage(message);
     await expect(emailCode.address).toHaveAttribute("aria-invalid", "true");
     if (!typed.includes("\u0000")) await expect(emailCode.address).toHaveValue(typed);
   }
 });
 
-test("a wrong code uses an attempt, a malformed one does not, and the correct one is accepted", async ({ visitor }) => {
+test("wrong code uses an attempt, a malformed one does not, and the correct one is accepted", async ({ visitor }) => {
   const { emailCode } = visitor;
   const code = await visitor.requestEmailCode();
   await emailCode.type("");
@@ -64,7 +64,7 @@ test("resending after the cooldown invalidates the previous code", { tag: "@slow
   const old = await visitor.requestEmailCode();
   await emailCode.resend();
   await emailCode.expectMessage(texts.sentAMomentAgo, /in \d+ seconds/);
-  // The page counts down by itself.
+  // The countdown runs in the browser.
   portal.clock.advance(COOLDOWN_SECONDS);
   await visitor.page.clock.fastForward(COOLDOWN_SECONDS * 1000);
   await emailCode.expectMessage(texts.sendNow);
@@ -96,7 +96,7 @@ test("changing the address before confirmation invalidates the first code", { ta
   await emailCode.expectMessage(texts.wrongCode);
 });
 
-test("a code is accepted only in the browser that requested it", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
+test("code is accepted only in the browser that requested it", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const code = await visitor.requestEmailCode();
   const other = await newVisitor();
   await other.requestEmailCode("eve@example.org");

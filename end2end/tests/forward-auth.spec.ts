@@ -1,4 +1,4 @@
-// Applications behind a reverse proxy that asks the portal about each request.
+// Forward auth for applications behind a reverse proxy.
 import { test } from "../fixtures/test.ts";
 import { RULES, applicationScenario } from "../visual/gate-scenarios.ts";
 

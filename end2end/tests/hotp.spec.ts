@@ -1,4 +1,4 @@
-// Counter-based tokens, with the demo's authenticator and with oathtool, on a page that needs no scripts.
+// HOTP tokens, with the demo authenticator and with oathtool.
 import { hotpCode as oathtool } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
@@ -7,7 +7,7 @@ for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
     test.use({ javaScriptEnabled });
 
-    test("a skipped code is rejected, and two consecutive codes resynchronise the token", async ({ visitor }) => {
+    test("skipped code is rejected, and two consecutive codes resynchronise the token", async ({ visitor }) => {
       const { hotp } = visitor;
       await hotp.open();
       await hotp.choose("36", "5");
@@ -30,7 +30,7 @@ for (const javaScriptEnabled of [true, false]) {
       await hotp.expectCounter(143);
     });
 
-    test("a token that is ahead at enrolment is reported and can be resynchronised", async ({ visitor }) => {
+    test("token that is ahead at enrolment is reported and can be resynchronised", async ({ visitor }) => {
       const { hotp, phone } = visitor;
       await hotp.open();
       await hotp.choose();
@@ -49,7 +49,7 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-test("a counter above 2^53 is shown exactly", { tag: "@slow" }, async ({ visitor: { hotp } }) => {
+test("counter above 2^53 is shown exactly", { tag: "@slow" }, async ({ visitor: { hotp } }) => {
   await hotp.open();
   await hotp.choose("9007199254740993");
   const key = await hotp.key();

@@ -3,7 +3,7 @@ import { TotpApp, type TotpSettings, scan } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
 
-test.describe("a mail server", () => {
+test.describe("mail server", () => {
   test.use({ mailDelivery: "mail server" });
 
   test("receives an email with the code in its subject, text and HTML", async ({ visitor, mail, portal }) => {
@@ -38,12 +38,12 @@ for (const algorithm of ALGORITHMS) {
     await totp.open();
     for (const setting of settings(algorithm)) {
       await totp.choose(setting);
-      const seen = scan(await page.screenshot({ fullPage: true }));
+      const scanned = scan(await page.screenshot({ fullPage: true }));
       const key = await totp.key();
-      expect(await totp.link()).toBe(seen);
-      expect(seen).toMatch(/^otpauth:\/\/totp\/Postern:visitor\?secret=[A-Z2-7]+&issuer=Postern&/);
+      expect(await totp.link()).toBe(scanned);
+      expect(scanned).toMatch(/^otpauth:\/\/totp\/Postern:visitor\?secret=[A-Z2-7]+&issuer=Postern&/);
       expect(key).toMatch(/^([A-Z2-7]{4} )*[A-Z2-7]{1,4}$/);
-      const app = TotpApp.of(seen);
+      const app = TotpApp.fromUri(scanned);
       expect(app.setting).toEqual(setting);
       expect(key.replaceAll(" ", "")).toBe(app.key);
       expect(app.key).toHaveLength({ SHA1: 32, SHA256: 52, SHA512: 103 }[algorithm]);
@@ -65,13 +65,13 @@ function settings(algorithm: TotpSettings["algorithm"]): TotpSettings[] {
   return all;
 }
 
-test("the QR code scans in the dark theme on a phone and contains the confirmed address", { tag: "@slow" }, async ({ visitor }) => {
+test("QR code scans in the dark theme on a phone and contains the confirmed address", { tag: "@slow" }, async ({ visitor }) => {
   await visitor.page.emulateMedia({ colorScheme: "dark" });
   await visitor.page.setViewportSize({ width: 390, height: 844 });
   await visitor.confirmAddress("ada+keys@example.org");
   await visitor.totp.open();
   await visitor.totp.choose();
-  const seen = scan(await visitor.totp.qr.screenshot());
-  expect(seen).toContain("otpauth://totp/Postern:ada%2Bkeys@example.org?");
-  expect(await visitor.totp.link()).toBe(seen);
+  const scanned = scan(await visitor.totp.qr.screenshot());
+  expect(scanned).toContain("otpauth://totp/Postern:ada%2Bkeys@example.org?");
+  expect(await visitor.totp.link()).toBe(scanned);
 });

@@ -19,10 +19,10 @@ test("email and TOTP verification work by keyboard", { tag: "@slow" }, async ({ 
   await emailCode.navigate(() => page.keyboard.press("Enter"));
   await emailCode.expectHeading(texts.enterEmailCode);
   await enter(emailCode, link("outbox"));
-  const mailed = await outbox.newestCode();
+  const emailedCode = await outbox.newestCode();
   await enter(outbox, link(texts.backToEmailCode));
   await tabTo(emailCode, emailCode.code);
-  await page.keyboard.type(mailed);
+  await page.keyboard.type(emailedCode);
   await emailCode.navigate(() => page.keyboard.press("Enter"));
   await emailCode.expectMessage(texts.accepted);
 
@@ -30,10 +30,10 @@ test("email and TOTP verification work by keyboard", { tag: "@slow" }, async ({ 
   await enter(totp, button(texts.showQr));
   await enter(totp, link(texts.toPhone));
   await enter(phone, button(texts.scanTotp));
-  const shown = await phone.shownCode();
+  const appCode = await phone.shownCode();
   await enter(phone, link(texts.backToTotp));
   await tabTo(totp, totp.code);
-  await page.keyboard.type(shown);
+  await page.keyboard.type(appCode);
   await totp.navigate(() => page.keyboard.press("Enter"));
   await totp.expectEnrolled();
 
@@ -111,10 +111,10 @@ test("requesting, activating and disabling an API key work by keyboard", { tag: 
   await page.keyboard.type("ada@example.org");
   await clients.navigate(() => page.keyboard.press("Enter"));
   await enter(clients, link("outbox"));
-  const mailed = await outbox.newestCode();
+  const emailedCode = await outbox.newestCode();
   await enter(outbox, link("API"));
   await tabTo(clients, clients.code);
-  await page.keyboard.type(mailed);
+  await page.keyboard.type(emailedCode);
   await clients.navigate(() => page.keyboard.press("Enter"));
   await enter(clients, button("Email me a key"));
   await enter(clients, link("outbox"));
@@ -157,12 +157,12 @@ test("creating shares, requesting a code and approving work by keyboard", { tag:
   await other.page.keyboard.type(shares[1]?.trim() ?? "");
   await enter(custodian, button("Approve with this share"));
   await custodian.expectMessage("Your share was accepted.");
-  const together = new QuorumSessionPage(page, monitor, pathname);
-  await enter(together, link("Refresh"));
+  const sessionPage = new QuorumSessionPage(page, monitor, pathname);
+  await enter(sessionPage, link("Refresh"));
   const app = new TotpApp("GEZDGNBVGY3TQOJQ");
-  expect(app.recent()).toContain(await together.shownCode());
-  await enter(together, button("End request"));
-  await together.expectHeading("You ended this request");
+  expect(app.recent()).toContain(await sessionPage.shownCode());
+  await enter(sessionPage, button("End request"));
+  await sessionPage.expectHeading("You ended this request");
 });
 
 test.describe("with scripts", () => {
@@ -215,7 +215,7 @@ test.describe("with scripts", () => {
   });
 });
 
-test("the first Tab focuses the skip link", async ({ visitor: { totp, page } }) => {
+test("first Tab focuses the skip link", async ({ visitor: { totp, page } }) => {
   await totp.open();
   await page.keyboard.press("Tab");
   const skip = page.getByRole("link", { name: texts.skip });
@@ -243,7 +243,7 @@ test("TOTP settings can be chosen by keyboard", { tag: "@slow" }, async ({ visit
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 } });
 
-  test("the menu opens and navigates by keyboard", { tag: "@slow" }, async ({ visitor: { overview, page } }) => {
+  test("menu opens and navigates by keyboard", { tag: "@slow" }, async ({ visitor: { overview, page } }) => {
     await overview.open();
     const menu = page.locator("summary").filter({ hasText: "Menu" });
     await tabTo(overview, menu);
@@ -259,10 +259,10 @@ async function signInByKeyboard({ signIn, outbox, page }: Visitor) {
   await page.keyboard.type("ada@example.org");
   await signIn.navigate(() => page.keyboard.press("Enter"));
   await enter(signIn, link("outbox"));
-  const mailed = await outbox.newestCode();
+  const emailedCode = await outbox.newestCode();
   await outbox.navigate(() => page.goBack());
   await tabTo(signIn, signIn.code);
-  await page.keyboard.type(mailed);
+  await page.keyboard.type(emailedCode);
   await signIn.navigate(() => page.keyboard.press("Enter"));
 }
 
@@ -286,22 +286,22 @@ async function tabTo({ page }: BasePage, target: Locator) {
   await target.waitFor({ state: "attached" });
   const focused = target.and(page.locator(":focus"));
   for (let presses = 0; presses < 60; presses++) {
-    if ((await focused.count()) > 0) return seen(target);
+    if ((await focused.count()) > 0) return expectFocusVisible(target);
     await page.keyboard.press("Tab");
   }
   throw new Error(`the Tab key does not lead to ${target}`);
 }
 
 /** Checks that the focus is visible, on the element or on its label. */
-async function seen(target: Locator) {
+async function expectFocusVisible(target: Locator) {
   await expect(target).toBeInViewport();
-  const drawn = await target.evaluate((it) => {
+  const drawn = await target.evaluate((item) => {
     const outlined = (element: Element | null) => {
       if (!element) return false;
       const { outlineStyle, outlineWidth, boxShadow } = getComputedStyle(element);
       return (outlineStyle !== "none" && parseFloat(outlineWidth) >= 2) || boxShadow !== "none";
     };
-    return outlined(it) || outlined(it.nextElementSibling) || outlined(it.closest("label"));
+    return outlined(item) || outlined(item.nextElementSibling) || outlined(item.closest("label"));
   });
   expect(drawn, `the focus on ${target} can be seen`).toBe(true);
 }

@@ -2,10 +2,10 @@
 import { expect, test } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
 
-test.describe("a phone", () => {
+test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("the code page keeps working after suspension, reload and tab restore", { tag: "@slow" }, async ({ visitor }) => {
+  test("code page keeps working after suspension, reload and tab restore", { tag: "@slow" }, async ({ visitor }) => {
     const { emailCode, page } = visitor;
     const code = await visitor.requestEmailCode();
     await emailCode.code.fill(code.slice(0, 3));
@@ -25,7 +25,7 @@ test.describe("a phone", () => {
     await restored.emailCode.expectMessage(texts.accepted);
   });
 
-  test("the link in the email opens the code page", async ({ visitor }) => {
+  test("link in the email opens the code page", async ({ visitor }) => {
     const { emailCode, outbox, page } = visitor;
     await emailCode.open();
     await emailCode.requestCode("ada@example.org");
@@ -36,15 +36,15 @@ test.describe("a phone", () => {
   });
 });
 
-test.describe("in Kolkata", () => {
+test.describe("in the Asia/Kolkata time zone", () => {
   test.use({ timezoneId: "Asia/Kolkata" });
 
   test("times are shown in the browser's time zone", async ({ visitor }) => {
     await visitor.confirmAddress();
     const time = visitor.emailCode.page.locator("dd time");
     const at = new Date((await time.getAttribute("datetime")) ?? "");
-    const there = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit", timeZone: "Asia/Kolkata" });
-    await expect(time).toHaveText(there.format(at));
+    const localTime = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit", timeZone: "Asia/Kolkata" });
+    await expect(time).toHaveText(localTime.format(at));
     await expect(time).toHaveAttribute("title", /^\d\d:\d\d\sUTC$/);
   });
 });

@@ -5,7 +5,7 @@ import type { BasePage } from "../pages/base-page.ts";
 import type { Visitor } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
 
-test.describe("a mail server", () => {
+test.describe("mail server", () => {
   test.use({ mailDelivery: "mail server" });
 
   test("outage does not change the response, and the email arrives after recovery", { tag: "@redis" }, async ({ visitor, mail, portal }) => {
@@ -28,14 +28,14 @@ test.describe("a mail server", () => {
   });
 });
 
-for (const [how, leave, back] of [["crashes", "kill", "restart"], ["hangs", "freeze", "resume"]] as const) {
-  test(`when Redis ${how}, requests get 503 and the session continues after recovery`, { tag: "@redis-only" }, async ({ visitor, redis }) => {
+for (const [failure, fail, recover] of [["crashes", "kill", "restart"], ["hangs", "freeze", "resume"]] as const) {
+  test(`when Redis ${failure}, requests get 503 and the session continues after recovery`, { tag: "@redis-only" }, async ({ visitor, redis }) => {
     const { totp, overview, page } = visitor;
     await totp.open();
     await totp.choose();
     const app = new TotpApp(await totp.key());
 
-    await redis?.[leave]();
+    await redis?.[fail]();
     await totp.type(app.now());
     await expectUnavailable(totp);
     await overview.navigate(() => page.goto("/"));
@@ -43,7 +43,7 @@ for (const [how, leave, back] of [["crashes", "kill", "restart"], ["hangs", "fre
     expect((await page.request.get("/readyz")).status()).toBe(503);
     expect((await page.request.get("/healthz")).status()).toBe(200);
 
-    await redis?.[back]();
+    await redis?.[recover]();
     await expect.poll(async () => (await page.request.get("/readyz")).status(), { timeout: 60_000, intervals: [100] }).toBe(200);
     await overview.followLink("Try again");
     await overview.expectLevel(0, "no email address confirmed yet");

@@ -6,27 +6,27 @@ import { texts } from "../pages/texts.ts";
 
 test.use({ launchOptions: windowed });
 
-test("a capable key registers as a passkey, and a key without a PIN needs the opt-out", async ({ visitor: { securityKeys: keys, page } }) => {
-  const able = await SecurityKey.plugIn(page, { hasResidentKey: true, hasUserVerification: true, isUserVerified: true });
+test("capable key registers as a passkey, and a key without a PIN needs the opt-out", async ({ visitor: { securityKeys: keys, page } }) => {
+  const capable = await SecurityKey.plugIn(page, { hasResidentKey: true, hasUserVerification: true, isUserVerified: true });
   await keys.open();
   await keys.register();
-  expect((await able.credentials()).map((one) => one.isResidentCredential)).toEqual([true]);
-  await able.unplug();
+  expect((await capable.credentials()).map((one) => one.isResidentCredential)).toEqual([true]);
+  await capable.unplug();
   // On a key without user verification Chromium creates neither a passkey nor another credential.
-  const unable = await SecurityKey.plugIn(page, { hasResidentKey: true });
+  const incapable = await SecurityKey.plugIn(page, { hasResidentKey: true });
   await keys.attemptRegistration();
   await keys.expectMessage("No key answered.", texts.withoutPin);
   await keys.withoutPasskey.check();
   await keys.register("Old key");
   await keys.expectMessage("Old key is registered.");
-  expect((await unable.credentials()).map((one) => one.isResidentCredential)).toEqual([false]);
-  await keys.try();
+  expect((await incapable.credentials()).map((one) => one.isResidentCredential)).toEqual([false]);
+  await keys.verify();
   await keys.expectMessage("Old key works.");
   // Chromium says nothing about the other one.
   await expect(keys.fact("Use")).toHaveText(["signs in without an email"]);
 });
 
-test.describe("an account with a passkey", () => {
+test.describe("account with a passkey", () => {
   test.use({ mailDelivery: "mail server" });
 
   test("signs in by conditional UI and by the button", async ({ visitor }) => {

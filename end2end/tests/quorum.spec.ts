@@ -16,9 +16,9 @@ function at({ page, monitor }: Visitor, link: string): QuorumSessionPage {
 }
 
 /** Checks the code that is shown. Accepts two codes, because a new time step may begin in between. */
-async function showsTheCode(together: QuorumSessionPage) {
-  const app = TotpApp.of(URI);
-  const shown = await together.shownCode();
+async function expectCode(sessionPage: QuorumSessionPage) {
+  const app = TotpApp.fromUri(URI);
+  const shown = await sessionPage.shownCode();
   expect(app.recent()).toContain(shown);
 }
 
@@ -31,12 +31,12 @@ for (const javaScriptEnabled of [true, false]) {
       await overview.open();
       await overview.followLink("Quorum");
       await quorum.type({ key: URI, custodians: 5, needed: 3, names: NAMES });
-      const who = quorum.page.getByText("Your browser creates the shares. The portal does not see the key.");
-      await expect(who).toBeVisible({ visible: javaScriptEnabled });
+      const notice = quorum.page.getByText("Your browser creates the shares. The portal does not see the key.");
+      await expect(notice).toBeVisible({ visible: javaScriptEnabled });
       await quorum.check();
       await expect(quorum.code).toBeVisible();
       await expect(quorum.names).toHaveValue(NAMES.join("\n"));
-      expect(TotpApp.of(URI).recent()).toContain((await quorum.code.innerText()).replace(/\s/gu, ""));
+      expect(TotpApp.fromUri(URI).recent()).toContain((await quorum.code.innerText()).replace(/\s/gu, ""));
       const shares = await quorum.deal();
       expect(shares).toHaveLength(5);
       await expect(quorum.cards.getByRole("heading")).toHaveText(NAMES);
@@ -59,7 +59,7 @@ for (const javaScriptEnabled of [true, false]) {
         await expect(custodian.page.getByText("The domain expires tonight")).toBeVisible();
         await expect(custodian.page.getByText("Not verified")).toBeVisible();
       }
-      await first.agree(shares[0] ?? "");
+      await first.approve(shares[0] ?? "");
       await first.expectMessage("Your share was accepted.");
       // With scripts, the pages of the others are updated automatically.
       for (const other of [dealer, late]) {
@@ -70,14 +70,14 @@ for (const javaScriptEnabled of [true, false]) {
       await second.expand("Send your share encrypted");
       const tek = await second.tek.innerText();
       const file = execFileSync("age", ["-a", "-r", tek.trim()], { input: shares[2] ?? "", encoding: "utf8" });
-      await second.agree(file);
+      await second.approve(file);
       if (!javaScriptEnabled) {
         // With scripts, the page with this message is soon replaced, because this was the last share needed.
         await second.expectMessage("Your encrypted share was received.");
         await dealer.followLink("Refresh");
       }
       await dealer.expectHeading("Your request was approved");
-      await showsTheCode(dealer);
+      await expectCode(dealer);
       for (const custodian of [first, second, late, stranger]) {
         if (!javaScriptEnabled) await custodian.followLink("Refresh");
         await expect(custodian.page.getByText("Only the person who asked can see the code.")).toBeVisible();
@@ -93,9 +93,9 @@ for (const javaScriptEnabled of [true, false]) {
       }
       expect(monitor.responses.filter(({ body, url }) => body.includes(KEY) && !url.endsWith("/quorum"))).toEqual([]);
       // With scripts the portal gets neither the key nor the shares.
-      const showing = monitor.responses.filter(({ body }) => body.includes(shares[1] ?? ""));
+      const matchingResponses = monitor.responses.filter(({ body }) => body.includes(shares[1] ?? ""));
       const expected = javaScriptEnabled ? [] : ["POST /quorum"];
-      expect(showing.map(({ method, url }) => `${method} ${new URL(url).pathname}`)).toEqual(expected);
+      expect(matchingResponses.map(({ method, url }) => `${method} ${new URL(url).pathname}`)).toEqual(expected);
       expect(monitor.responses.filter(({ method, url }) => method === "POST" && url.endsWith("/quorum")).length).toBe(javaScriptEnabled ? 0 : 2);
     });
   });
@@ -113,9 +113,9 @@ test("live updates keep a custodian's input, and an expired code is replaced", {
   const [byron, charles] = [at(await newVisitor(), visitor.page.url()), at(await newVisitor(), visitor.page.url())];
   await byron.open();
   await charles.open();
-  await byron.agree("half a share");
+  await byron.approve("half a share");
   await byron.expectMessage("That’s not a share.");
-  await charles.agree(shares[2] ?? "");
+  await charles.approve(shares[2] ?? "");
   await expect(byron.agreed).toHaveText("2 of 2");
   await expect(byron.share).toHaveValue("half a share");
   const app = new TotpApp(KEY, { algorithm: "SHA1", digits: 6, period: 15 });
@@ -129,7 +129,7 @@ test("invalid input is rejected in the browser, and the key is sent only for enc
   const { quorum, page, monitor } = visitor;
   await quorum.open();
   await quorum.type({ key: "not a key", custodians: 2, needed: 3 });
-  for (const [name, field, title, better] of [
+  for (const [name, field, title, correction] of [
     ["Check the key", quorum.key, "This key can’t be shared.", KEY],
     ["Create shares", page.getByLabel("Custodians", { exact: true }), "Check the numbers.", "300"],
     ["Create shares", page.getByLabel("Custodians", { exact: true }), "Check the numbers.", "33"],
@@ -138,7 +138,7 @@ test("invalid input is rejected in the browser, and the key is sent only for enc
     await page.getByRole("button", { name }).click();
     await quorum.expectMessage(title);
     await expect(field).toBeFocused();
-    await field.fill(better);
+    await field.fill(correction);
   }
   await quorum.names.fill("A\nB\nC\nD");
   await page.getByRole("button", { name: "Create shares" }).click();
@@ -154,7 +154,7 @@ test("invalid input is rejected in the browser, and the key is sent only for enc
   expect(monitor.posts()).toBe(1);
 });
 
-test("a double click creates the shares only once", { tag: "@slow" }, async ({ visitor: { quorum, page } }) => {
+test("double click creates the shares only once", { tag: "@slow" }, async ({ visitor: { quorum, page } }) => {
   await quorum.open();
   await quorum.type({ key: KEY, custodians: 3, needed: 2 });
   const replaced = await page.evaluateHandle(() => {
@@ -180,13 +180,13 @@ test("answering a drill sends a signature and not the share", async ({ visitor }
   await expect(drill.getByText("0 of 3 custodians")).toBeVisible();
   const sent: string[] = [];
   drill.on("request", (request) => sent.push(request.postData() ?? ""));
-  const answer = async (share: string) => {
+  const response = async (share: string) => {
     await drill.getByLabel("Your share").fill(share);
     await drill.getByRole("button", { name: "Answer with this share" }).click();
   };
-  await answer("not a share");
+  await response("not a share");
   await expect(drill.getByText("This share contains a mistake.")).toBeVisible();
-  await answer(`Share 2:\n${shares[1]}`);
+  await response(`Share 2:\n${shares[1]}`);
   await expect(drill.getByText("Your answer was recorded.")).toBeVisible();
   await expect(drill.getByText("1 of 3 custodians")).toBeVisible();
   const posted = sent.filter((body) => body !== "");
@@ -195,7 +195,7 @@ test("answering a drill sends a signature and not the share", async ({ visitor }
   expect(posted[0]).not.toContain((shares[1] ?? "").slice(90, 130));
 });
 
-test("a share can be copied, downloaded, printed and read from an image", { tag: "@slow" }, async ({ visitor }) => {
+test("share can be copied, downloaded, printed and read from an image", { tag: "@slow" }, async ({ visitor }) => {
   const { quorum, quorumRequest, page } = visitor;
   await quorum.open();
   await quorum.type({ key: KEY, custodians: 3, needed: 2, names: ["Ada"] });
@@ -204,9 +204,9 @@ test("a share can be copied, downloaded, printed and read from an image", { tag:
   await page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
   await card.getByRole("button", { name: "Copy share" }).click();
   await expect(card.getByRole("status")).toHaveText("Copied.");
-  const coming = page.waitForEvent("download");
+  const downloadEvent = page.waitForEvent("download");
   await card.getByRole("button", { name: "Download file" }).click();
-  const download = await coming;
+  const download = await downloadEvent;
   expect(download.suggestedFilename()).toMatch(/^share-1-[A-Z2-7]{8}\.txt$/);
   await page.emulateMedia({ media: "print" });
   await expect(card).toHaveCSS("break-after", "page");
@@ -214,10 +214,10 @@ test("a share can be copied, downloaded, printed and read from an image", { tag:
   await expect(card.locator(".qr")).toBeVisible();
   await page.emulateMedia({ media: null });
   const buffer = await card.locator(".qr").screenshot();
-  const asks = page.waitForEvent("dialog");
+  const dialogEvent = page.waitForEvent("dialog");
   page.once("dialog", (dialog) => dialog.accept());
   await quorumRequest.open();
-  expect((await asks).type()).toBe("beforeunload");
+  expect((await dialogEvent).type()).toBe("beforeunload");
   await quorumRequest.share.focus();
   await page.keyboard.press("ControlOrMeta+v");
   await expect(quorumRequest.share).toHaveValue(shares[0] ?? "");
@@ -231,7 +231,7 @@ test("a share can be copied, downloaded, printed and read from an image", { tag:
   await expect(quorumRequest.share).toHaveValue(shares[0] ?? "");
 });
 
-test("an approved replacement creates encrypted shares for the new custodians", async ({ visitor, newVisitor }) => {
+test("approved replacement creates encrypted shares for the new custodians", async ({ visitor, newVisitor }) => {
   const { quorum, page } = visitor;
   await quorum.open();
   await quorum.type({ key: KEY, custodians: 3, needed: 2 });
@@ -245,7 +245,7 @@ test("an approved replacement creates encrypted shares for the new custodians", 
   const custodian = at(await newVisitor(), page.url());
   await custodian.open();
   // The requester's page reloads when the approval arrives.
-  await quorum.navigate(() => custodian.agree(shares[1] ?? ""));
+  await quorum.navigate(() => custodian.approve(shares[1] ?? ""));
   await quorum.press("Replace the shares");
   await expect(quorum.cards.getByRole("heading")).toHaveText(["Dora", "Emma"]);
   await expect(quorum.cards).toContainText(["BEGIN AGE ENCRYPTED FILE", "BEGIN AGE ENCRYPTED FILE"]);

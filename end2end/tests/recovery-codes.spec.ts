@@ -4,13 +4,13 @@ import { TotpApp } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { ADA } from "../pages/visitor.ts";
 
-const SHAPE = /^([0-9a-z]{4}-){4}[0-9a-z]{4}$/;
+const CODE_PATTERN = /^([0-9a-z]{4}-){4}[0-9a-z]{4}$/;
 
 for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", { tag: javaScriptEnabled ? [] : "@slow" }, () => {
     test.use({ javaScriptEnabled });
 
-    test("the first second factor creates recovery codes that are shown once", async ({ visitor }) => {
+    test("enabling two-factor authentication creates recovery codes that are shown once", async ({ visitor }) => {
       const { account, recoveryCodes, totp, page } = visitor;
       await visitor.signInByEmail();
       await expect(account.part("Recovery codes")).toContainText("You get them when you add a second factor.");
@@ -21,14 +21,14 @@ for (const javaScriptEnabled of [true, false]) {
       await recoveryCodes.expectHeading("Save your recovery codes");
       const codes = await recoveryCodes.codes();
       expect(new Set(codes).size).toBe(10);
-      for (const code of codes) expect(code).toMatch(SHAPE);
+      for (const code of codes) expect(code).toMatch(CODE_PATTERN);
       await expect(page.getByText(`Account: ${ADA}`)).toBeVisible();
       await recoveryCodes.confirmSaved();
       await expect(account.part("Recovery codes")).toContainText("10 of 10 codes left.");
       await expect(account.offer).toHaveCount(0);
       await account.reload();
-      const elsewhere = visitor.monitor.responses.filter(({ body }) => codes.some((code) => body.includes(code)));
-      expect(elsewhere.map(({ url, method }) => `${method} ${new URL(url).pathname}`)).toEqual(["POST /forms/totp/check"]);
+      const otherResponses = visitor.monitor.responses.filter(({ body }) => codes.some((code) => body.includes(code)));
+      expect(otherResponses.map(({ url, method }) => `${method} ${new URL(url).pathname}`)).toEqual(["POST /forms/totp/check"]);
     });
 
     test("saving new recovery codes invalidates the old ones", async ({ visitor, newVisitor }) => {
@@ -61,12 +61,12 @@ test("recovery codes can be copied, downloaded and printed without the rest of t
   await page.getByRole("button", { name: "Copy codes" }).click();
   await expect(page.getByRole("status")).toHaveText("Copied.");
 
-  const saving = page.waitForEvent("download");
+  const downloadEvent = page.waitForEvent("download");
   await page.getByRole("button", { name: "Download" }).click();
-  const file = await saving;
+  const file = await downloadEvent;
   expect(file.suggestedFilename()).toBe("recovery-codes.txt");
   const lines = (await readFile(await file.path(), "utf8")).split("\r\n");
-  expect(lines.filter((line) => SHAPE.test(line))).toEqual(codes);
+  expect(lines.filter((line) => CODE_PATTERN.test(line))).toEqual(codes);
   expect(lines).toContain(`Account: ${ADA}`);
 
   await page.emulateMedia({ media: "print" });
@@ -96,7 +96,7 @@ test("navigating back to the recovery codes creates no new ones", { tag: "@slow"
   await account.renewCodes();
   await recoveryCodes.confirmSaved();
   const posts = visitor.monitor.posts();
-  // The browser would have to send the form again, and asks first.
+  // The browser would prompt before resubmitting the form.
   await expect(page.goBack()).rejects.toThrow(/ERR_CACHE_MISS/);
   const tab = await visitor.newTab();
   await tab.account.open();

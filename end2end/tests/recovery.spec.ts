@@ -1,4 +1,4 @@
-// Regaining an account. The scenarios contain the assertions; the accessibility sweep runs them too, with scripts.
+// Account recovery. The scenarios contain the assertions; the accessibility sweep also runs them, with scripts.
 import { test } from "../fixtures/test.ts";
 import { addressRestore, keyApproval, recoveryLink, review } from "../visual/recovery-scenarios.ts";
 

@@ -2,22 +2,22 @@
 import { expect, test } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
 
-test("a cross-origin form gets 403 and does not end the session", async ({ visitor, portal }) => {
+test("cross-origin form gets 403 and does not end the session", async ({ visitor, portal }) => {
   const { overview, page } = visitor;
   await visitor.confirmAddress();
   const trap = `<!DOCTYPE html><form method="post" action="${portal.origin}/forms/session/end"><button>Win a prize</button></form>`;
-  visitor.monitor.allows("http://elsewhere.example");
+  visitor.monitor.allowOrigin("http://elsewhere.example");
   await page.route("http://elsewhere.example/", (route) => route.fulfill({ contentType: "text/html", body: trap }));
-  const elsewhere = visitor.at("http://elsewhere.example/");
-  await elsewhere.open();
-  await elsewhere.press("Win a prize");
-  await elsewhere.expectHeading(texts.foreignForm);
+  const foreignSite = visitor.at("http://elsewhere.example/");
+  await foreignSite.open();
+  await foreignSite.press("Win a prize");
+  await foreignSite.expectHeading(texts.foreignForm);
   expect(visitor.monitor.document(page).status).toBe(403);
-  await elsewhere.followLink(texts.home);
+  await foreignSite.followLink(texts.home);
   await overview.expectLevel(1, "email only");
 });
 
-test("an oversized form gets 413, a duplicate field gets 400, and no email is sent", async ({ visitor }) => {
+test("oversized form gets 413, a duplicate field gets 400, and no email is sent", async ({ visitor }) => {
   const { emailCode, outbox, page } = visitor;
   await emailCode.open();
   await emailCode.fillUnrestricted(emailCode.address, "a".repeat(70_000));
@@ -47,9 +47,9 @@ test("markup in a field is escaped", async ({ visitor: { emailCode, page } }) =>
 test("127.0.0.1 redirects to localhost, and an unknown host gets 421", async ({ visitor, portal }) => {
   const { overview, page } = visitor;
   const numbers = portal.origin.replace("localhost", "127.0.0.1");
-  visitor.monitor.allows(numbers);
+  visitor.monitor.allowOrigin(numbers);
   await overview.navigate(() => page.goto(`${numbers}/email-code`));
   await expect(page).toHaveURL(`${portal.origin}/email-code`);
-  const answer = await page.request.get(portal.origin, { headers: { host: "evil.example" } });
-  expect(answer.status()).toBe(421);
+  const response = await page.request.get(portal.origin, { headers: { host: "evil.example" } });
+  expect(response.status()).toBe(421);
 });

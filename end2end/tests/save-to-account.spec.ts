@@ -1,4 +1,4 @@
-// Creating an account from a visit keeps the selected factors.
+// Saving an anonymous session to an account keeps the selected factors.
 import { hotpCode } from "../fixtures/authenticator.ts";
 import { SecurityKey } from "../fixtures/security-key.ts";
 import { expect, test } from "../fixtures/test.ts";
@@ -7,22 +7,22 @@ import { texts } from "../pages/texts.ts";
 
 test.use({ mailDelivery: "mail server" });
 
-test("saving a session creates an account with its factors, and its app signs in", { tag: "@redis" }, async ({ visitor, mail }) => {
-  const { overview, keep, account, signIn, securityKeys: keys, page } = visitor;
+test("saving a session creates an account that accepts its TOTP factor", { tag: "@redis" }, async ({ visitor, mail }) => {
+  const { overview, saveToAccount, account, signIn, securityKeys: keys, page } = visitor;
   await SecurityKey.plugIn(page);
   await visitor.confirmAddress();
   const app = await visitor.enrolTotp();
   await keys.open();
   await keys.register("Blue key");
-  await keys.try();
+  await keys.verify();
   await overview.open();
   const [before] = await page.context().cookies();
   await overview.followLink("Save to an account");
-  await keep.expectHeading("Save to an account");
+  await saveToAccount.expectHeading("Save to an account");
   await expect(page.getByText(`Create an account for ${ADA}`)).toBeVisible();
-  await expect(keep.ticks).toHaveCount(2);
-  for (const name of [/^Authenticator app/, /^Blue key/]) await expect(keep.tick(name)).toBeChecked();
-  await keep.keep();
+  await expect(saveToAccount.ticks).toHaveCount(2);
+  for (const name of [/^Authenticator app/, /^Blue key/]) await expect(saveToAccount.tick(name)).toBeChecked();
+  await saveToAccount.save();
 
   await account.expectMessage("Your account has been created.");
   await account.expectAddress(ADA);
@@ -43,13 +43,13 @@ test("saving a session creates an account with its factors, and its app signs in
   await account.expectLevel(2, "email and a code, or a trusted browser");
 });
 
-test("an unselected factor is not saved to the account", { tag: "@slow" }, async ({ visitor }) => {
-  const { keep, account, totp, overview } = visitor;
+test("unselected factor is not saved to the account", { tag: "@slow" }, async ({ visitor }) => {
+  const { saveToAccount, account, totp, overview } = visitor;
   await visitor.confirmAddress();
   await visitor.enrolTotp();
-  await keep.open();
-  await keep.tick(/^Authenticator app/).uncheck();
-  await keep.keep();
+  await saveToAccount.open();
+  await saveToAccount.tick(/^Authenticator app/).uncheck();
+  await saveToAccount.save();
   await account.expectMessage("Your account has been created.");
   await account.expectLevel(1, "email only");
   await expect(account.factors).toHaveCount(0);
@@ -62,36 +62,36 @@ test("an unselected factor is not saved to the account", { tag: "@slow" }, async
 test("saving to an address with an account is rejected and adds no factors", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   await visitor.signInByEmail();
   const other = await newVisitor();
-  const { keep, signIn } = other;
+  const { saveToAccount, signIn } = other;
   await other.confirmAddress();
   await other.enrolTotp();
-  await keep.open();
-  await keep.keep();
-  await keep.expectMessage("An account with this email address already exists.");
-  await keep.followLink("Sign in", keep.page.getByRole("main"));
+  await saveToAccount.open();
+  await saveToAccount.save();
+  await saveToAccount.expectMessage("An account with this email address already exists.");
+  await saveToAccount.followLink("Sign in", saveToAccount.page.getByRole("main"));
   await signIn.expectHeading("Sign in");
   await visitor.account.open();
   await expect(visitor.account.factors).toHaveCount(0);
 });
 
-test("saving without a confirmed address links to email confirmation", async ({ visitor: { keep, emailCode } }) => {
-  await keep.open();
-  await keep.expectMessage("You have not confirmed an email address yet.");
-  await keep.followLink(texts.askForAddress);
+test("saving without a confirmed address links to email confirmation", async ({ visitor: { saveToAccount, emailCode } }) => {
+  await saveToAccount.open();
+  await saveToAccount.expectMessage("You have not confirmed an email address yet.");
+  await saveToAccount.followLink(texts.askForAddress);
   await emailCode.expectHeading(texts.askForAddress);
 });
 
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("a saved HOTP token signs in to the new account", { tag: "@slow" }, async ({ visitor }) => {
-    const { overview, keep, account, signIn } = visitor;
+  test("saved HOTP token signs in to the new account", { tag: "@slow" }, async ({ visitor }) => {
+    const { overview, saveToAccount, account, signIn } = visitor;
     await visitor.confirmAddress();
     await visitor.enrolTotp();
     const token = await visitor.enrolHotp();
     await overview.open();
     await overview.followLink("Save to an account");
-    await keep.keep();
+    await saveToAccount.save();
     await account.expectMessage("Your account has been created.");
     await expect(account.factors.getByRole("heading")).toHaveText(["Authenticator app", "Counter token"]);
     await account.signOut();

@@ -38,7 +38,7 @@ for (const javaScriptEnabled of [true, false]) {
       await mail?.read(ADA, /: Someone signed in from a new browser$/);
     });
 
-    test("a second authenticator app gets its own name and signs in", async ({ visitor, newVisitor }) => {
+    test("second authenticator app gets its own name and signs in", async ({ visitor, newVisitor }) => {
       const { totp, account } = visitor;
       await visitor.signInByEmail();
       const first = await visitor.enrolTotp();
@@ -61,7 +61,7 @@ for (const javaScriptEnabled of [true, false]) {
       await other.account.expectAddress(ADA);
     });
 
-    test("an HOTP token signs in with later codes, and used or skipped codes are rejected", async ({ visitor, newVisitor }) => {
+    test("HOTP token signs in with later codes, and used or skipped codes are rejected", async ({ visitor, newVisitor }) => {
       await visitor.signInByEmail();
       const token = await visitor.enrolHotp();
       await visitor.account.expectMessage("Counter token has been added.");
@@ -80,7 +80,7 @@ for (const javaScriptEnabled of [true, false]) {
       await other.account.expectAddress(ADA);
     });
 
-    test("a recovery code signs in once, and an email reports how many are left", async ({ visitor, newVisitor, mail }) => {
+    test("recovery code signs in once, and an email reports how many are left", async ({ visitor, newVisitor, mail }) => {
       await visitor.signInByEmail();
       await visitor.enrolTotp();
       const [first = "", second = ""] = visitor.firstCodes;
@@ -144,10 +144,10 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-for (const what of ["a U2F key", "a USB key without user verification", "a USB key with a PIN", "this device"] as const) {
-  test(`${what} that is added to an account signs in at level 3`, { tag: what === "a USB key with a PIN" ? [] : "@slow" }, async ({ visitor, mail }) => {
+for (const keyType of ["a U2F key", "a USB key without user verification", "a USB key with a PIN", "this device"] as const) {
+  test(`${keyType} added to an account signs in at level 3`, { tag: keyType === "a USB key with a PIN" ? [] : "@slow" }, async ({ visitor, mail }) => {
     const { account, signIn, securityKeys: keys, page } = visitor;
-    const key = await SecurityKey.plugIn(page, KINDS[what]);
+    const key = await SecurityKey.plugIn(page, KINDS[keyType]);
     await visitor.signInByEmail();
     await visitor.enrolTotp();
     await mail?.read(ADA, /: A factor was added to your account$/);
@@ -168,19 +168,19 @@ for (const what of ["a U2F key", "a USB key without user verification", "a USB k
   });
 }
 
-test("a cloned or unregistered security key does not sign in", { tag: "@redis" }, async ({ visitor }) => {
+test("cloned or unregistered security key does not sign in", { tag: "@redis" }, async ({ visitor }) => {
   const { account, signIn, securityKeys: keys, page } = visitor;
-  const own = await SecurityKey.plugIn(page);
+  const ownKey = await SecurityKey.plugIn(page);
   await visitor.signInByEmail();
   await visitor.enrolTotp();
   await keys.open();
   await keys.register("Blue key");
   await account.signOut();
   await visitor.signInByEmail();
-  await own.setSignCount(0);
+  await ownKey.setSignCount(0);
   await signIn.second.touch();
   await signIn.expectMessage("There may be a copy of Blue key.");
-  await own.unplug();
+  await ownKey.unplug();
   await SecurityKey.plugIn(page);
   await signIn.second.attemptTouch();
   await signIn.expectMessage("No key answered.");
@@ -189,7 +189,7 @@ test("a cloned or unregistered security key does not sign in", { tag: "@redis" }
 });
 
 test.describe("without scripts", () => {
-  test("the security key challenge explains that it needs JavaScript, and the app signs in", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
+  test("security key challenge explains that it needs JavaScript, and the app signs in", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
     const { account, securityKeys: keys, page } = visitor;
     await SecurityKey.plugIn(page);
     await visitor.signInByEmail();

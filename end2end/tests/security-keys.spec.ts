@@ -3,8 +3,8 @@ import { KINDS, SecurityKey } from "../fixtures/security-key.ts";
 import { expect, test } from "../fixtures/test.ts";
 import { texts } from "../pages/texts.ts";
 
-for (const [what, kind] of Object.entries(KINDS)) {
-  test(`${what} registers and verifies repeatedly`, async ({ visitor: { securityKeys: keys, page } }) => {
+for (const [keyType, kind] of Object.entries(KINDS)) {
+  test(`${keyType} registers and verifies repeatedly`, async ({ visitor: { securityKeys: keys, page } }) => {
     await SecurityKey.plugIn(page, kind);
     await keys.open();
     await keys.expectHeading("Register a security key");
@@ -14,7 +14,7 @@ for (const [what, kind] of Object.entries(KINDS)) {
     await expect(page.getByText(texts.secondKey)).toBeVisible();
     await expect(keys.fact("Last used at")).toHaveText("not used yet");
     for (let times = 0; times < 3; times++) {
-      await keys.try();
+      await keys.verify();
       await keys.expectMessage("Security key 1 works.");
     }
     const verified = "hasUserVerification" in kind;
@@ -30,28 +30,28 @@ test("verifying a key raises the session to level 3 and rotates its id", async (
   await keys.open();
   await keys.register();
   const [before] = await page.context().cookies();
-  await keys.try();
+  await keys.verify();
   await overview.open();
   await expect(page.getByRole("region", { name: "Your session" })).toContainText("Level 3 of 3");
   await expect(overview.method("Security key")).toContainText(/Verified at \d\d:\d\d/);
-  const thief = await newVisitor();
-  await thief.page.context().addCookies([{ name: "postern", value: before?.value ?? "", url: portal.origin }]);
-  await thief.account.open();
-  await thief.account.expectHeading(texts.sessionEnded);
+  const attacker = await newVisitor();
+  await attacker.page.context().addCookies([{ name: "postern", value: before?.value ?? "", url: portal.origin }]);
+  await attacker.account.open();
+  await attacker.account.expectHeading(texts.sessionEnded);
 });
 
 test("failed user verification shows an error, and the next attempt succeeds", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   const first = await SecurityKey.plugIn(page, KINDS["a USB key with a PIN"]);
   await keys.open();
   await keys.register();
-  await keys.try();
+  await keys.verify();
   await keys.expectMessage(texts.keyVerified);
-  // The user is not recognised: the browser itself reports the refusal.
+  // User verification fails, which the browser reports itself.
   await first.setUserVerified(false);
   await keys.attemptVerification();
   await keys.expectMessage("No key answered.");
   await first.setUserVerified(true);
-  await keys.try();
+  await keys.verify();
   await keys.expectMessage("works.");
 });
 
@@ -64,18 +64,18 @@ test("registering the same key twice is rejected", { tag: "@slow" }, async ({ vi
   await expect(keys.keys).toHaveCount(1);
 });
 
-test("a clone with a lower signature counter is rejected, and the original still works", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
+test("clone with a lower signature counter is rejected, and the original still works", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   const key = await SecurityKey.plugIn(page);
   await keys.open();
   await keys.register("Blue key");
-  await keys.try();
-  await keys.try();
+  await keys.verify();
+  await keys.verify();
   const [{ signCount } = { signCount: 0 }] = await key.credentials();
   await key.setSignCount(1);
-  await keys.try();
+  await keys.verify();
   await keys.expectMessage("There may be a copy of Blue key.", "we did not accept it");
   await key.setSignCount(signCount);
-  await keys.try();
+  await keys.verify();
   await keys.expectMessage("Blue key works.");
 });
 
@@ -86,14 +86,14 @@ test("keys can be renamed, removed and registered again", async ({ visitor: { se
   await first.unplug();
   const second = await SecurityKey.plugIn(page, { transport: "nfc" });
   await keys.register("Second");
-  await keys.try();
+  await keys.verify();
   await keys.expectMessage("Second works.");
   await expect(page.getByText(texts.secondKey)).toHaveCount(0);
 
-  const odd = `<b>Ada's</b> "key" & more`;
-  await keys.rename("First", odd);
+  const markupName = `<b>Ada's</b> "key" & more`;
+  await keys.rename("First", markupName);
   await keys.expectMessage(texts.nameSaved);
-  await expect(keys.keys.getByRole("heading")).toHaveText([odd, "Second"]);
+  await expect(keys.keys.getByRole("heading")).toHaveText([markupName, "Second"]);
   await keys.rename("Second", "x".repeat(41));
   await keys.expectMessage("That name can’t be used.");
   await expect(page.getByLabel("New name").nth(1)).toHaveValue("x".repeat(41));
@@ -104,7 +104,7 @@ test("keys can be renamed, removed and registered again", async ({ visitor: { se
   await keys.expectMessage(texts.keyRemoved);
   await keys.expectHeading(texts.tryKey);
   await keys.register("Second again");
-  await keys.try();
+  await keys.verify();
   await keys.expectMessage("Second again works.");
   expect(await second.credentials()).toHaveLength(2);
 });
@@ -126,25 +126,25 @@ test("concurrent ceremonies in two tabs both succeed", { tag: "@slow" }, async (
 
   const tryHere = await here.pauseCeremony("try");
   await there.page.bringToFront();
-  await there.try();
+  await there.verify();
   await there.expectMessage("There works.");
   await tryHere();
   await here.expectMessage("Here works.");
 });
 
-test("a replayed assertion is rejected as expired", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
+test("replayed assertion is rejected as expired", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   await SecurityKey.plugIn(page, { transport: "internal" });
   await keys.open();
   await keys.register();
   const sent = page.waitForRequest((request) => request.url().endsWith("/forms/security-keys/authenticate"));
-  await keys.try();
-  const answer = new URLSearchParams((await sent).postData() ?? "").get("answer") ?? "";
-  await page.locator("form[data-ceremony=get] [name=answer]").evaluate((field, value) => ((field as HTMLInputElement).value = value), answer);
+  await keys.verify();
+  const response = new URLSearchParams((await sent).postData() ?? "").get("answer") ?? "";
+  await page.locator("form[data-ceremony=get] [name=answer]").evaluate((field, value) => ((field as HTMLInputElement).value = value), response);
   await keys.navigate(() => page.locator("form[data-ceremony=get]").evaluate((form) => (form as HTMLFormElement).submit()));
   await keys.expectMessage("That request to your security key has expired.");
 });
 
-test("a truncated options response shows an error, and the next attempt succeeds", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
+test("truncated options response shows an error, and the next attempt succeeds", { tag: "@slow" }, async ({ visitor: { securityKeys: keys, page } }) => {
   await SecurityKey.plugIn(page);
   await keys.open();
   await page.route("**/api/v1/security-keys/*", async (route) => route.fulfill({ response: await route.fetch(), body: "{" }));
@@ -155,7 +155,7 @@ test("a truncated options response shows an error, and the next attempt succeeds
   await keys.expectMessage("is registered.");
 });
 
-test("a browser without WebAuthn shows a notice and no register button", async ({ visitor: { securityKeys: keys, page } }) => {
+test("browser without WebAuthn shows a notice and no register button", async ({ visitor: { securityKeys: keys, page } }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, "PublicKeyCredential"));
   await keys.open();
   await keys.expectMessage(texts.unsupportedKey);
@@ -165,7 +165,7 @@ test("a browser without WebAuthn shows a notice and no register button", async (
 test.describe("without scripts", () => {
   test.use({ javaScriptEnabled: false });
 
-  test("the page explains that it needs JavaScript and links to other methods", async ({ visitor: { securityKeys: keys, overview, page } }) => {
+  test("page explains that it needs JavaScript and links to other methods", async ({ visitor: { securityKeys: keys, overview, page } }) => {
     await keys.open();
     await keys.expectMessage(texts.noScripts, texts.othersWithoutScripts);
     await expect(page.getByRole("button", { name: texts.registerKey })).toHaveCount(0);

@@ -25,7 +25,7 @@ test("ending a session discards its factors, and a new one starts at level 0", a
   await totp.expectHeading(texts.setUpTotp);
 });
 
-test("an unknown session cookie is replaced, not adopted", async ({ visitor, portal }) => {
+test("unknown session cookie is replaced, not adopted", async ({ visitor, portal }) => {
   const { overview, emailCode, page } = visitor;
   const unknown = { name: "postern", value: "AAAAAAAAAAAAAAAAAAAAAA", url: portal.origin };
   await page.context().addCookies([unknown]);
@@ -83,7 +83,7 @@ test("reloading keeps each page's heading and a pending enrolment", { tag: "@slo
   await totp.expectEnrolled();
 });
 
-test("a code entered again in a second tab is reported as used, and the address stays confirmed", { tag: "@slow" }, async ({ visitor }) => {
+test("code entered again in a second tab is reported as used, and the address stays confirmed", { tag: "@slow" }, async ({ visitor }) => {
   const code = await visitor.requestEmailCode();
   const other = await visitor.newTab();
   await other.emailCode.open();

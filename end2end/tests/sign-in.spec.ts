@@ -6,13 +6,13 @@ import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
 test.use({ mailDelivery: "mail server" });
 
-const otherThan = (code: string) => code.slice(0, -1) + ((Number(code.at(-1)) + 1) % 10);
+const wrongCode = (code: string) => code.slice(0, -1) + ((Number(code.at(-1)) + 1) % 10);
 
 for (const javaScriptEnabled of [true, false]) {
   test.describe(javaScriptEnabled ? "with scripts" : "without scripts", () => {
     test.use({ javaScriptEnabled });
 
-    test("the first sign-in creates an account, and the next one returns to it", async ({ visitor, mail }) => {
+    test("first sign-in creates an account, and the next one returns to it", async ({ visitor, mail }) => {
       const { overview, signIn, account } = visitor;
       await overview.open();
       await overview.followLink("Sign in");
@@ -41,7 +41,7 @@ for (const javaScriptEnabled of [true, false]) {
   });
 }
 
-test("a wrong code and another browser's code are rejected, and the correct one signs in", async ({ visitor, newVisitor, mail }) => {
+test("wrong code and another browser's code are rejected, and the correct one signs in", async ({ visitor, newVisitor, mail }) => {
   const { signIn, account } = visitor;
   await signIn.open();
   await signIn.requestCode("ada");
@@ -51,14 +51,14 @@ test("a wrong code and another browser's code are rejected, and the correct one 
   const code = (await mail?.code(ADA)) ?? "";
   await signIn.type("12345");
   await signIn.expectMessage(texts.notAnEmailCode);
-  await signIn.type(otherThan(code));
+  await signIn.type(wrongCode(code));
   await signIn.expectMessage(texts.wrongCode);
   await expect(signIn.page.getByText("4 attempts left.")).toBeVisible();
-  const elsewhere = await newVisitor();
-  await elsewhere.signIn.open();
-  await elsewhere.signIn.requestCode("eve@example.org");
-  await elsewhere.signIn.type(code);
-  await elsewhere.signIn.expectMessage(texts.wrongCode);
+  const otherBrowser = await newVisitor();
+  await otherBrowser.signIn.open();
+  await otherBrowser.signIn.requestCode("eve@example.org");
+  await otherBrowser.signIn.type(code);
+  await otherBrowser.signIn.expectMessage(texts.wrongCode);
   await signIn.type(code);
   await account.expectAddress(ADA);
 });
@@ -83,27 +83,27 @@ test("known and unknown addresses get the same pages before verification", { tag
   await visitor.signInByEmail(ADA);
   await visitor.enrolTotp();
   const seen = [];
-  for (const address of [ADA, "alice@example.org"]) seen.push(await asSomebodyElse(await newVisitor(), address, mail));
+  for (const address of [ADA, "alice@example.org"]) seen.push(await unverifiedView(await newVisitor(), address, mail));
   expect(seen[0]).toEqual(seen[1]);
 });
 
 /** Returns everything that is shown to a person who enters an address but cannot read its email. */
-async function asSomebodyElse({ signIn, page }: Visitor, address: string, mail: Visitor["mail"]): Promise<string[]> {
+async function unverifiedView({ signIn, page }: Visitor, address: string, mail: Visitor["mail"]): Promise<string[]> {
   const shown: string[] = [];
-  const look = async () => {
+  const capture = async () => {
     const text = await page.getByRole("main").innerText();
     shown.push(text.replace(/\d+ (minutes?|seconds?)/g, "a while").replaceAll(address, "the address"));
   };
   await signIn.open();
   await signIn.requestCode(address);
-  await look();
+  await capture();
   const code = (await mail?.code(address)) ?? "";
-  await signIn.type(otherThan(code));
-  await look();
+  await signIn.type(wrongCode(code));
+  await capture();
   await signIn.resend();
-  await look();
-  for (let tries = 0; tries < 4; tries++) await signIn.type(otherThan(code));
-  await look();
+  await capture();
+  for (let tries = 0; tries < 4; tries++) await signIn.type(wrongCode(code));
+  await capture();
   return shown;
 }
 
@@ -116,7 +116,7 @@ test("account pages redirect to sign-in when signed out, and the reverse when si
   await visitor.signInByEmail();
   await signIn.open();
   await account.expectAddress(ADA);
-  await visitor.keep.open();
+  await visitor.saveToAccount.open();
   await account.expectAddress(ADA);
   await overview.open();
   await expect(overview.page.getByRole("region", { name: "Your account" })).toContainText(`Signed in as ${ADA}`);

@@ -3,12 +3,12 @@ import { TotpApp, scan } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import type { RecordedResponse } from "../fixtures/monitor.ts";
 
-test("the TOTP key appears only on the enrolment page, and in no other response, URL or log line", async ({ visitor, portal }) => {
+test("TOTP key appears only on the enrolment page, and in no other response, URL or log line", async ({ visitor, portal }) => {
   const { overview, totp, phone, page } = visitor;
   await visitor.confirmAddress();
   await totp.open();
   await totp.choose();
-  const app = TotpApp.of(await totp.link());
+  const app = TotpApp.fromUri(await totp.link());
   const shown = visitor.monitor.document(page);
   expect(scan(await page.screenshot({ fullPage: true }))).toContain(app.key);
   expect(count(shown.body, app.key)).toBe(1);
@@ -30,38 +30,38 @@ test("the TOTP key appears only on the enrolment page, and in no other response,
   await totp.rename("Pocket");
   await totp.open();
   await phone.open();
-  const toPrograms = await page.request.get("/api/v1/session");
+  const apiResponse = await page.request.get("/api/v1/session");
   await overview.open();
   await overview.endSession();
   await visitor.monitor.settled();
 
   const responses = visitor.monitor.responses;
-  const elsewhere = responses.filter((answer, n) => answer.body !== shown.body && ((n >= before && n < paired) || !showsKey(answer)));
-  expect(elsewhere.length).toBeGreaterThan(20);
-  for (const form of formsOf(app.key)) {
-    for (const answer of elsewhere) expect(told(answer), answer.url).not.toContain(form);
-    expect(await toPrograms.text()).not.toContain(form);
+  const otherResponses = responses.filter((response, n) => response.body !== shown.body && ((n >= before && n < paired) || !showsKey(response)));
+  expect(otherResponses.length).toBeGreaterThan(20);
+  for (const form of encodingsOf(app.key)) {
+    for (const response of otherResponses) expect(serialize(response), response.url).not.toContain(form);
+    expect(await apiResponse.text()).not.toContain(form);
   }
   // The page with the key was loaded again after the refusal, and at no other time.
-  expect(responses.filter(showsKey).map((answer) => new URL(answer.url).pathname)).toEqual(["/totp", "/totp", "/totp"]);
+  expect(responses.filter(showsKey).map((response) => new URL(response.url).pathname)).toEqual(["/totp", "/totp", "/totp"]);
 
-  for (const form of [...formsOf(app.key), code, "ada@example.org"]) expect(portal.log.toLowerCase()).not.toContain(form);
+  for (const form of [...encodingsOf(app.key), code, "ada@example.org"]) expect(portal.log.toLowerCase()).not.toContain(form);
   const [cookie] = await page.context().cookies();
   expect(cookie).toBeUndefined();
 });
 
-const showsKey = (answer: RecordedResponse) => answer.body.includes("otpauth://");
+const showsKey = (response: RecordedResponse) => response.body.includes("otpauth://");
 const count = (text: string, what: string) => text.split(what).length - 1;
 const text = (html: string) => html.replaceAll(/<[^>]*>/g, "");
 const grouped = (key: string) => key.match(/.{1,4}/g)?.join(" ") ?? "";
 
 /** Returns the URL, the headers, the body and its text. */
-function told({ url, headers, body }: RecordedResponse): string {
+function serialize({ url, headers, body }: RecordedResponse): string {
   return [url, JSON.stringify(headers), body, text(body)].join("\n").toLowerCase();
 }
 
 /** Returns the key in all encodings in which it could leak. */
-function formsOf(key: string): string[] {
+function encodingsOf(key: string): string[] {
   const bytes = Buffer.from(bits(key).match(/.{8}/g)?.map((byte) => parseInt(byte, 2)) ?? []);
   const groups = grouped(key);
   const forms = [key, groups, groups.replaceAll(" ", "%20"), groups.replaceAll(" ", "+"), groups.replaceAll(" ", "-")];

@@ -1,11 +1,11 @@
-// All results of a code from an authenticator app, and everything that can be done with the app.
+// TOTP enrolment, verification and management.
 import { TotpApp, DEFAULT_SETTINGS } from "../fixtures/authenticator.ts";
 import { expect, test } from "../fixtures/test.ts";
 import type { Visitor } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
 import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 
-async function pairs({ totp }: Visitor): Promise<TotpApp> {
+async function enrol({ totp }: Visitor): Promise<TotpApp> {
   await totp.open();
   await totp.choose();
   const app = new TotpApp(await totp.key());
@@ -26,7 +26,7 @@ test("during enrolment, a wrong code, clock drift and ignored settings get diffe
   await totp.expectMessage(texts.wrongCode);
   await expect(totp.page.getByText("4 attempts left before you have to wait.")).toBeVisible();
   await totp.type(app.ahead(120));
-  // A time step may end between generating the code and judging it.
+  // A time step may end between generating the code and verifying it.
   await totp.expectMessage(/Your phone’s clock is about (2 minutes|90 seconds) ahead\./);
   await totp.type(app.ahead(-600));
   await totp.expectMessage(/Your phone’s clock is about 1[01] minutes behind\./);
@@ -68,9 +68,9 @@ test("after enrolment, a replayed code is rejected and clock drift is not reveal
   await totp.expectMessage(texts.wrongCode);
 });
 
-test("an enrolled app can be renamed, and its codes are rejected after removal", { tag: "@slow" }, async ({ visitor }) => {
+test("enrolled app can be renamed, and its codes are rejected after removal", { tag: "@slow" }, async ({ visitor }) => {
   const { totp, overview } = visitor;
-  const app = await pairs(visitor);
+  const app = await enrol(visitor);
   await totp.rename("<b>Ada's</b> \"phone\" & more");
   await totp.expectMessage(texts.nameSaved);
   await expect(totp.fact("Name")).toHaveText("<b>Ada's</b> \"phone\" & more");
@@ -104,7 +104,7 @@ test("restarting enrolment replaces the key", { tag: "@slow" }, async ({ visitor
   await totp.expectEnrolled();
 });
 
-test("a period out of range is rejected and the form keeps its values", { tag: "@slow" }, async ({ visitor: { totp } }) => {
+test("period out of range is rejected and the form keeps its values", { tag: "@slow" }, async ({ visitor: { totp } }) => {
   await totp.open();
   for (const period of [29, 61, 0, 999]) {
     await totp.choose({ algorithm: "SHA512", digits: 8, period });
@@ -114,11 +114,11 @@ test("a period out of range is rejected and the form keeps its values", { tag: "
   }
 });
 
-test("a stale tab cannot replace an app that another tab enrolled", { tag: "@slow" }, async ({ visitor }) => {
+test("stale tab cannot replace an app that another tab enrolled", { tag: "@slow" }, async ({ visitor }) => {
   await visitor.totp.open();
   const late = await visitor.newTab();
   await late.totp.open();
-  const app = await pairs(visitor);
+  const app = await enrol(visitor);
   await late.totp.choose();
   await late.totp.expectEnrolled();
   await late.totp.type(app.next());

@@ -1,4 +1,4 @@
-// QR codes that the camera sees. Chromium shows a video of one instead of a camera's picture.
+// QR scanning by camera. Chromium plays a video file as a fake camera.
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,21 +16,21 @@ const camera = ["--use-fake-device-for-media-stream", "--use-fake-ui-for-media-s
 test.use({ launchOptions: { ...chromium.launchOptions, args: [...chromium.launchOptions.args, ...camera] } });
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test("a setup key scanned by camera fills the entry form and is rejected as a vault ID", async ({ visitor }) => {
+test("setup key scanned by camera fills the entry form and is rejected as a vault ID", async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
-  await vault.do("Scan a QR code");
+  await vault.clickButton("Scan a QR code");
   await vault.expectStatus("That’s not a vault ID.");
   await expect(vault.idField).toHaveValue(LINK);
-  await vault.make();
+  await vault.create();
   const form = await vault.openAddDialog();
-  await vault.do("Scan a QR code", form);
+  await vault.clickButton("Scan a QR code", form);
   await vault.expectStatus("Read.");
   await expect(form.getByLabel("Setup key")).toHaveValue("JBSWY3DPEHPK3PXP");
   await expect(form.getByLabel("Service")).toHaveValue("GitHub");
   await expect(page.locator("video")).toBeHidden();
   expect(await page.locator("video").evaluate((video: HTMLVideoElement) => video.srcObject)).toBeNull();
-  await vault.do("Add");
+  await vault.clickButton("Add");
   await expect(vault.row("GitHub")).toBeVisible();
 });
 

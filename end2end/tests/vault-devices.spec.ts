@@ -1,4 +1,4 @@
-// The vault on the devices of its owner: opened with a security key, and stored for use without a network.
+// Unlocking the vault with a security key, and offline use.
 import type { Page } from "@playwright/test";
 import { TotpApp } from "../fixtures/authenticator.ts";
 import { KINDS, SecurityKey } from "../fixtures/security-key.ts";
@@ -7,15 +7,15 @@ import { expect, test } from "../fixtures/test.ts";
 const KEY = "JBSWY3DPEHPK3PXP";
 const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
-test("a security key opens the vault until it is removed, and its PRF output is never sent", async ({ visitor }) => {
+test("security key opens the vault until it is removed, and its PRF output is never sent", async ({ visitor }) => {
   const { vault, account, securityKeys: keys, removeFactor, page } = visitor;
   await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
   const sent: string[] = [];
   page.on("request", (request) => sent.push(`${request.url()} ${request.postData() ?? ""}`));
   await vault.open();
-  await vault.do("Use security key");
+  await vault.clickButton("Use security key");
   await vault.expectStatus("None of your security keys opens a vault.");
-  await vault.make();
+  await vault.create();
   await vault.choose("Open with a security key");
   await vault.expectStatus("You need an account with a security key.");
   await visitor.signInByEmail();
@@ -28,9 +28,9 @@ test("a security key opens the vault until it is removed, and its PRF output is 
   await vault.choose("Open with a security key");
   await vault.expectStatus("This security key now opens your vault.");
   await vault.choose("Close vault");
-  await vault.do("Use security key");
+  await vault.clickButton("Use security key");
   await expect(vault.row("GitHub")).toBeVisible();
-  // With its quotation marks, as random values may contain the letters.
+  // Includes the quotes, because random values may contain the same letters.
   expect(sent.map(decodeURIComponent).join("\n")).not.toMatch(/"(prf|results)"/);
   expect(sent.filter((request) => request.includes("wrapped_vault_id"))).toHaveLength(1);
 
@@ -39,16 +39,16 @@ test("a security key opens the vault until it is removed, and its PRF output is 
   await account.startRemoval("Blue key");
   await removeFactor.confirm();
   await vault.open();
-  await vault.do("Use security key");
+  await vault.clickButton("Use security key");
   await vault.expectStatus("None of your security keys opens a vault.");
 });
 
-test("an offline copy shows codes without a network and is deleted at sign-out", async ({ visitor, monitor }) => {
+test("offline copy shows codes without a network and is deleted at sign-out", async ({ visitor, monitor }) => {
   const { vault, account, page } = visitor;
   const context = page.context();
   await visitor.signInByEmail();
   await vault.open();
-  await vault.make();
+  await vault.create();
   await vault.add({ key: KEY, issuer: "GitHub" });
   await vault.expectStatus("Added.");
   await vault.useOffline(true);
@@ -57,7 +57,7 @@ test("an offline copy shows codes without a network and is deleted at sign-out",
   await vault.expectStatus("Added.");
   expect(await storage(page)).toEqual({ workers: 1, caches: 1, databases: 1 });
 
-  monitor.allowsLostResponses();
+  monitor.allowLostResponses();
   await context.setOffline(true);
   await page.reload();
   await vault.expectStatus("We can’t reach the server.", "last stored on this device");
@@ -66,14 +66,14 @@ test("an offline copy shows codes without a network and is deleted at sign-out",
   await vault.expectCode("GitHub", github);
   await expect(page.getByRole("button", { name: "Sign out" })).toHaveCount(0);
   await vault.edit("Later");
-  await vault.do("Delete", vault.dialog);
+  await vault.clickButton("Delete", vault.dialog);
   await vault.expectStatus("Nothing was changed.");
   await context.setOffline(false);
   await vault.reload();
   await vault.expectOpen();
   await expect(vault.rows).toHaveCount(2);
 
-  // A page in another language is another version, which replaces the stored one.
+  // Changing the language changes the cache version and replaces the cached page.
   const [before] = await page.evaluate(() => caches.keys());
   await vault.press("Deutsch");
   await page.evaluate(async () => (await navigator.serviceWorker.getRegistration("/vault"))?.update());
@@ -88,7 +88,7 @@ test("an offline copy shows codes without a network and is deleted at sign-out",
   await expect.poll(() => storage(page)).toEqual({ workers: 0, caches: 0, databases: 0 });
 });
 
-test("a security key opens the offline copy, and clearing the checkbox deletes the copy", { tag: "@slow" }, async ({ visitor, monitor }) => {
+test("security key opens the offline copy, and clearing the checkbox deletes the copy", { tag: "@slow" }, async ({ visitor, monitor }) => {
   const { vault, securityKeys: keys, page } = visitor;
   await SecurityKey.plugIn(page, { ...KINDS["this device"], hasPrf: true });
   await visitor.signInByEmail();
@@ -96,23 +96,23 @@ test("a security key opens the offline copy, and clearing the checkbox deletes t
   await keys.open();
   await keys.register();
   await vault.open();
-  const id = await vault.make();
+  const id = await vault.create();
   await vault.add({ key: KEY, issuer: "GitHub" });
   await vault.useOffline(true);
   await vault.expectStatus("You can now open this vault offline.");
   await vault.choose("Open with a security key");
   await vault.expectStatus("This security key now opens your vault.");
   await vault.choose("Close vault");
-  // As after the end of the session.
+  // Simulates session expiry.
   await page.context().clearCookies();
   await vault.reload();
-  await vault.do("Use security key");
+  await vault.clickButton("Use security key");
   await vault.expectOpen();
   await vault.choose("Close vault");
-  monitor.allowsLostResponses();
+  monitor.allowLostResponses();
   await page.context().setOffline(true);
   await page.reload();
-  await vault.do("Use security key");
+  await vault.clickButton("Use security key");
   await vault.expectStatus("We can’t reach the server.");
   await expect(vault.row("GitHub")).toBeVisible();
   await page.context().setOffline(false);

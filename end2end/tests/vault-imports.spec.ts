@@ -8,19 +8,19 @@ import { aegis } from "../../public/tests/exports.js";
 
 const KEY = "JBSWY3DPEHPK3PXP";
 
-test("an encrypted Aegis export imports with its password and skips unsupported entries", async ({ visitor }) => {
+test("encrypted Aegis export imports with its password and skips unsupported entries", async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
-  await vault.make();
+  await vault.create();
   await vault.choose("Import and export");
   const entry = (type: string, issuer: string) => ({ type, name: "ada", issuer, info: { secret: KEY, algo: "SHA1", digits: 6, period: 30 } });
   const file = aegis({ version: 3, entries: [entry("totp", "Shop"), entry("steam", "Steam"), entry("yandex", "Yandex")] }, "correct horse");
-  await page.getByLabel("Export of another app").setInputFiles(named("aegis-backup.json", JSON.stringify(file)));
+  await page.getByLabel("Export of another app").setInputFiles(textFile("aegis-backup.json", JSON.stringify(file)));
   await vault.expectStatus("This Aegis export is encrypted.");
   const password = page.getByLabel("Password of the file");
   await expect(password).toBeFocused();
   await password.fill("wrong horse");
-  await vault.do("Import");
+  await vault.clickButton("Import");
   await vault.expectStatus("The password is wrong.");
   await expect(password).toBeFocused();
   await password.fill("correct horse");
@@ -28,7 +28,7 @@ test("an encrypted Aegis export imports with its password and skips unsupported 
   await vault.expectStatus("Some entries can’t be imported.");
   await expect(vault.dialog.getByRole("heading", { name: "Aegis" })).toBeVisible();
   await expect(vault.dialog.getByRole("listitem")).toHaveText(["Yandex: ada This type of code is not supported. A vault can have TOTP, HOTP and Steam codes."]);
-  await vault.do("Import");
+  await vault.clickButton("Import");
   await vault.expectStatus("Added.", "New entries: 2.");
   await expect(vault.rows).toHaveCount(2);
   const steam = check({ type: "steam", secret: KEY });
@@ -39,10 +39,10 @@ test("an encrypted Aegis export imports with its password and skips unsupported 
   await expect(vault.dialog.getByLabel("Digits")).toBeHidden();
 });
 
-test("a Google Authenticator export imports once all its QR codes are read", { tag: "@slow" }, async ({ visitor }) => {
+test("Google Authenticator export imports once all its QR codes are read", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
-  await vault.make();
+  await vault.create();
   const form = await vault.openAddDialog();
   await form.getByLabel("Setup key").fill(part(0));
   await form.getByLabel("Service").focus();
@@ -58,25 +58,25 @@ test("a Google Authenticator export imports once all its QR codes are read", { t
   }, picture("2.png", part(1)).buffer.toString("base64"));
   await vault.expectStatus("Read.");
   await expect(vault.dialog.getByText("Entries to import: 3")).toBeVisible();
-  await vault.do("Import");
+  await vault.clickButton("Import");
   await vault.expectStatus("New entries: 3.");
 });
 
-test("an encrypted export decrypts with age and can be imported again", async ({ visitor }) => {
+test("encrypted export decrypts with age and can be imported again", async ({ visitor }) => {
   const { vault, page } = visitor;
   const links = [`otpauth://totp/Shop:ada?secret=${KEY}&issuer=Shop&algorithm=SHA256&digits=8&period=60`, `steam://${KEY}`];
   await vault.open();
-  await vault.make();
+  await vault.create();
   await vault.importLinks(links.join("\n"));
   await vault.expectStatus("New entries: 2.");
   const exported = await vault.exportLinks();
   const password = page.getByLabel("New password for the file");
   await password.fill("correct horse");
-  await vault.do("Download encrypted file");
+  await vault.clickButton("Download encrypted file");
   await vault.expectStatus("The password is too short.");
   await expect(password).toBeFocused();
   await password.fill("correct horse battery staple");
-  const [download] = await Promise.all([page.waitForEvent("download"), vault.do("Download encrypted file")]);
+  const [download] = await Promise.all([page.waitForEvent("download"), vault.clickButton("Download encrypted file")]);
   await vault.expectStatus("The encrypted file was downloaded.");
   expect(download.suggestedFilename()).toBe("vault.txt.age");
   const path = await download.path();
@@ -84,15 +84,15 @@ test("an encrypted export decrypts with age and can be imported again", async ({
   const decrypted = test.info().outputPath("vault.txt");
   execFileSync("script", ["-qec", `age --decrypt --output ${decrypted} ${path}`, "/dev/null"], { input: "correct horse battery staple\n" });
   expect(readFileSync(decrypted, "utf8")).toBe(exported.map((link) => `${link}\n`).join(""));
-  await vault.leave();
+  await vault.closeDialog();
 
   await vault.choose("Close vault");
-  await vault.make();
+  await vault.create();
   await vault.choose("Import and export");
   await page.getByLabel("Export of another app").setInputFiles(path);
   await vault.expectStatus("This age export is encrypted.");
   await page.getByLabel("Password of the file").fill("correct horse battery staple");
-  await vault.do("Import");
+  await vault.clickButton("Import");
   await vault.expectStatus("New entries: 2.");
   expect(await vault.exportLinks()).toEqual(exported);
 });
@@ -100,27 +100,27 @@ test("an encrypted export decrypts with age and can be imported again", async ({
 test("each kind of unreadable file gets its own error", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
-  await vault.make();
+  await vault.create();
   await vault.choose("Import and export");
   const cases = {
-    "This browser can’t read HEIC pictures.": [named("IMG_0001.HEIC", "\0\0\0\x18ftypheic\0\0\0\0")],
-    "This file is a PDF.": [named("codes.pdf", "%PDF-1.7\n")],
-    "We don’t recognise this content.": [named("letter.txt", "Dear Ada")],
-    "Only your Bitwarden account can open this file.": [named("bitwarden.json", '{"encrypted":true,"items":[]}')],
-    "Choose one file at a time.": [named("a.json", "{}"), named("b.json", "{}")],
-    "The file is too large.": [named("large.txt", " ".repeat((16 << 20) + 1))],
+    "This browser can’t read HEIC pictures.": [textFile("IMG_0001.HEIC", "\0\0\0\x18ftypheic\0\0\0\0")],
+    "This file is a PDF.": [textFile("codes.pdf", "%PDF-1.7\n")],
+    "We don’t recognise this content.": [textFile("letter.txt", "Dear Ada")],
+    "Only your Bitwarden account can open this file.": [textFile("bitwarden.json", '{"encrypted":true,"items":[]}')],
+    "Choose one file at a time.": [textFile("a.json", "{}"), textFile("b.json", "{}")],
+    "The file is too large.": [textFile("large.txt", " ".repeat((16 << 20) + 1))],
   };
-  for (const [told, files] of Object.entries(cases)) {
+  for (const [message, files] of Object.entries(cases)) {
     await page.getByLabel("Export of another app").setInputFiles(files);
-    await vault.expectStatus(told);
+    await vault.expectStatus(message);
   }
   await page.getByLabel("otpauth links").fill(part(0).slice(0, -20));
-  await vault.do("Import");
+  await vault.clickButton("Import");
   await vault.expectStatus("None of the entries can be imported.");
   await expect(vault.dialog.getByRole("listitem")).toHaveText(/^Number 1 This link can’t be read/);
 });
 
-function named(name: string, text: string) {
+function textFile(name: string, text: string) {
   return { name, mimeType: "", buffer: Buffer.from(text, "latin1") };
 }
 

@@ -10,7 +10,7 @@ import { expect, test } from "../fixtures/test.ts";
 const KEY = "JBSWY3DPEHPK3PXP";
 const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
-test("a QR code in a file, a screenshot or the clipboard fills the entry form", async ({ visitor }) => {
+test("QR code in a file, a screenshot or the clipboard fills the entry form", async ({ visitor }) => {
   const { vault, totp, page } = visitor;
   await visitor.confirmAddress();
   await totp.open();
@@ -18,14 +18,14 @@ test("a QR code in a file, a screenshot or the clipboard fills the entry form", 
   const enrolled = (await totp.key()).replaceAll(" ", "");
   const screenshot = await page.screenshot({ fullPage: true });
   await vault.open();
-  await vault.make();
+  await vault.create();
   const form = await vault.openAddDialog();
   const picture = form.getByLabel("Read a QR code from a picture");
   await picture.setInputFiles({ name: "screen.png", mimeType: "image/png", buffer: screenshot });
   await vault.expectStatus("Read.");
   await expect(form.getByLabel("Setup key")).toHaveValue(enrolled);
   await expect(form.getByLabel("Account")).toHaveValue("ada@example.org");
-  await vault.do("Add");
+  await vault.clickButton("Add");
   await vault.expectStatus("Added.");
   await vault.expectCode("Postern", new TotpApp(enrolled));
 
@@ -33,24 +33,24 @@ test("a QR code in a file, a screenshot or the clipboard fills the entry form", 
   const uri = `otpauth://totp/ACME%20Co:john@example.com?secret=${OTHER}&issuer=ACME%20Co&algorithm=SHA1&digits=8&period=30`;
   await picture.setInputFiles({ name: "code.png", mimeType: "image/png", buffer: qrencode(uri) });
   await expect(form.getByLabel("Service")).toHaveValue("ACME Co");
-  await vault.do("Add");
+  await vault.clickButton("Add");
   await expect(vault.row("ACME Co")).toBeVisible();
 
-  await pastes(page, qrencode(`otpauth://hotp/Bank:1815?secret=${KEY}&issuer=Bank&counter=41`));
+  await pasteImage(page, qrencode(`otpauth://hotp/Bank:1815?secret=${KEY}&issuer=Bank&counter=41`));
   await expect(form.getByLabel("Service")).toHaveValue("Bank");
-  await vault.do("Add");
-  await vault.do("Next code for Bank");
+  await vault.clickButton("Add");
+  await vault.clickButton("Next code for Bank");
   expect(await vault.code("Bank")).toBe(hotpCode(KEY, 41));
 
-  await pastes(page, qrencode("https://example.org/"));
+  await pasteImage(page, qrencode("https://example.org/"));
   await vault.expectStatus("This QR code is not for an authenticator app.");
-  await pastes(page, await page.screenshot());
+  await pasteImage(page, await page.screenshot());
   await vault.expectStatus("No QR code was found.");
   await picture.setInputFiles({ name: "not.png", mimeType: "image/png", buffer: Buffer.from("no picture") });
   await vault.expectStatus("No QR code was found.");
 });
 
-test("an entry's QR code can be shown and read without newer browser APIs", { tag: "@slow" }, async ({ visitor }) => {
+test("entry's QR code can be shown and read without newer browser APIs", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.addInitScript(() => {
     Reflect.deleteProperty(globalThis, "OffscreenCanvas");
@@ -64,31 +64,31 @@ test("an entry's QR code can be shown and read without newer browser APIs", { ta
     }
   });
   await vault.open();
-  await vault.make();
+  await vault.create();
   await vault.add({ key: KEY, issuer: "GitHub", account: "ada" });
   await vault.expectStatus("Added.");
   await vault.edit("GitHub");
-  await vault.do("Show QR code");
+  await vault.clickButton("Show QR code");
   const picture = await page.getByRole("img", { name: "QR code of this entry" }).screenshot();
-  await vault.leave();
+  await vault.closeDialog();
   await expect(page.locator("[data-entry-qr] path")).toHaveCount(0);
   await vault.choose("Close vault");
-  await vault.make();
-  await pastes(page, picture);
+  await vault.create();
+  await pasteImage(page, picture);
   await vault.expectStatus("Read.");
-  await vault.do("Add");
+  await vault.clickButton("Add");
   await expect(vault.row("GitHub")).toContainText("ada");
   await vault.expectCode("GitHub", new TotpApp(KEY));
 });
 
-test("the QR codes of all entries print without the rest of the page and can be imported", { tag: "@slow" }, async ({ visitor }) => {
+test("QR codes of all entries print without the rest of the page and can be imported", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
-  await vault.make();
+  await vault.create();
   await vault.importLinks(["A", "B"].map((name) => `otpauth://totp/${name}:ada?secret=${KEY}${name}A======&issuer=${name}`).join("\n"));
   await vault.expectStatus("New entries: 2.");
   await vault.choose("Import and export");
-  await vault.do("Show QR codes");
+  await vault.clickButton("Show QR codes");
   const codes = page.getByRole("img", { name: "QR code of this entry" });
   await expect(codes).toHaveCount(2);
   const pictures = await Promise.all((await codes.all()).map((code) => code.screenshot()));
@@ -97,12 +97,12 @@ test("the QR codes of all entries print without the rest of the page and can be 
   await expect(page.getByRole("heading", { name: "B" })).toBeVisible();
   for (const other of ["QR codes of all entries", "Your vault"]) await expect(page.getByRole("heading", { name: other })).toBeHidden();
   await page.emulateMedia({ media: "screen" });
-  await vault.do("Back to the vault");
+  await vault.clickButton("Back to the vault");
   await expect(codes).toHaveCount(0);
   await vault.choose("Import and export");
   await page.getByLabel("Export of another app").setInputFiles(pictures.map((buffer, n) => ({ name: `${n}.png`, mimeType: "image/png", buffer })));
   await expect(vault.dialog.getByText("Entries to import: 2")).toBeVisible();
-  await vault.do("Import");
+  await vault.clickButton("Import");
   await vault.expectStatus("Nothing was added.");
 });
 
@@ -119,7 +119,7 @@ function qrencode(text: string): Buffer {
 }
 
 /** Pastes a picture as a browser does with a copied screenshot. */
-async function pastes(page: Page, png: Buffer) {
+async function pasteImage(page: Page, png: Buffer) {
   await page.evaluate((base64) => {
     const bytes = Uint8Array.from(atob(base64), (char) => char.charCodeAt(0));
     const clipboardData = new DataTransfer();

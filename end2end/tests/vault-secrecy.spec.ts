@@ -20,17 +20,17 @@ test("entries and the vault ID appear in no request, store file or log in any en
   const { vault, page } = visitor;
   const sent: string[] = [];
   const reading: Promise<void>[] = [];
-  page.context().on("request", (request) => reading.push(written(request).then((text) => void sent.push(text))));
+  page.context().on("request", (request) => reading.push(serialize(request).then((text) => void sent.push(text))));
   await vault.open();
-  const id = await vault.make();
+  const id = await vault.create();
   await vault.add({ key: SECRET, issuer: ISSUER, account: ACCOUNT });
   await vault.expectStatus("Added.");
   await vault.add({ key: SECRET, issuer: TOKEN, account: ACCOUNT, type: "hotp", counter: 3 });
   await vault.expectStatus("Added.");
-  await vault.do(`Next code for ${TOKEN}`);
+  await vault.clickButton(`Next code for ${TOKEN}`);
   await vault.edit(ISSUER);
   await vault.dialog.getByLabel("Service").fill(NEW_ISSUER);
-  await vault.do("Save", vault.dialog);
+  await vault.clickButton("Save", vault.dialog);
   await vault.expectStatus("Saved.");
   expect((await vault.exportLinks()).join()).toContain(SECRET);
   await vault.reload();
@@ -42,13 +42,13 @@ test("entries and the vault ID appear in no request, store file or log in any en
   await Promise.all(reading);
   expect(sent.length).toBeGreaterThan(10);
 
-  const kept = await contents([portal.folder, ...(redis ? [redis.folder] : [])]);
+  const storeContents = await contents([portal.folder, ...(redis ? [redis.folder] : [])]);
   const [secret, uuid] = [base32.decode(SECRET) ?? new Uint8Array(), Buffer.from(id.replaceAll("-", ""), "hex")];
-  const told = [secret, uuid, ...[SECRET, ISSUER, TOKEN, NEW_ISSUER, ACCOUNT, id].map((text) => Buffer.from(text))];
-  for (const [where, text] of Object.entries({ requests: sent.join("\n"), log: portal.log, store: kept })) {
-    for (const form of told.flatMap(encodings)) expect(text.toLowerCase().includes(form.toLowerCase()), `${form} in ${where}`).toBe(false);
+  const secrets = [secret, uuid, ...[SECRET, ISSUER, TOKEN, NEW_ISSUER, ACCOUNT, id].map((text) => Buffer.from(text))];
+  for (const [source, text] of Object.entries({ requests: sent.join("\n"), log: portal.log, store: storeContents })) {
+    for (const form of secrets.flatMap(encodings)) expect(text.toLowerCase().includes(form.toLowerCase()), `${form} in ${source}`).toBe(false);
   }
-  // Proves that the search works: it finds what is sent.
+  // Positive control: the search finds a value that is known to be sent.
   const { own } = await identify(id);
   expect(sent.join("\n")).toContain(own.id);
 });
@@ -85,14 +85,14 @@ test("tampered entries are marked, and the others still work", async ({ visitor,
   await expect(page.getByText("Someone changed it after it was saved")).toHaveCount(5);
   await expect(page.getByText("Its format is unknown")).toHaveCount(2);
   expect(await vault.exportLinks()).toHaveLength(1);
-  await vault.leave();
+  await vault.closeDialog();
   await page.locator("li.vault-row.broken").first().getByRole("button", { name: /^Edit/ }).click();
-  await vault.do("Delete", vault.dialog);
+  await vault.clickButton("Delete", vault.dialog);
   await vault.expectStatus("Deleted.");
-  const elsewhere = await newVisitor();
-  await elsewhere.vault.open();
-  await elsewhere.vault.openWith(id);
-  await expect(elsewhere.vault.rows).toHaveCount(7);
+  const otherBrowser = await newVisitor();
+  await otherBrowser.vault.open();
+  await otherBrowser.vault.openWith(id);
+  await expect(otherBrowser.vault.rows).toHaveCount(7);
 });
 
 test("with 1,000 entries, only visible rows update and searching creates no elements", { tag: "@slow" }, async ({ visitor, request }) => {
@@ -133,12 +133,12 @@ function entry(n: number) {
 
 async function keep(request: APIRequestContext, hash: string, blobs: string[]) {
   const totps = blobs.map((enc_secret) => ({ enc_secret }));
-  const answer = await request.post("/api/v1/vault/totps", { headers: { "x-user-hash": hash }, data: { totps } });
-  expect(answer.status()).toBe(200);
+  const response = await request.post("/api/v1/vault/totps", { headers: { "x-user-hash": hash }, data: { totps } });
+  expect(response.status()).toBe(200);
 }
 
-/** Returns everything of a request that is transmitted. */
-async function written(request: Request): Promise<string> {
+/** Serialises a request as it is transmitted. */
+async function serialize(request: Request): Promise<string> {
   const headers = Object.entries(await request.allHeaders()).map(([name, value]) => `${name}: ${value}`);
   return [request.method(), request.url(), ...headers, request.postDataBuffer()?.toString("latin1") ?? ""].join("\n");
 }
@@ -170,7 +170,7 @@ function encodings(bytes: Uint8Array): string[] {
 /**
  * Counts the changes of the list during an action: rows that changed, rows that were hidden or shown, and new elements.
  */
-async function changes(page: Page, act: () => Promise<unknown>): Promise<{ rows: number; hidden: number; made: number }> {
+async function changes(page: Page, action: () => Promise<unknown>): Promise<{ rows: number; hidden: number; made: number }> {
   const seen = await page.evaluateHandle(() => {
     const seen = { rows: new Set<Element>(), hidden: 0, made: 0 };
     const observer = new MutationObserver((records) => {
@@ -184,37 +184,37 @@ async function changes(page: Page, act: () => Promise<unknown>): Promise<{ rows:
     observer.observe(document.querySelector("[data-list]") ?? document, { attributes: true, characterData: true, childList: true, subtree: true });
     return seen;
   });
-  await act();
+  await action();
   return seen.evaluate(({ rows, hidden, made }) => ({ rows: rows.size, hidden, made }));
 }
 
 test("closing a vault during a deletion does not reveal the entry afterwards", { tag: "@slow" }, async ({ visitor: { vault, page } }) => {
   await vault.open();
-  await vault.make();
+  await vault.create();
   await vault.add({ key: SECRET, issuer: ISSUER });
   await vault.expectStatus("Added.");
   await vault.edit(ISSUER);
-  let answer = () => {};
-  const asked = new Promise<void>((said) => {
+  let response = () => {};
+  const intercepted = new Promise<void>((onIntercept) => {
     void page.route("**/api/v1/vault/totps", async (route) => {
-      said();
-      await new Promise<void>((go) => (answer = go));
+      onIntercept();
+      await new Promise<void>((resume) => (response = resume));
       await route.continue();
     });
   });
-  await vault.do("Delete", vault.dialog);
-  await asked;
+  await vault.clickButton("Delete", vault.dialog);
+  await intercepted;
   await vault.choose("Close vault");
   const shown = await page.evaluateHandle((name) => {
     const seen = { name: false };
-    const look = () => {
+    const capture = () => {
       seen.name ||= document.querySelector("main")?.textContent?.includes(name) ?? false;
-      requestAnimationFrame(look);
+      requestAnimationFrame(capture);
     };
-    look();
+    capture();
     return seen;
   }, ISSUER);
-  answer();
+  response();
   // The page ignores other actions until the first one has ended.
   await expect(async () => {
     await vault.openWith("mine");

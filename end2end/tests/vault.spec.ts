@@ -10,12 +10,12 @@ import { expect, test } from "../fixtures/test.ts";
 const KEY = "JBSWY3DPEHPK3PXP";
 const OTHER = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
-test("a new vault shows its ID once and opens with it in another browser", async ({ visitor, newVisitor }) => {
+test("new vault shows its ID once and opens with it in another browser", async ({ visitor, newVisitor }) => {
   const { vault, overview, page } = visitor;
   await overview.open();
   await overview.followLink("Vault", page.getByRole("navigation").first());
   await vault.expectHeading("Your vault");
-  const id = await vault.make();
+  const id = await vault.create();
   expect(id).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
   await expect(page.locator("body")).not.toContainText(id);
   await vault.add({ key: "jbsw y3dp ehpk 3pxp", issuer: "GitHub", account: "ada" });
@@ -44,11 +44,11 @@ test("a new vault shows its ID once and opens with it in another browser", async
   await expect(other.page.getByRole("button", { name: "Create a vault" })).toBeVisible();
 });
 
-test("the current code can be copied, and the next one appears shortly before it expires", async ({ visitor }) => {
+test("current code can be copied, and the next one appears shortly before it expires", async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.clock.install();
   await vault.open();
-  await vault.make();
+  await vault.create();
   await vault.add({ key: KEY, issuer: "GitHub", account: "ada", period: 15 });
   await vault.expectStatus("Added.");
   // TOTP is HOTP with the time step as the counter (RFC 6238, section 4.2).
@@ -57,7 +57,7 @@ test("the current code can be copied, and the next one appears shortly before it
   await expect.poll(() => vault.code("GitHub")).toBe(hotpCode(KEY, step));
   const next = vault.row("GitHub").locator("[data-next-code]");
   await expect(next).toBeEmpty();
-  await vault.do(/^Copy code/);
+  await vault.clickButton(/^Copy code/);
   await vault.expectStatus("Copied.", "GitHub");
   await page.clock.fastForward(11_000);
   await expect(next).toHaveText(`next: ${hotpCode(KEY, step + 1).replace(/^.../u, "$& ")}`);
@@ -66,14 +66,14 @@ test("the current code can be copied, and the next one appears shortly before it
   await expect(field).toHaveValue(hotpCode(KEY, step));
 });
 
-test("a wrong device clock shows a warning and correct codes", { tag: "@slow" }, async ({ visitor }) => {
+test("wrong device clock shows a warning and correct codes", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.addInitScript(() => {
     const now = Date.now.bind(Date);
     Date.now = () => now() + 130_000;
   });
   await vault.open();
-  await vault.make();
+  await vault.create();
   await vault.expectStatus("The clock of this device is 3 minutes fast.");
   await vault.add({ key: KEY, issuer: "GitHub" });
   const github = new TotpApp(KEY);
@@ -83,21 +83,21 @@ test("a wrong device clock shows a warning and correct codes", { tag: "@slow" },
 test("closing a vault clears the search filter", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
-  await vault.make();
+  await vault.create();
   await vault.importLinks(["A", "B"].map((name) => `otpauth://totp/${name}:ada?secret=${KEY}${name}A======&issuer=${name}`).join("\n"));
   await vault.expectStatus("New entries: 2.");
   await page.getByLabel("Search").fill("nothing");
   await expect(page.getByText("No entries found")).toBeVisible();
   await vault.choose("Close vault");
-  await vault.make();
+  await vault.create();
   await vault.add({ key: KEY, issuer: "GitHub" });
   await expect(vault.rows).toHaveCount(1);
 });
 
-test("a conflicting edit from another device is reported, and a deletion can be undone", async ({ visitor, newVisitor }) => {
+test("conflicting edit from another device is reported, and a deletion can be undone", async ({ visitor, newVisitor }) => {
   const { vault } = visitor;
   await vault.open();
-  const id = await vault.make();
+  const id = await vault.create();
   await vault.add({ key: KEY, issuer: "GitHub", account: "ada" });
   await vault.expectStatus("Added.");
   const other = await newVisitor();
@@ -107,27 +107,27 @@ test("a conflicting edit from another device is reported, and a deletion can be 
 
   await vault.edit("GitHub");
   await vault.dialog.getByLabel("Service").fill("Forge");
-  await vault.do("Save", vault.dialog);
+  await vault.clickButton("Save", vault.dialog);
   await vault.expectStatus("Saved.");
   await expect(vault.row("Forge")).toBeVisible();
 
   await other.vault.edit("GitHub");
   await other.vault.dialog.getByLabel("Service").fill("Mine");
-  await other.vault.do("Save", other.vault.dialog);
+  await other.vault.clickButton("Save", other.vault.dialog);
   await other.vault.expectStatus("This entry was changed on another device.");
   await expect(other.vault.dialog.getByLabel("Service")).toHaveValue("Forge");
   await other.vault.dialog.getByLabel("Service").fill("Mine");
-  await other.vault.do("Save", other.vault.dialog);
+  await other.vault.clickButton("Save", other.vault.dialog);
   await other.vault.expectStatus("Saved.");
   await expect(other.vault.row("Mine")).toBeVisible();
   await vault.choose("Refresh");
   await expect(vault.row("Mine")).toBeVisible();
 
   await vault.edit("Mine");
-  await vault.do("Delete", vault.dialog);
+  await vault.clickButton("Delete", vault.dialog);
   await vault.expectStatus("Deleted.", "Mine was deleted.");
   await expect(vault.rows).toHaveCount(0);
-  await vault.do("Undo");
+  await vault.clickButton("Undo");
   await vault.expectStatus("Restored.");
   await expect(vault.row("Mine")).toBeVisible();
   expect(await vault.code("Mine")).toMatch(/^\d{6}$/);
@@ -135,66 +135,66 @@ test("a conflicting edit from another device is reported, and a deletion can be 
   await expect(other.vault.row("Mine")).toBeVisible();
 });
 
-test("a change whose response is lost is reconciled, and a deletion can still be undone", { tag: "@slow" }, async ({ visitor }) => {
+test("change whose response is lost is reconciled, and a deletion can still be undone", { tag: "@slow" }, async ({ visitor }) => {
   const { vault } = visitor;
   await vault.open();
-  await vault.make();
+  await vault.create();
   await vault.add({ key: OTHER, issuer: "Token", type: "hotp", counter: 0 });
   await vault.expectStatus("Added.");
-  await vault.losingResponse(async () => {
-    await vault.do("Next code for Token");
+  await vault.withLostResponse(async () => {
+    await vault.clickButton("Next code for Token");
     expect(await vault.code("Token")).toBe(hotpCode(OTHER, 0));
   });
   const remove = async () => {
     await vault.edit("Token");
-    await vault.do("Delete", vault.dialog);
+    await vault.clickButton("Delete", vault.dialog);
   };
   const undo = async () => {
     await vault.expectStatus("Deleted.", "Token was deleted.");
     await expect(vault.rows).toHaveCount(0);
-    await vault.do("Undo");
+    await vault.clickButton("Undo");
     await vault.expectStatus("Restored.");
     await expect(vault.row("Token")).toBeVisible();
   };
-  await vault.losingResponse(async () => {
+  await vault.withLostResponse(async () => {
     await remove();
     await vault.expectStatus("Deleted.");
   });
   await undo();
 
-  await vault.losingResponse(async () => {
+  await vault.withLostResponse(async () => {
     await remove();
     await vault.expectStatus("We don’t know whether your change was saved.");
   }, { staysAway: true });
   await vault.choose("Refresh");
   await undo();
-  await vault.do("Next code for Token");
+  await vault.clickButton("Next code for Token");
   await expect(async () => expect(await vault.code("Token")).toBe(hotpCode(OTHER, 1))).toPass();
 });
 
 test("leaving the page with an unsaved vault ID asks for confirmation", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await vault.open();
-  await vault.do("Create a vault");
+  await vault.clickButton("Create a vault");
   const id = await vault.newId.innerText();
-  const asked: string[] = [];
+  const prompts: string[] = [];
   page.on("dialog", async (dialog) => {
-    asked.push(dialog.type());
+    prompts.push(dialog.type());
     await dialog.dismiss();
   });
-  await vault.do("Deutsch");
-  await expect.poll(() => asked).toEqual(["beforeunload"]);
+  await vault.clickButton("Deutsch");
+  await expect.poll(() => prompts).toEqual(["beforeunload"]);
   await expect(vault.newId).toHaveText(id);
-  await vault.do("I’ve saved it");
+  await vault.clickButton("I’ve saved it");
   await vault.expectOpen();
   await vault.press("Deutsch");
   await expect(page.getByRole("button", { name: "Neu", exact: true })).toBeVisible();
-  expect(asked).toHaveLength(1);
+  expect(prompts).toHaveLength(1);
 });
 
 test("concurrent HOTP requests from two browsers never get the same code", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   await visitor.vault.open();
-  const id = await visitor.vault.make();
+  const id = await visitor.vault.create();
   await visitor.vault.add({ key: OTHER, issuer: "Token", type: "hotp", counter: 0 });
   await visitor.vault.expectStatus("Added.");
   const other = await newVisitor();
@@ -205,7 +205,7 @@ test("concurrent HOTP requests from two browsers never get the same code", { tag
     const shown = vault.row("Token").locator("[data-code]");
     for (let n = 0; n < times; n += 1) {
       const before = await shown.textContent();
-      await vault.do("Next code for Token");
+      await vault.clickButton("Next code for Token");
       await expect(shown).not.toHaveText(before ?? "");
       got.push(await vault.code("Token"));
     }
@@ -219,7 +219,7 @@ test("concurrent HOTP requests from two browsers never get the same code", { tag
 test("importing links skips invalid ones, and the export matches the valid ones", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const { vault, page } = visitor;
   await vault.open();
-  await vault.make();
+  await vault.create();
   const lines = [
     `otpauth://totp/A:one?secret=${KEY}&issuer=A&algorithm=SHA1&digits=6&period=30`,
     `otpauth://totp/B:two?secret=${OTHER}&issuer=B&algorithm=SHA512&digits=7&period=45`,
@@ -230,33 +230,33 @@ test("importing links skips invalid ones, and the export matches the valid ones"
   await expect(vault.dialog.getByText("Entries to import: 3")).toBeVisible();
   await expect(vault.dialog.getByRole("listitem")).toHaveText([/^D That’s not a valid setup key/, /^Number 5 That’s not a valid otpauth link/]);
   await expect(vault.rows).toHaveCount(0);
-  await vault.do("Import");
+  await vault.clickButton("Import");
   await vault.expectStatus("Added.", "New entries: 3.");
   await vault.choose("Import and export");
   await page.getByLabel("Export of another app").setInputFiles({ name: "all.txt", mimeType: "text/plain", buffer: Buffer.from(["", "# mine", ...lines].join("\r\n")) });
   await vault.expectStatus("Read.");
-  await vault.do("Import");
+  await vault.clickButton("Import");
   await vault.expectStatus("Nothing was added.");
   expect(await vault.exportLinks()).toEqual(lines);
   const download = page.waitForEvent("download");
-  await vault.do("Download", page.locator("[data-out]"));
+  await vault.clickButton("Download", page.locator("[data-out]"));
   const file = readFileSync(await (await download).path(), "utf8");
   expect(file.trim().split("\r\n")).toEqual(lines);
-  await vault.leave();
+  await vault.closeDialog();
   await expect(page.locator("#out")).toBeEmpty();
 
-  const elsewhere = await newVisitor();
-  await elsewhere.vault.open();
-  await elsewhere.vault.make();
-  await elsewhere.vault.importLinks(file);
-  await elsewhere.vault.expectStatus("New entries: 3.");
-  expect(await elsewhere.vault.exportLinks()).toEqual(lines);
+  const otherBrowser = await newVisitor();
+  await otherBrowser.vault.open();
+  await otherBrowser.vault.create();
+  await otherBrowser.vault.importLinks(file);
+  await otherBrowser.vault.expectStatus("New entries: 3.");
+  expect(await otherBrowser.vault.exportLinks()).toEqual(lines);
 });
 
-test("a mistyped vault ID is rejected, and its field is marked and focused", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
+test("mistyped vault ID is rejected, and its field is marked and focused", { tag: "@slow" }, async ({ visitor, newVisitor }) => {
   const { vault } = visitor;
   await vault.open();
-  const id = await vault.make();
+  const id = await vault.create();
   await vault.add({ key: KEY, issuer: "GitHub" });
   await vault.expectStatus("Added.");
   const other = await newVisitor();
@@ -264,9 +264,9 @@ test("a mistyped vault ID is rejected, and its field is marked and focused", { t
   const typed = `${id.slice(0, -1)}${id.endsWith("0") ? "1" : "0"}`;
   // A UUID as the open2fa program creates it, without a checksum.
   const cases = { "not an id": "That’s not a vault ID.", [typed]: "This vault ID has a typing mistake.", [randomUUID()]: "Nothing is stored under this ID." };
-  for (const [text, told] of Object.entries(cases)) {
+  for (const [text, message] of Object.entries(cases)) {
     await other.vault.openWith(text);
-    await other.vault.expectStatus(told);
+    await other.vault.expectStatus(message);
     await expect(other.vault.idField).toHaveValue(text);
     await expect(other.vault.idField).toHaveAttribute("aria-invalid", "true");
     await expect(other.vault.idField).toBeFocused();
@@ -276,26 +276,26 @@ test("a mistyped vault ID is rejected, and its field is marked and focused", { t
   await expect(other.vault.row("GitHub")).toBeVisible();
 });
 
-test("a long list keeps its controls at the top, and deleting an entry focuses its neighbour", { tag: "@slow" }, async ({ visitor }) => {
+test("long list keeps its controls at the top, and deleting an entry focuses its neighbour", { tag: "@slow" }, async ({ visitor }) => {
   const { vault, page } = visitor;
   await page.setViewportSize({ width: 390, height: 780 });
   await vault.open();
-  await vault.make();
+  await vault.create();
   const names = [...Array(40).keys()].map((n) => `Service ${String(n).padStart(2, "0")}`);
   await vault.importLinks(names.map((name, n) => `otpauth://totp/${name}:ada?secret=${secretOf(n)}&issuer=${name}`).join("\n"));
   await vault.expectStatus("New entries: 40.");
   await page.evaluate(() => scrollTo(0, 0));
-  const bottom = async (it: Locator) => ((await it.boundingBox())?.y ?? NaN) + ((await it.boundingBox())?.height ?? NaN);
+  const bottom = async (item: Locator) => ((await item.boundingBox())?.y ?? NaN) + ((await item.boundingBox())?.height ?? NaN);
   expect(await bottom(vault.row("Service 00").locator("[data-code]")), "the first code").toBeLessThanOrEqual(300 + (await height(page.locator(".demo"))));
   const buttons = await page.locator("main button:not(li *):visible").all();
   expect(buttons).not.toHaveLength(0);
   for (const button of buttons) expect(await bottom(button)).toBeLessThan(300);
   await vault.edit("Service 20");
-  await vault.do("Delete", vault.dialog);
+  await vault.clickButton("Delete", vault.dialog);
   await vault.expectStatus("Deleted.");
   await expect(vault.row("Service 21").locator("[data-code]")).toBeFocused();
   await vault.edit("Service 39");
-  await vault.do("Delete", vault.dialog);
+  await vault.clickButton("Delete", vault.dialog);
   await expect(vault.row("Service 38").locator("[data-code]")).toBeFocused();
 });
 
@@ -307,7 +307,7 @@ test("invalid input shows an error and stays in the form", { tag: "@slow" }, asy
   await expect(vault.idField).toHaveValue("not an id");
   await vault.openWith("8f14e45f-ceea-467f-a0e6-8f14e45fceea");
   await vault.expectStatus("Nothing is stored under this ID.");
-  await vault.do("Create a vault with this ID");
+  await vault.clickButton("Create a vault with this ID");
   await vault.expectOpen();
   const form = await vault.openAddDialog();
   await vault.add({ key: "not base 32!", issuer: "Here" });
@@ -320,15 +320,15 @@ test("invalid input shows an error and stays in the form", { tag: "@slow" }, asy
   await form.getByLabel("Setup key").fill(KEY);
   await form.getByText("Advanced settings").click();
   await form.getByLabel("Seconds for each code").fill("7");
-  await vault.do("Add");
+  await vault.clickButton("Add");
   await vault.expectStatus("A setting is not valid.");
   await form.getByLabel("Seconds for each code").fill("60");
   await form.getByLabel("Save it for the open2fa program").check();
-  await vault.do("Add");
+  await vault.clickButton("Add");
   await vault.expectStatus("The open2fa program can’t use this entry.");
   await expect(vault.rows).toHaveCount(0);
   await form.getByLabel("Save it for the open2fa program").uncheck();
-  await vault.do("Add");
+  await vault.clickButton("Add");
   await expect(vault.row("Here")).toBeVisible();
 });
 
@@ -345,14 +345,14 @@ function secretOf(n: number): string {
 }
 
 /** Returns 0 if the element does not exist. */
-async function height(it: Locator): Promise<number> {
-  return (await it.count()) > 0 ? ((await it.boundingBox())?.height ?? 0) : 0;
+async function height(item: Locator): Promise<number> {
+  return (await item.count()) > 0 ? ((await item.boundingBox())?.height ?? 0) : 0;
 }
 
 test("entries synchronise with the open2fa program in both directions", { tag: "@slow" }, async ({ visitor, portal }) => {
   const { vault, page } = visitor;
   await vault.open();
-  const id = await vault.make();
+  const id = await vault.create();
   await vault.add({ key: OTHER, issuer: "Sealed", account: "ada" });
   await vault.expectStatus("Added.");
   const [laptop, phone] = [new Open2fa(portal.origin, id), new Open2fa(portal.origin, id)];
@@ -373,7 +373,7 @@ test("entries synchronise with the open2fa program in both directions", { tag: "
     expect(phone.list()).toEqual({ Shop: KEY, Game: "MFRGGZDFMZTWQ2LK" });
 
     await vault.edit("Shop");
-    await vault.do("Convert", vault.dialog);
+    await vault.clickButton("Convert", vault.dialog);
     await vault.expectStatus("Converted.");
     await expect(vault.row("Shop").getByText("open2fa")).toBeHidden();
     await vault.expectCode("Shop", shop);
@@ -386,7 +386,7 @@ test("entries synchronise with the open2fa program in both directions", { tag: "
     await vault.add({ key: "MFRGGZDFMZTWQ2LK", account: "Third", old: true });
     await vault.expectStatus("Added.");
     await vault.choose("Import and export");
-    await vault.do("Convert all");
+    await vault.clickButton("Convert all");
     await vault.expectStatus("Converted entries: 1.");
     await expect(page.getByText("open2fa", { exact: true }).locator("visible=true")).toHaveCount(0);
   } finally {
@@ -395,13 +395,13 @@ test("entries synchronise with the open2fa program in both directions", { tag: "
   }
 });
 
-test("an entry in the open2fa format keeps its code when it is converted", { tag: "@slow" }, async ({ visitor: { vault } }) => {
+test("entry in the open2fa format keeps its code when it is converted", { tag: "@slow" }, async ({ visitor: { vault } }) => {
   await vault.open();
-  await vault.make();
+  await vault.create();
   await vault.add({ key: KEY, account: "Shop", old: true });
   await expect(vault.row("Shop").getByText("open2fa")).toBeVisible();
   await vault.edit("Shop");
-  await vault.do("Convert", vault.dialog);
+  await vault.clickButton("Convert", vault.dialog);
   await vault.expectStatus("Converted.");
   await expect(vault.row("Shop").getByText("open2fa")).toBeHidden();
   await vault.expectCode("Shop", new TotpApp(KEY));

@@ -5,24 +5,24 @@ import { expect, test } from "../fixtures/test.ts";
 import type { Visitor } from "../pages/visitor.ts";
 import { texts } from "../pages/texts.ts";
 
-test("the walkthrough with the demo tools reaches level 3 and can be restarted", async ({ visitor }) => {
+test("walkthrough with the demo tools reaches level 3 and can be restarted", async ({ visitor }) => {
   const { overview, emailCode, outbox, totp, hotp, phone, securityKeys: keys } = visitor;
   await SecurityKey.plugIn(visitor.page);
   await overview.open();
   await overview.continueTo(texts.toEmailCode);
   await emailCode.requestCode("ada@example.org");
   await emailCode.followLink("outbox");
-  const mailed = await outbox.newestCode();
+  const emailedCode = await outbox.newestCode();
   await outbox.followLink(texts.backToEmailCode);
-  await emailCode.type(mailed);
+  await emailCode.type(emailedCode);
 
   await emailCode.followLink(texts.toTotp);
   await totp.choose();
   await totp.followLink(texts.toPhone);
   await phone.scan();
-  const shown = await phone.shownCode();
+  const appCode = await phone.shownCode();
   await phone.followLink(texts.backToTotp);
-  await totp.type(shown);
+  await totp.type(appCode);
 
   await totp.followLink(texts.toHotp);
   await hotp.choose();
@@ -34,17 +34,17 @@ test("the walkthrough with the demo tools reaches level 3 and can be restarted",
 
   await hotp.followLink(texts.toSecurityKey);
   await keys.register();
-  await keys.try();
+  await keys.verify();
   await keys.expectMessage("works.");
   await overview.open();
   await isComplete(visitor);
-  await startsOver(visitor);
+  await expectRestart(visitor);
 });
 
 test.describe("with external programs", () => {
   test.use({ mailDelivery: "mail server" });
 
-  test("the walkthrough with SMTP, zbarimg, oathtool and a U2F key reaches level 3 and can be restarted", { tag: "@redis" }, async ({ visitor, mail }) => {
+  test("walkthrough with SMTP, zbarimg, oathtool and a U2F key reaches level 3 and can be restarted", { tag: "@redis" }, async ({ visitor, mail }) => {
     const { overview, emailCode, totp, hotp, securityKeys: keys, page } = visitor;
     await SecurityKey.plugIn(page, { protocol: "u2f" });
     await overview.open();
@@ -55,21 +55,21 @@ test.describe("with external programs", () => {
 
     await emailCode.followLink(texts.toTotp);
     await totp.choose();
-    const app = TotpApp.of(scan(await page.screenshot({ fullPage: true })));
+    const app = TotpApp.fromUri(scan(await page.screenshot({ fullPage: true })));
     await totp.type(app.now());
 
     await totp.followLink(texts.toHotp);
     await hotp.choose();
-    const seen = new URL(scan(await page.screenshot({ fullPage: true })));
-    expect(seen.searchParams.get("counter")).toBe("0");
-    await hotp.type(hotpCode(seen.searchParams.get("secret") ?? "", 0));
+    const scanned = new URL(scan(await page.screenshot({ fullPage: true })));
+    expect(scanned.searchParams.get("counter")).toBe("0");
+    await hotp.type(hotpCode(scanned.searchParams.get("secret") ?? "", 0));
 
     await hotp.followLink(texts.toSecurityKey);
     await keys.register();
-    await keys.try();
+    await keys.verify();
     await overview.open();
     await isComplete(visitor);
-    await startsOver(visitor);
+    await expectRestart(visitor);
   });
 });
 
@@ -83,7 +83,7 @@ async function isComplete({ overview }: Visitor) {
 }
 
 /** Deletes the session, and checks that nothing of it is left. */
-async function startsOver({ overview, totp, page }: Visitor) {
+async function expectRestart({ overview, totp, page }: Visitor) {
   const before = await page.context().cookies();
   await overview.startOver();
   await overview.expectHeading(texts.walkthrough);

@@ -1,4 +1,4 @@
-// Scenarios for the pages of an account, in every state that a person can reach within minutes.
+// Scenarios for the pages of an account, in every state reachable without a long wait.
 import { hotpCode } from "../fixtures/authenticator.ts";
 import { SecurityKey } from "../fixtures/security-key.ts";
 import { ADA } from "../pages/visitor.ts";
@@ -17,7 +17,7 @@ export const accountScenarios: Record<string, Scenario> = {
     const code = await visitor.readCode();
     await signIn.type("");
     await checkpoint("sign-in-code-missing");
-    await signIn.type(otherThan(code));
+    await signIn.type(wrongCode(code));
     await checkpoint("sign-in-code-wrong");
     await signIn.resend();
     await checkpoint("sign-in-too-soon");
@@ -41,7 +41,7 @@ export const accountScenarios: Record<string, Scenario> = {
     await signIn.open();
     await signIn.requestCode(ADA);
     const code = await visitor.readCode();
-    for (let tries = 0; tries < 5; tries++) await signIn.type(otherThan(code));
+    for (let tries = 0; tries < 5; tries++) await signIn.type(wrongCode(code));
     await checkpoint("sign-in-void");
   },
 
@@ -140,11 +140,11 @@ export const accountScenarios: Record<string, Scenario> = {
   },
 
   async "save to account"(visitor, checkpoint) {
-    const { keep, overview, totp, page } = visitor;
-    await keep.open();
+    const { saveToAccount, overview, totp, page } = visitor;
+    await saveToAccount.open();
     await checkpoint("keep-no-address");
     await visitor.confirmAddress();
-    await keep.open();
+    await saveToAccount.open();
     await checkpoint("keep-nothing");
     await SecurityKey.plugIn(page);
     await visitor.enrolTotp();
@@ -153,24 +153,24 @@ export const accountScenarios: Record<string, Scenario> = {
     await totp.open();
     await overview.open();
     await checkpoint("overview-keep");
-    await keep.open();
+    await saveToAccount.open();
     await checkpoint("keep");
-    await keep.keep();
+    await saveToAccount.save();
     await checkpoint("account-kept");
   },
 
   async "existing account"(visitor, checkpoint) {
-    const { keep, account } = visitor;
+    const { saveToAccount, account } = visitor;
     await visitor.signInByEmail();
     await account.signOut();
     await visitor.confirmAddress();
-    await keep.open();
-    await keep.keep();
+    await saveToAccount.open();
+    await saveToAccount.save();
     await checkpoint("keep-exists");
   },
 
 };
 
-function otherThan(code: string): string {
+function wrongCode(code: string): string {
   return code.slice(0, -1) + ((Number(code.at(-1)) + 1) % 10);
 }

@@ -1,10 +1,10 @@
-// Scenarios for the pages for API keys, in every state that a person can reach within minutes.
+// Scenarios for the pages for API keys, in every state reachable without a long wait.
 import { ADA } from "../pages/visitor.ts";
 import type { Scenario } from "./scenarios.ts";
 import { COOLDOWN_SECONDS } from "../fixtures/clock.ts";
 import { t } from "../pages/i18n.ts";
 
-const NOT_ONE = "0".repeat(40);
+const MALFORMED = "0".repeat(40);
 const WRONG = `${"A".repeat(43)}=`;
 
 export const clientScenarios: Record<string, Scenario> = {
@@ -28,7 +28,7 @@ export const clientScenarios: Record<string, Scenario> = {
     const key = await visitor.readKey();
     await clients.press("Email me a key");
     await checkpoint("clients-too-soon");
-    await clients.activate(NOT_ONE);
+    await clients.activate(MALFORMED);
     await checkpoint("clients-no-such-key");
     await clients.activate(key);
     await checkpoint("clients-secret");

@@ -1,4 +1,4 @@
-// Scenarios for the pages that need applications behind the gate.
+// Scenarios for the forward auth pages.
 import { type Browser, type BrowserContext, type Route, expect } from "@playwright/test";
 import type { Postern } from "../fixtures/postern.ts";
 import { Monitor } from "../fixtures/monitor.ts";
@@ -50,19 +50,19 @@ export async function appPasswordScenario(visitor: Visitor, checkpoint: Checkpoi
   await checkpoint("app-password-too-many");
 }
 
-/** Stands in for the applications and their reverse proxy, which asks the portal about each request. */
+/** Simulates a forward auth reverse proxy and its applications. */
 class Proxy {
   passesCookies = true;
-  /** Whether requests that the gate lets through get a response without content, after which a browser stays where it is. */
+  /** Whether allowed requests get an empty response, so that the browser does not navigate. */
   isEmpty = false;
 
   constructor(private readonly context: BrowserContext, private readonly portal: Postern) {}
 
   async start() {
-    await this.context.route(/^https:\/\/(calendar|board|files|other)\.postern\.localhost\//, (route) => this.answer(route));
+    await this.context.route(/^https:\/\/(calendar|board|files|other)\.postern\.localhost\//, (route) => this.response(route));
   }
 
-  private async answer(route: Route) {
+  private async response(route: Route) {
     const { host, pathname, search } = new URL(route.request().url());
     const cookies = this.passesCookies ? await this.context.cookies(route.request().url()) : [];
     const headers = {
@@ -83,7 +83,7 @@ class Proxy {
   }
 }
 
-/** From an application to the sign-in and back, and through everything that can go wrong. `checkpoint` gets the browser. */
+/** Covers the sign-in redirect from an application and its error pages. `checkpoint` gets the browser. */
 export async function applicationScenario(browser: Browser, portal: Postern, checkpointFor: (visitor: Visitor) => Checkpoint) {
   const context = await browser.newContext({ baseURL: portal.origin, ignoreHTTPSErrors: true });
   const proxy = new Proxy(context, portal);
@@ -91,15 +91,15 @@ export async function applicationScenario(browser: Browser, portal: Postern, che
   // Unlike the other pages, these have a style of their own, as applications show them too.
   const visitor = new Visitor(await context.newPage(), new Monitor(portal.origin));
   const [page, checkpoint] = [visitor.page, checkpointFor(visitor)];
-  const opens = async (url: string, heading: string | RegExp, state: string) => {
+  const expectPage = async (url: string, heading: string | RegExp, state: string) => {
     await page.goto(`https://${url}`);
     await expect(page.getByRole("heading", { level: 1 })).toHaveText(t(heading));
     await checkpoint(state);
   };
 
-  await opens("other.postern.localhost/", "This page is not available", "gate-no-rule");
-  await opens("files.postern.localhost/public//x", "This page is not available", "gate-ambiguous-path");
-  await opens("calendar.postern.localhost/week", /Sign in/, "gate-sign-in");
+  await expectPage("other.postern.localhost/", "This page is not available", "gate-no-rule");
+  await expectPage("files.postern.localhost/public//x", "This page is not available", "gate-ambiguous-path");
+  await expectPage("calendar.postern.localhost/week", /Sign in/, "gate-sign-in");
   await visitor.signIn.requestCode("ada@example.org");
   await visitor.signIn.type(await visitor.readCode());
   await checkpoint("account-new-from-application");
@@ -109,18 +109,18 @@ export async function applicationScenario(browser: Browser, portal: Postern, che
   await expect(heading).toHaveText("Hello ada@example.org");
   expect(page.url()).toBe("https://calendar.postern.localhost/week");
   await context.clearCookies({ name: "__Secure-postern-gate" });
-  await opens("calendar.postern.localhost/", /does not recognise you/, "gate-cookie-refused");
+  await expectPage("calendar.postern.localhost/", /does not recognise you/, "gate-cookie-refused");
   // The next attempt issues the cookie again.
   proxy.isEmpty = true;
-  await opens("calendar.postern.localhost/", "You are signed in", "gate-opening");
+  await expectPage("calendar.postern.localhost/", "You are signed in", "gate-opening");
   proxy.isEmpty = false;
   await page.getByRole("link", { name: t(/calendar/) }).click();
   await expect(heading).toHaveText("Hello ada@example.org");
 
-  await opens("calendar.postern.localhost/admin", /needs a second factor/, "gate-needs-factor");
-  await opens("board.postern.localhost/", /do not have access/, "gate-not-allowed");
+  await expectPage("calendar.postern.localhost/admin", /needs a second factor/, "gate-needs-factor");
+  await expectPage("board.postern.localhost/", /do not have access/, "gate-not-allowed");
   proxy.passesCookies = false;
-  await opens("calendar.postern.localhost/", /does not recognise you/, "gate-cookie-not-passed-on");
+  await expectPage("calendar.postern.localhost/", /does not recognise you/, "gate-cookie-not-passed-on");
   await page.goto("/gate?ticket=old");
   await checkpoint("gate-expired");
   await context.close();

@@ -53,7 +53,7 @@ async function installAxe(page: Page) {
 
 /** Stops automatic reloads. A page with a code reloads when the code expires, which would remove axe. */
 function stopReloads(page: Page) {
-  return page.evaluate(() => document.querySelectorAll("[data-reload]").forEach((it) => it.removeAttribute("data-reload")));
+  return page.evaluate(() => document.querySelectorAll("[data-reload]").forEach((item) => item.removeAttribute("data-reload")));
 }
 
 /** Returns the elements that extend beyond the right edge of the screen. */
@@ -61,29 +61,29 @@ function overflow(page: Page): Promise<string[]> {
   return page.evaluate(() => {
     const { scrollWidth, clientWidth } = document.documentElement;
     if (scrollWidth <= clientWidth) return [];
-    const wide = [...document.querySelectorAll("body *")].filter((it) => it.getBoundingClientRect().right > clientWidth + 0.5);
-    return wide.map((it) => `${it.tagName}.${it.getAttribute("class")}`);
+    const wide = [...document.querySelectorAll("body *")].filter((item) => item.getBoundingClientRect().right > clientWidth + 0.5);
+    return wide.map((item) => `${item.tagName}.${item.getAttribute("class")}`);
   });
 }
 
-/** The same with every word 40 % longer, to simulate other languages. Restores the texts afterwards. */
+/** Checks overflow with every word 40 % longer, to simulate other languages. Restores the texts afterwards. */
 async function overflowOfLongWords(page: Page): Promise<string[]> {
   const words = await page.evaluateHandle(() => {
-    const kept = new Map<Text, string>();
+    const originals = new Map<Text, string>();
     const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
     while (texts.nextNode()) {
       const text = texts.currentNode as Text;
       // Codes, keys and addresses are the same in every language.
       if (text.parentElement?.closest("script, style, textarea, code, bdi, time, [dir=ltr]")) continue;
-      kept.set(text, text.data);
+      originals.set(text, text.data);
       text.data = text.data.replace(/\p{L}+/gu, (word) => word + word.slice(0, Math.ceil(word.length * 0.4)));
       // A heading can contain a name that somebody typed, or a German compound.
       if (text.parentElement?.closest("h1, h2")) text.data += ` ${"W".repeat(40)}`;
     }
-    return kept;
+    return originals;
   });
   const wide = await overflow(page);
-  await words.evaluate((kept) => kept.forEach((data, text) => (text.data = data)));
+  await words.evaluate((originals) => originals.forEach((data, text) => (text.data = data)));
   return wide;
 }
 

@@ -10,7 +10,7 @@ export const referenceScenarios: Record<string, Scenario> = {
     const reference = new Reference(page, monitor);
     await reference.open();
     await checkpoint("reference");
-    await reference.tries("Set up an authenticator app");
+    await reference.sendRequest("Set up an authenticator app");
     await reference.expandOperation("Verify a code of a user");
     await checkpoint("reference-unfolded");
   },

@@ -1,4 +1,4 @@
-// Scenarios for the pages of a visit, in every state that a person can reach. `checkpoint` is called for each state.
+// Scenarios for every state of an anonymous session's pages. `checkpoint` is called for each state.
 import { TotpApp, DEFAULT_SETTINGS, hotpCode } from "../fixtures/authenticator.ts";
 import { SecurityKey } from "../fixtures/security-key.ts";
 import type { Redis } from "../fixtures/redis.ts";
@@ -8,7 +8,7 @@ import type { Postern } from "../fixtures/postern.ts";
 export type Checkpoint = (state: string) => Promise<void>;
 export type Scenario = (visitor: Visitor, checkpoint: Checkpoint, portal: Postern) => Promise<void>;
 
-const NO_ADDRESSES = {
+const INVALID_ADDRESSES = {
   missing: "",
   "no-address": "ada",
   "not-ascii": "jürgen@example.org",
@@ -24,7 +24,7 @@ export const visitScenarios: Record<string, Scenario> = {
     await checkpoint("outbox-empty");
     await emailCode.open();
     await checkpoint("email-ask");
-    for (const [name, typed] of Object.entries(NO_ADDRESSES)) {
+    for (const [name, typed] of Object.entries(INVALID_ADDRESSES)) {
       await emailCode.requestCode(typed);
       await checkpoint(`email-ask-${name}`);
     }
@@ -38,7 +38,7 @@ export const visitScenarios: Record<string, Scenario> = {
     await checkpoint("email-code-missing");
     await emailCode.type("12345");
     await checkpoint("email-code-malformed");
-    await emailCode.type(otherThan(code));
+    await emailCode.type(wrongCode(code));
     await checkpoint("email-code-wrong");
     await emailCode.resend();
     await checkpoint("email-code-too-soon");
@@ -53,7 +53,7 @@ export const visitScenarios: Record<string, Scenario> = {
   async "invalidated email code"(visitor, checkpoint) {
     const { emailCode } = visitor;
     const code = await visitor.requestEmailCode();
-    for (let tries = 0; tries < 5; tries++) await emailCode.type(otherThan(code));
+    for (let tries = 0; tries < 5; tries++) await emailCode.type(wrongCode(code));
     await checkpoint("email-code-void");
     await emailCode.useAnotherAddress();
     await checkpoint("email-another");
@@ -144,12 +144,12 @@ export const visitScenarios: Record<string, Scenario> = {
     await checkpoint("keys-registered");
     await keys.attemptRegistration();
     await checkpoint("keys-already");
-    await keys.try();
+    await keys.verify();
     await checkpoint("keys-passed");
     await keys.reload();
     await checkpoint("keys-passed-later");
     await first.setSignCount(0);
-    await keys.try();
+    await keys.verify();
     await checkpoint("keys-cloned");
     await first.unplug();
     await SecurityKey.plugIn(page, { transport: "internal", hasResidentKey: true, hasUserVerification: true, isUserVerified: true });
@@ -234,7 +234,7 @@ export const visitScenarios: Record<string, Scenario> = {
     await keys.register("Blue key");
     for (let tries = 0; tries < 5; tries++) {
       await key.setSignCount(0);
-      await keys.try();
+      await keys.verify();
     }
     await keys.reload();
     await checkpoint("keys-throttled");
@@ -253,7 +253,7 @@ export const visitScenarios: Record<string, Scenario> = {
     await checkpoint("hotp-just-paired");
     await keys.open();
     await keys.register();
-    await keys.try();
+    await keys.verify();
     await checkpoint("keys-just-passed");
     await overview.open();
     await checkpoint("overview-complete");
@@ -301,12 +301,12 @@ export async function storeOutageScenario(visitor: Visitor, checkpoint: Checkpoi
 }
 
 /** Returns the result of actions on another page, and goes back to the HOTP page. */
-async function after({ hotp }: Visitor, elsewhere: Promise<string>): Promise<string> {
-  const brought = await elsewhere;
+async function after({ hotp }: Visitor, pending: Promise<string>): Promise<string> {
+  const result = await pending;
   await hotp.open();
-  return brought;
+  return result;
 }
 
-function otherThan(code: string): string {
+function wrongCode(code: string): string {
   return code.slice(0, -1) + ((Number(code.at(-1)) + 1) % 10);
 }

@@ -26,7 +26,7 @@ test.describe(() => {
   });
 });
 
-test("the store outage page is captured", async ({ visitor, redis }) => {
+test("store outage page is captured", async ({ visitor, redis }) => {
   await storeOutageScenario(visitor, (state) => screenshot(visitor.page, state), redis);
 });
 

@@ -15,10 +15,10 @@ export const vaultScenarios: Record<string, Scenario> = {
     await vault.openWith("00000000-0000-0000-0000-000000000000");
     await vault.expectStatus("Nothing is stored");
     await checkpoint("vault-nothing-stored");
-    await vault.do("Create a vault");
+    await vault.clickButton("Create a vault");
     await page.getByRole("group", { name: t("Vault ID") }).waitFor();
     await checkpoint("vault-made");
-    await vault.do("I’ve saved it");
+    await vault.clickButton("I’ve saved it");
     await vault.expectOpen();
     await checkpoint("vault-empty");
     await vault.add({ key: "1" });
@@ -30,7 +30,7 @@ export const vaultScenarios: Record<string, Scenario> = {
     await vault.expectStatus("Added.");
     await vault.add({ key: KEY.slice(0, 16), issuer: "", account: "old one", type: "totp", old: true });
     await vault.expectStatus("Added.");
-    await vault.do("Next code for The house of the analytical engine");
+    await vault.clickButton("Next code for The house of the analytical engine");
     await vault.code("The house of the analytical engine");
     await checkpoint("vault-open");
     await page.locator("summary", { hasText: t("More") }).click();
@@ -40,19 +40,19 @@ export const vaultScenarios: Record<string, Scenario> = {
     await vault.expectStatus("Nothing was imported.");
     await vault.exportLinks();
     await checkpoint("vault-in-and-out");
-    await vault.leave();
+    await vault.closeDialog();
     await vault.edit("GitHub");
     await vault.dialog.getByText(t("Advanced settings")).click();
     await vault.dialog.getByLabel(t("Seconds for each code")).fill("3");
-    await vault.do("Save", vault.dialog);
+    await vault.clickButton("Save", vault.dialog);
     await vault.expectStatus("A setting is not valid.");
     await checkpoint("vault-edit-bad");
-    await vault.leave();
+    await vault.closeDialog();
     await vault.edit("old one");
-    await vault.do("Show QR code");
+    await vault.clickButton("Show QR code");
     await page.getByRole("img", { name: t("QR code of this entry") }).waitFor();
     await checkpoint("vault-edit-old");
-    await vault.do("Delete", vault.dialog);
+    await vault.clickButton("Delete", vault.dialog);
     await vault.expectStatus("Deleted.");
     await checkpoint("vault-deleted");
   },

@@ -6,11 +6,11 @@
 /**
  * The maximum number of pixels along the longer side. Larger photos are scaled down, because more pixels do not help.
  */
-const LONGEST = 2400;
+const MAX_SIDE = 2400;
 
 /** Reads the pixels in a browser. @param {ImageBitmap} bitmap @returns {Pixels} */
 export function pixelsOf(bitmap) {
-  const scale = Math.min(1, LONGEST / Math.max(bitmap.width, bitmap.height));
+  const scale = Math.min(1, MAX_SIDE / Math.max(bitmap.width, bitmap.height));
   const width = Math.max(1, Math.round(bitmap.width * scale));
   const height = Math.max(1, Math.round(bitmap.height * scale));
   const canvas = Object.assign(document.createElement("canvas"), { width, height });
@@ -21,25 +21,25 @@ export function pixelsOf(bitmap) {
   return context.getImageData(0, 0, width, height);
 }
 
-/** Replaces transparency by white, the colour of paper. @param {Pixels} picture @returns {Pixels} */
+/** Composites the image onto a white background. @param {Pixels} picture @returns {Pixels} */
 export function onWhite({ data, width, height }) {
   const out = new Uint8ClampedArray(data);
-  for (let at = 0; at < out.length; at += 4) {
-    const alpha = (out[at + 3] ?? 255) / 255;
+  for (let i = 0; i < out.length; i += 4) {
+    const alpha = (out[i + 3] ?? 255) / 255;
     if (alpha === 1) continue;
-    for (let channel = at; channel < at + 3; channel += 1) out[channel] = 255 + ((out[channel] ?? 255) - 255) * alpha;
-    out[at + 3] = 255;
+    for (let channel = i; channel < i + 3; channel += 1) out[channel] = 255 + ((out[channel] ?? 255) - 255) * alpha;
+    out[i + 3] = 255;
   }
   return { data: out, width, height };
 }
 
-/** Replaces each pixel by a square of `by` pixels. @param {Pixels} picture @param {number} by @returns {Pixels} */
-export function enlarged({ data, width, height }, by) {
-  const out = { data: new Uint8ClampedArray(width * by * height * by * 4), width: width * by, height: height * by };
+/** Replaces each pixel by a square of `scale` pixels. @param {Pixels} picture @param {number} scale @returns {Pixels} */
+export function upscale({ data, width, height }, scale) {
+  const out = { data: new Uint8ClampedArray(width * scale * height * scale * 4), width: width * scale, height: height * scale };
   const [from, to] = [words(data), words(out.data)];
   for (let y = 0; y < out.height; y += 1) {
-    const row = Math.floor(y / by) * width;
-    for (let x = 0; x < out.width; x += 1) to[y * out.width + x] = from[row + Math.floor(x / by)] ?? 0;
+    const row = Math.floor(y / scale) * width;
+    for (let x = 0; x < out.width; x += 1) to[y * out.width + x] = from[row + Math.floor(x / scale)] ?? 0;
   }
   return out;
 }

@@ -1,10 +1,10 @@
 // @ts-check
 /** Reads and draws QR codes by the `qr` library in `vendor/`, which is loaded only when it is needed. */
-import { enlarged, onWhite, pixelsOf } from "./picture.js";
+import { upscale, onWhite, pixelsOf } from "./picture.js";
 
 /** @typedef {import("./picture.js").Pixels} Pixels */
 
-/** The effort of the library at each size: the number of tries, and the milliseconds after which no new one starts. */
+/** Decoder limits per image size: attempts, and time in milliseconds. */
 const EFFORT = { effort: 8, timeLimit: 1000 };
 
 /**
@@ -31,7 +31,7 @@ export async function read(image) {
  */
 function* sizes(picture) {
   yield picture;
-  if (Math.max(picture.width, picture.height) < 800) yield enlarged(picture, 3);
+  if (Math.max(picture.width, picture.height) < 800) yield upscale(picture, 3);
 }
 
 /**

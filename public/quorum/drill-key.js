@@ -6,7 +6,7 @@
 import * as base64url from "../vault/base64url.js";
 import { getPublicKeyAsync, signAsync } from "./vendor/index.js";
 
-/** Separates these keys and signatures from all others. */
+/** Domain separator for keys and signatures. */
 const CONTEXT = "postern quorum drill v1";
 
 const utf8 = new TextEncoder();
@@ -26,7 +26,7 @@ export async function publicKeyOf(share) {
 /**
  * Signs the challenge of a drill. Returns the signature as base64url.
  * @param {import("./share.js").Share} share
- * @param {string} id that of the drill
+ * @param {string} id the drill ID
  * @param {string} challenge
  */
 export async function sign(share, id, challenge) {

@@ -1,29 +1,29 @@
 // @ts-check
 /** Answers a drill: signs its challenge on the page and sends the signature. The share is not part of a form. */
-import { Flaw } from "../vault/flaw.js";
-import { the } from "../vault/page/parts.js";
-import { clearMessages } from "../vault/page/says.js";
-import { refuse } from "./refuse.js";
+import { InputError } from "../vault/flaw.js";
+import { query } from "../vault/page/dom.js";
+import { clearMessages } from "../vault/page/messages.js";
+import { showError } from "./errors.js";
 
-const area = the(HTMLElement, '[data-stage="drill"]');
-const form = the(HTMLFormElement, "form", area);
+const area = query(HTMLElement, '[data-stage="drill"]');
+const form = query(HTMLFormElement, "form", area);
 
 async function answer() {
   const [{ read }, { publicKeyOf, sign }] = await Promise.all([import("./share.js"), import("./drill-key.js")]);
   const { id = "", challenge = "", keys = "" } = area.dataset;
-  const share = await read(the(HTMLTextAreaElement, "textarea", area).value);
-  if (!share) throw new Flaw("share");
+  const share = await read(query(HTMLTextAreaElement, "textarea", area).value);
+  if (!share) throw new InputError("share");
   const publicKey = await publicKeyOf(share);
-  if (!keys.split(" ").includes(publicKey)) throw new Flaw("other-group");
-  the(HTMLInputElement, '[name="public_key"]', form).value = publicKey;
-  the(HTMLInputElement, '[name="signature"]', form).value = await sign(share, id, challenge);
+  if (!keys.split(" ").includes(publicKey)) throw new InputError("other-group");
+  query(HTMLInputElement, '[name="public_key"]', form).value = publicKey;
+  query(HTMLInputElement, '[name="signature"]', form).value = await sign(share, id, challenge);
   form.submit();
 }
 
 form.addEventListener("submit", (event) => {
   event.preventDefault();
   clearMessages();
-  answer().catch(refuse);
+  answer().catch(showError);
 });
 area.hidden = false;
 // It is for browsers without scripts, and for shares that are kept on another machine.

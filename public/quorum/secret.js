@@ -1,7 +1,7 @@
 // @ts-check
 /** The secret that is split: a TOTP key with its settings. */
 import * as base32 from "../vault/base32.js";
-import { Flaw } from "../vault/flaw.js";
+import { InputError } from "../vault/flaw.js";
 import { check, fieldsOf, isUri } from "../vault/otpauth.js";
 
 /**
@@ -10,7 +10,7 @@ import { check, fieldsOf, isUri } from "../vault/otpauth.js";
  */
 
 /**
- * Reads a setup key or an `otpauth:` URI, with the limits of `app/src/quorum/shared_secret.rs`. Throws a Flaw that names
+ * Reads a setup key or an `otpauth:` URI, with the limits of `app/src/quorum/shared_secret.rs`. Throws an InputError that names
  * what is wrong: `scheme`, `migration`, `type`, `counter`, `secret`, `length`, `algorithm`, `digits`, `period`, `issuer`,
  * `account`.
  * @param {string} text
@@ -20,11 +20,11 @@ export function readSecret(text) {
   // Codes may be valid for longer than those in a vault.
   const { period, ...fields } = isUri(text) ? fieldsOf(text) : { secret: text, period: "" };
   const { type, secret, algorithm, digits } = check(fields);
-  if (type === "hotp") throw new Flaw("counter");
-  if (type === "steam") throw new Flaw("type");
+  if (type === "hotp") throw new InputError("counter");
+  if (type === "steam") throw new InputError("type");
   const key = base32.decode(secret) ?? new Uint8Array();
-  if (key.length < 10 || key.length > 128) throw new Flaw("length");
+  if (key.length < 10 || key.length > 128) throw new InputError("length");
   const seconds = Number(period || 30);
-  if (!Number.isInteger(seconds) || seconds < 15 || seconds > 255) throw new Flaw("period");
+  if (!Number.isInteger(seconds) || seconds < 15 || seconds > 255) throw new InputError("period");
   return { key, algorithm, digits, period: seconds };
 }

@@ -7,7 +7,7 @@
 
 /** @typedef {(length: number) => Uint8Array<ArrayBuffer>} Random returns random bytes */
 
-/** Multiplies in GF(256). Takes the same time for all numbers. @param {number} a @param {number} b */
+/** Multiplies in GF(256) in constant time. @param {number} a @param {number} b */
 function product(a, b) {
   let result = 0;
   for (let bit = 0; bit < 8; bit++) {
@@ -28,7 +28,7 @@ export function split(secret, { threshold, size }, random) {
   // For each power of the index one coefficient for every byte. The highest one may be 0: otherwise a byte of a share could
   // not equal that of the secret, which would reveal something.
   const coefficients = Array.from({ length: threshold - 1 }, () => random(secret.length));
-  const valueAt = (/** @type {number} */ index, /** @type {number} */ at) =>
-    product(coefficients.reduceRight((sum, of) => product(sum, index) ^ (of[at] ?? 0), 0), index) ^ (secret[at] ?? 0);
-  return Array.from({ length: size }, (_, share) => secret.map((_, at) => valueAt(share + 1, at)));
+  const valueAt = (/** @type {number} */ index, /** @type {number} */ i) =>
+    product(coefficients.reduceRight((sum, row) => product(sum, index) ^ (row[i] ?? 0), 0), index) ^ (secret[i] ?? 0);
+  return Array.from({ length: size }, (_, share) => secret.map((_, i) => valueAt(share + 1, i)));
 }

@@ -18,7 +18,7 @@ const ALGORITHMS = ["SHA1", "SHA256", "SHA512"];
 const [HEAD, CHECKSUM] = [52, 4];
 
 /** The maximum length of the data that is read, in characters. */
-const LONGEST = 400;
+const MAX_LENGTH = 400;
 
 const utf8 = new TextEncoder();
 
@@ -26,7 +26,7 @@ const utf8 = new TextEncoder();
 const randomBytes = (length) => crypto.getRandomValues(new Uint8Array(length));
 
 /** @param {(Uint8Array | number[])[]} parts */
-const joined = (...parts) => Uint8Array.from(parts.flatMap((part) => [...part]));
+const concat = (...parts) => Uint8Array.from(parts.flatMap((part) => [...part]));
 
 /** @param {Uint8Array<ArrayBuffer>} bytes */
 const sha256 = async (bytes) => new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
@@ -40,19 +40,19 @@ const sha256 = async (bytes) => new Uint8Array(await crypto.subtle.digest("SHA-2
  */
 export async function deal({ key, algorithm, digits, period }, { threshold, size }, random = randomBytes) {
   const [id, salt] = [random(16), random(16)];
-  const payload = joined(salt, [ALGORITHMS.indexOf(algorithm) + 1, digits, period], key);
-  const commitment = await sha256(joined(utf8.encode("postern quorum v1"), payload));
+  const payload = concat(salt, [ALGORITHMS.indexOf(algorithm) + 1, digits, period], key);
+  const commitment = await sha256(concat(utf8.encode("postern quorum v1"), payload));
   const prefix = base32.encode(id.subarray(0, 5));
-  const line = async (/** @type {Uint8Array} */ bytes, /** @type {number} */ at) => {
-    const body = joined([VERSION], id, [threshold, size, at + 1], commitment, bytes);
-    return `${prefix}$${at + 1}$${base64url.encode(joined(body, await checksum(prefix, body)))}`;
+  const line = async (/** @type {Uint8Array} */ bytes, /** @type {number} */ i) => {
+    const body = concat([VERSION], id, [threshold, size, i + 1], commitment, bytes);
+    return `${prefix}$${i + 1}$${base64url.encode(concat(body, await checksum(prefix, body)))}`;
   };
   return { prefix, shares: await Promise.all(split(payload, { threshold, size }, random).map(line)) };
 }
 
 /** @param {string} prefix @param {Uint8Array} body */
 async function checksum(prefix, body) {
-  return (await sha256(joined(utf8.encode(prefix), body))).subarray(0, CHECKSUM);
+  return (await sha256(concat(utf8.encode(prefix), body))).subarray(0, CHECKSUM);
 }
 
 /**
@@ -65,12 +65,12 @@ export async function read(text) {
   const plain = text.replace(/[\s\p{Cf}\p{Pi}\p{Pf}"'`\\>\u201a\u201e]+/gu, "").replace(/[\p{Pd}\u2212]/gu, "-").replace(/[\uff04\ufe69]/gu, "$");
   for (const [, prefix = "", data = ""] of plain.matchAll(/([a-z2-7]{8})\$\d{1,3}\$([\w-]+)/giu)) {
     // The text after the share may consist of the same characters. The checksum shows where the share ends.
-    for (let length = Math.min(data.length, LONGEST); length > 0; length--) {
+    for (let length = Math.min(data.length, MAX_LENGTH); length > 0; length--) {
       const bytes = base64url.decode(data.slice(0, length));
       if (!bytes || bytes.length <= HEAD + CHECKSUM) continue;
       const [body, sum] = [bytes.slice(0, -CHECKSUM), bytes.slice(-CHECKSUM)];
       const expected = await checksum(prefix.toUpperCase(), body);
-      if (sum.every((byte, at) => byte === expected[at])) return { group: body.slice(1, 17), bytes: body.slice(HEAD) };
+      if (sum.every((byte, i) => byte === expected[i])) return { group: body.slice(1, 17), bytes: body.slice(HEAD) };
     }
   }
   return null;

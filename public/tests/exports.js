@@ -3,19 +3,19 @@ import { createCipheriv, createHash, createHmac, hkdfSync, pbkdf2Sync, randomByt
 
 import { argon2id } from "../vault/vendor/hashes/argon2.js";
 
-const written = (/** @type {unknown} */ json) => Buffer.from(JSON.stringify(json));
+const serialize = (/** @type {unknown} */ json) => Buffer.from(JSON.stringify(json));
 
-/** @param {Uint8Array} key @param {Buffer} plain @param {string} [place] */
-function gcm(key, plain, place = "") {
+/** @param {Uint8Array} key @param {Buffer} plain @param {string} [context] */
+function gcm(key, plain, context = "") {
   const nonce = randomBytes(12);
-  const cipher = createCipheriv("aes-256-gcm", key, nonce).setAAD(Buffer.from(place));
+  const cipher = createCipheriv("aes-256-gcm", key, nonce).setAAD(Buffer.from(context));
   const sealed = Buffer.concat([cipher.update(plain), cipher.final()]);
   return { nonce, sealed, tag: cipher.getAuthTag() };
 }
 
-/** The nonce, the ciphertext and the tag in one piece. @param {Uint8Array} key @param {Buffer} plain @param {string} [place] */
-function gcmBytes(key, plain, place) {
-  const { nonce, sealed, tag } = gcm(key, plain, place);
+/** The nonce, the ciphertext and the tag in one piece. @param {Uint8Array} key @param {Buffer} plain @param {string} [context] */
+function gcmBytes(key, plain, context) {
+  const { nonce, sealed, tag } = gcm(key, plain, context);
   return Buffer.concat([nonce, sealed, tag]);
 }
 
@@ -30,7 +30,7 @@ export function aegis(db, password) {
   const [master, salt] = [randomBytes(32), randomBytes(32)];
   const cost = { n: 1024, r: 8, p: 1 };
   const slot = gcm(scryptSync(password, salt, 32, { N: cost.n, r: cost.r, p: cost.p }), master);
-  const content = gcm(master, written(db));
+  const content = gcm(master, serialize(db));
   const params = ({ nonce, tag }) => ({ nonce: nonce.toString("hex"), tag: tag.toString("hex") });
   const slots = [{ type: 1, uuid: "1", key: slot.sealed.toString("hex"), key_params: params(slot), ...cost, salt: salt.toString("hex") }];
   return { version: 1, header: { slots, params: params(content) }, db: content.sealed.toString("base64") };
@@ -39,7 +39,7 @@ export function aegis(db, password) {
 /** @param {unknown} services @param {string} password */
 export function twofas(services, password) {
   const salt = randomBytes(256);
-  const { nonce, sealed, tag } = gcm(pbkdf2Sync(password, salt, 10_000, 32, "sha256"), written(services));
+  const { nonce, sealed, tag } = gcm(pbkdf2Sync(password, salt, 10_000, 32, "sha256"), serialize(services));
   const servicesEncrypted = [Buffer.concat([sealed, tag]), salt, nonce].map((part) => part.toString("base64")).join(":");
   return { services: [], groups: [], schemaVersion: 4, servicesEncrypted };
 }
@@ -48,7 +48,7 @@ export function twofas(services, password) {
 export function andotp(entries, password) {
   const [count, salt] = [Buffer.alloc(4), randomBytes(12)];
   count.writeUInt32BE(150_000);
-  return Buffer.concat([count, salt, gcmBytes(pbkdf2Sync(password, salt, 150_000, 32, "sha1"), written(entries))]);
+  return Buffer.concat([count, salt, gcmBytes(pbkdf2Sync(password, salt, 150_000, 32, "sha1"), serialize(entries))]);
 }
 
 /** @param {{ secret: string }[]} tokens @param {string} password */
@@ -64,7 +64,7 @@ export function freeotpPlus(tokens, password) {
 export function proton(entries, password) {
   const salt = randomBytes(16);
   const key = argon2id(password, salt, { m: 19 * 1024, t: 2, p: 1, dkLen: 32 });
-  const content = gcmBytes(key, written(entries), "proton.authenticator.export.v1");
+  const content = gcmBytes(key, serialize(entries), "proton.authenticator.export.v1");
   return { version: 1, salt: salt.toString("base64"), content: content.toString("base64") };
 }
 
@@ -72,14 +72,14 @@ export function proton(entries, password) {
 export function stratum(backup, password) {
   const salt = randomBytes(16);
   const key = argon2id(password, salt, { m: 64 * 1024, t: 3, p: 4, dkLen: 32 });
-  return Buffer.concat([Buffer.from("AUTHENTICATORPRO"), salt, gcmBytes(key, written(backup))]);
+  return Buffer.concat([Buffer.from("AUTHENTICATORPRO"), salt, gcmBytes(key, serialize(backup))]);
 }
 
 /** @param {unknown} backup @param {string} password */
 export function stratumLegacy(backup, password) {
   const [salt, iv] = [randomBytes(20), randomBytes(16)];
   const key = pbkdf2Sync(password, salt, 64_000, 32, "sha1");
-  return Buffer.concat([Buffer.from("AuthenticatorPro"), salt, iv, cbc(key, iv, written(backup))]);
+  return Buffer.concat([Buffer.from("AuthenticatorPro"), salt, iv, cbc(key, iv, serialize(backup))]);
 }
 
 /** @param {unknown} vault @param {string} password @param {{ kdfType: number, kdfIterations: number, kdfMemory?: number, kdfParallelism?: number }} kdf */
@@ -89,21 +89,21 @@ export function bitwarden(vault, password, kdf) {
   const key = kdf.kdfType === 0
     ? pbkdf2Sync(password, salt, kdf.kdfIterations, 32, "sha256")
     : Buffer.from(argon2id(password, createHash("sha256").update(salt).digest(), cost));
-  const [enc, mac] = ["enc", "mac"].map((info) => expanded(key, info));
+  const [enc, mac] = ["enc", "mac"].map((info) => hkdfExpand(key, info));
   const sealed = (/** @type {Buffer} */ plain) => {
     const iv = randomBytes(16);
     const data = cbc(enc, iv, plain);
     const tag = createHmac("sha256", mac).update(iv).update(data).digest();
     return `2.${[iv, data, tag].map((part) => part.toString("base64")).join("|")}`;
   };
-  return { encrypted: true, passwordProtected: true, salt, ...kdf, encKeyValidation_DO_NOT_EDIT: sealed(Buffer.from("1")), data: sealed(written(vault)) };
+  return { encrypted: true, passwordProtected: true, salt, ...kdf, encKeyValidation_DO_NOT_EDIT: sealed(Buffer.from("1")), data: sealed(serialize(vault)) };
 }
 
-/** With the smallest effort for scrypt that makes a difference. @param {string} text @param {string} password */
+/** Uses a low scrypt work factor for speed. @param {string} text @param {string} password */
 export function age(text, password) {
   const [fileKey, salt, nonce] = [randomBytes(16), randomBytes(16), randomBytes(16)];
-  const place = Buffer.concat([Buffer.from("age-encryption.org/v1/scrypt"), salt]);
-  const wrapped = chacha(scryptSync(password, place, 32, { N: 1024, r: 8, p: 1 }), Buffer.alloc(12), fileKey);
+  const context = Buffer.concat([Buffer.from("age-encryption.org/v1/scrypt"), salt]);
+  const wrapped = chacha(scryptSync(password, context, 32, { N: 1024, r: 8, p: 1 }), Buffer.alloc(12), fileKey);
   const base64 = (/** @type {Buffer} */ bytes) => bytes.toString("base64").replace(/=+$/u, "");
   const derived = (/** @type {string} */ info, /** @type {Buffer} */ from) => Buffer.from(hkdfSync("sha256", fileKey, from, info, 32));
   const header = `age-encryption.org/v1\n-> scrypt ${base64(salt)} 10\n${base64(wrapped)}\n---`;
@@ -119,6 +119,6 @@ function chacha(key, nonce, plain) {
 }
 
 /** HKDF-Expand (RFC 5869, section 2.3) of 32 bytes. @param {Buffer} key @param {string} info */
-function expanded(key, info) {
+function hkdfExpand(key, info) {
   return createHmac("sha256", key).update(info).update(Buffer.of(1)).digest();
 }

@@ -5,7 +5,7 @@ import { test } from "node:test";
 
 const file = (/** @type {string} */ path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 
-test("the QR library is the package that end2end/package.json names, unchanged", () => {
+test("vendored QR library matches the pinned npm package", () => {
   const { version } = JSON.parse(file("end2end/node_modules/qr/package.json"));
   assert.equal(version, JSON.parse(file("end2end/package.json")).devDependencies.qr, "npm ci in end2end/");
   const copied = readdirSync(new URL("../qr/vendor", import.meta.url));
@@ -15,7 +15,7 @@ test("the QR library is the package that end2end/package.json names, unchanged",
   }
 });
 
-test("the library that signs in drills is the package that end2end/package.json names, unchanged", () => {
+test("vendored Ed25519 library matches the pinned npm package", () => {
   const folder = "end2end/node_modules/@noble/ed25519";
   assert.equal(JSON.parse(file(`${folder}/package.json`)).version, JSON.parse(file("end2end/package.json")).devDependencies["@noble/ed25519"], "npm ci in end2end/");
   const copied = readdirSync(new URL("../quorum/vendor", import.meta.url));
@@ -23,7 +23,7 @@ test("the library that signs in drills is the package that end2end/package.json 
   for (const name of copied) assert.equal(file(`public/quorum/vendor/${name}`), file(`${folder}/${name}`), `${name}: make quorum-library`);
 });
 
-test("the libraries that decrypt exports are the packages that end2end/package.json names, unchanged", () => {
+test("vendored cipher and hash libraries match the pinned npm packages", () => {
   for (const name of ["ciphers", "hashes"]) {
     const folder = `end2end/node_modules/@noble/${name}`;
     assert.equal(JSON.parse(file(`${folder}/package.json`)).version, JSON.parse(file("end2end/package.json")).devDependencies[`@noble/${name}`], "npm ci in end2end/");
@@ -40,7 +40,7 @@ test("every module is type-checked and uses neither eval nor browser storage", (
     const text = file(`public/${path}`);
     if (!path.includes("/vendor/")) assert.match(text, /^\/\/ @ts-check\n\/\*\*/u, path);
     assert.doesNotMatch(text, /\beval\(|new Function|WebAssembly|localStorage|document\.cookie|console\./u, path);
-    // Only what the user wants to have on this device, encrypted.
+    // Storage is allowed only for opt-in, encrypted offline copies.
     assert.equal(text.includes("indexedDB"), path === "vault/copies.js", path);
   }
 });

@@ -28,8 +28,8 @@ function chunksOf(file) {
   const chunks = new Map();
   for (let at = 8; at < file.length; at += 12 + file.readUInt32BE(at)) {
     const name = file.toString("latin1", at + 4, at + 8);
-    const inside = file.subarray(at + 8, at + 8 + file.readUInt32BE(at));
-    chunks.set(name, Buffer.concat([chunks.get(name) ?? Buffer.alloc(0), inside]));
+    const body = file.subarray(at + 8, at + 8 + file.readUInt32BE(at));
+    chunks.set(name, Buffer.concat([chunks.get(name) ?? Buffer.alloc(0), body]));
   }
   return chunks;
 }
@@ -52,7 +52,7 @@ function rowsOf(bytes, length, height) {
 function predicted(filter, left, above, corner) {
   if (filter < 4) return [0, left, above, (left + above) >> 1][filter];
   const guess = left + above - corner;
-  const far = (/** @type {number} */ of) => Math.abs(guess - of);
-  if (far(left) <= far(above) && far(left) <= far(corner)) return left;
-  return far(above) <= far(corner) ? above : corner;
+  const distance = (/** @type {number} */ value) => Math.abs(guess - value);
+  if (distance(left) <= distance(above) && distance(left) <= distance(corner)) return left;
+  return distance(above) <= distance(corner) ? above : corner;
 }

@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { withoutSpaces } from "../copy.js";
 import { remaining, span } from "../countdown.js";
-import { inWords } from "../local-time.js";
+import { formatTime } from "../local-time.js";
 import { file } from "../save.js";
 
 const LONG = ["1 second", "{n} seconds", "1 minute", "{n} minutes"];
@@ -16,7 +16,7 @@ test("short time spans are shown in seconds, long ones in minutes rounded up", (
   assert.equal(span(0, LONG), "0 seconds");
 });
 
-test("a finished countdown stays at zero unless it repeats", () => {
+test("finished countdown stays at zero unless it repeats", () => {
   assert.deepEqual(remaining(17, 0.2, 0), { secs: 17, over: false });
   assert.deepEqual(remaining(17, 17, 0), { secs: 0, over: true });
   assert.deepEqual(remaining(17, 17, 30), { secs: 30, over: false });
@@ -25,16 +25,16 @@ test("a finished countdown stays at zero unless it repeats", () => {
 
 test("times use the viewer's time zone, with a date only on another day", () => {
   const moment = new Date("2026-09-21T21:52:00Z");
-  assert.equal(inWords(moment, new Date("2026-09-21T21:58:00Z"), "Europe/Paris", "en-GB"), "23:52");
-  assert.equal(inWords(moment, new Date("2026-09-22T22:10:00Z"), "Europe/Paris", "en-GB"), "21 Sept, 23:52");
-  assert.equal(inWords(moment, new Date("2027-01-02T22:10:00Z"), "Europe/Paris", "en-GB"), "21 Sept 2026, 23:52");
+  assert.equal(formatTime(moment, new Date("2026-09-21T21:58:00Z"), "Europe/Paris", "en-GB"), "23:52");
+  assert.equal(formatTime(moment, new Date("2026-09-22T22:10:00Z"), "Europe/Paris", "en-GB"), "21 Sept, 23:52");
+  assert.equal(formatTime(moment, new Date("2027-01-02T22:10:00Z"), "Europe/Paris", "en-GB"), "21 Sept 2026, 23:52");
 });
 
-test("a key is copied without the spaces it is shown with", () => {
+test("key is copied without the spaces it is shown with", () => {
   assert.equal(withoutSpaces("JBSW Y3DP \n EHPK"), "JBSWY3DPEHPK");
 });
 
-test("a saved file has one line per item and an empty line between groups", () => {
+test("saved file has one line per item and an empty line between groups", () => {
   const [head, codes] = [{}, {}];
   const lines = [
     { text: "Recovery codes\n for  Postern", group: head },

@@ -1,4 +1,4 @@
-// Tests that the page reads shares and signs in drills as the portal and the command do: all have the same example.
+// Tests share parsing and drill signatures against the test vector shared with the server and CLI.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -8,7 +8,7 @@ import { read } from "../quorum/share.js";
 
 const { prefix, shares, drill } = JSON.parse(readFileSync(new URL("../../app/tests/integration/quorum/shares.json", import.meta.url), "utf8"));
 
-test("the key and the signature of a share are those of the example", async () => {
+test("public key and signature of a share match the test vector", async () => {
   const share = await read(shares[0]);
   assert.ok(share);
   assert.equal(await publicKeyOf(share), drill.public_key);
@@ -17,7 +17,7 @@ test("the key and the signature of a share are those of the example", async () =
   assert.notEqual(other && (await publicKeyOf(other)), drill.public_key);
 });
 
-test("a share is read as it is pasted, and a damaged one is not", async () => {
+test("pasted share is parsed, and a corrupt one is rejected", async () => {
   const line = shares[2];
   const share = await read(line);
   for (const pasted of [

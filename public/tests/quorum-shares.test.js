@@ -7,19 +7,19 @@ import * as base32 from "../vault/base32.js";
 import { readSecret } from "../quorum/secret.js";
 import { split } from "../quorum/shamir.js";
 import { deal } from "../quorum/share.js";
-import { flaw } from "./flaws.js";
+import { errorCode } from "./error-code.js";
 
 const example = JSON.parse(readFileSync(new URL("../../app/tests/integration/quorum/shares.json", import.meta.url), "utf8"));
 
 const KEY = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
 
-/** Returns a source of bytes that are always the same: each number up to 255 once, then again. */
+/** Returns a deterministic byte source with period 256. */
 function sequence() {
   let last = 0;
   return (/** @type {number} */ length) => Uint8Array.from({ length }, () => (last = (last * 73 + 41) % 256));
 }
 
-test("a key is split into the shares of the example", async () => {
+test("splitting a key produces the shares of the test vector", async () => {
   const { secret, threshold, prefix, shares } = example;
   assert.deepEqual(await deal(readSecret(secret), { threshold, size: shares.length }, sequence()), { prefix, shares });
 });
@@ -28,14 +28,14 @@ test("two splits share no values, and every coefficient is random", async () => 
   const [one, other] = [await deal(readSecret(KEY), { threshold: 2, size: 2 }), await deal(readSecret(KEY), { threshold: 2, size: 2 })];
   assert.notEqual(one.prefix, other.prefix);
   /** @type {number[]} */
-  const asked = [];
-  const zeros = (/** @type {number} */ length) => (asked.push(length), new Uint8Array(length));
+  const requests = [];
+  const zeros = (/** @type {number} */ length) => (requests.push(length), new Uint8Array(length));
   const secret = Uint8Array.of(1, 2, 255);
   assert.deepEqual(split(secret, { threshold: 4, size: 5 }, zeros), Array(5).fill(secret));
-  assert.deepEqual(asked, [3, 3, 3]);
+  assert.deepEqual(requests, [3, 3, 3]);
 });
 
-test("a key is read with its settings, and one that cannot be shared is refused by name", () => {
+test("setup key is parsed with its settings, and an unsupported one gets a specific error", () => {
   const key = base32.decode(KEY);
   assert.deepEqual(readSecret(" gezd gnbv gy3t qojq-GEZD-GNBV-GY3T-QOJQ== "), { key, algorithm: "SHA1", digits: 6, period: 30 });
   assert.deepEqual(readSecret(`otpauth://totp/A?secret=${KEY}&algorithm=SHA512&digits=8&period=255`), { key, algorithm: "SHA512", digits: 8, period: 255 });
@@ -54,5 +54,5 @@ test("a key is read with its settings, and one that cannot be shared is refused 
     [`otpauth://totp/A?secret=${KEY}&period=256`, "period"],
     [`otpauth://totp/A?secret=${KEY}&period=30.5`, "period"],
     [`otpauth://totp/${"A".repeat(201)}?secret=${KEY}`, "account"],
-  ]) assert.equal(flaw(() => readSecret(text ?? "")), code, text);
+  ]) assert.equal(errorCode(() => readSecret(text ?? "")), code, text);
 });

@@ -4,7 +4,7 @@ import { test } from "node:test";
 
 import { request } from "../reference.js";
 
-test("parameters go where they belong, and empty headers are left out", () => {
+test("parameters are placed in the request by location, and empty headers are omitted", () => {
   const fields = [
     { name: "x-mfa-apikey", in: "header", value: "3f9a" },
     { name: "x-api-key", in: "header", value: "" },
@@ -21,7 +21,7 @@ test("parameters go where they belong, and empty headers are left out", () => {
   });
 });
 
-test("an empty body is omitted", () => {
+test("empty body is omitted", () => {
   const { init } = request("POST", "/hotp", [{ name: "body", in: "body", value: " " }]);
   assert.deepEqual(init, { method: "POST", headers: {} });
 });

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { Refused, Unreachable, answer, decode, encode, forVaults, options, reached, sentence, withoutPasskey } from "../security-key.js";
+import { HttpError, NetworkError, serialize, decode, encode, withPrf, options, tryNetwork, messageKey, withoutPasskey } from "../security-key.js";
 
 const bytes = (...numbers) => Uint8Array.from(numbers).buffer;
 
@@ -16,44 +16,44 @@ test("bytes round-trip through unpadded base64url", () => {
 });
 
 test("creation options have their binary fields decoded and the rest unchanged", () => {
-  const made = options({
+  const result = options({
     challenge: "AQI",
     rp: { id: "localhost", name: "Postern" },
     user: { id: "Aw", name: "visitor", displayName: "visitor" },
     excludeCredentials: [{ type: "public-key", id: "BA", transports: ["usb"] }],
     timeout: 300000,
   });
-  assert.deepEqual([...made.challenge], [1, 2]);
-  assert.deepEqual([...made.user.id], [3]);
-  assert.equal(made.user.name, "visitor");
-  assert.deepEqual([...made.excludeCredentials[0].id], [4]);
-  assert.deepEqual(made.excludeCredentials[0].transports, ["usb"]);
-  assert.equal(made.timeout, 300000);
+  assert.deepEqual([...result.challenge], [1, 2]);
+  assert.deepEqual([...result.user.id], [3]);
+  assert.equal(result.user.name, "visitor");
+  assert.deepEqual([...result.excludeCredentials[0].id], [4]);
+  assert.deepEqual(result.excludeCredentials[0].transports, ["usb"]);
+  assert.equal(result.timeout, 300000);
 });
 
 test("request options have their binary fields decoded", () => {
-  const made = options({ challenge: "AQI", rpId: "localhost", allowCredentials: [{ type: "public-key", id: "BA" }] });
-  assert.deepEqual([...made.allowCredentials[0].id], [4]);
-  assert.equal("user" in made, false);
+  const result = options({ challenge: "AQI", rpId: "localhost", allowCredentials: [{ type: "public-key", id: "BA" }] });
+  assert.deepEqual([...result.allowCredentials[0].id], [4]);
+  assert.equal("user" in result, false);
 });
 
-test("without a passkey nothing else about the options changes", () => {
-  const asked = { rp: { id: "localhost" }, authenticatorSelection: { residentKey: "preferred", userVerification: "preferred" } };
-  const plain = withoutPasskey(asked);
+test("opting out of a passkey leaves the other options unchanged", () => {
+  const requested = { rp: { id: "localhost" }, authenticatorSelection: { residentKey: "preferred", userVerification: "preferred" } };
+  const plain = withoutPasskey(requested);
   assert.deepEqual(plain, { rp: { id: "localhost" }, authenticatorSelection: { residentKey: "discouraged", userVerification: "preferred" } });
-  assert.equal(asked.authenticatorSelection.residentKey, "preferred");
+  assert.equal(requested.authenticatorSelection.residentKey, "preferred");
 });
 
 test("registration requests PRF and keeps other extensions", () => {
-  assert.deepEqual(forVaults({ extensions: { appidExclude: "https://a.example" } }).extensions, { appidExclude: "https://a.example", credProps: true, prf: {} });
-  assert.deepEqual(forVaults({}).extensions, { credProps: true, prf: {} });
+  assert.deepEqual(withPrf({ extensions: { appidExclude: "https://a.example" } }).extensions, { appidExclude: "https://a.example", credProps: true, prf: {} });
+  assert.deepEqual(withPrf({}).extensions, { credProps: true, prf: {} });
 });
 
 test("extension results are not sent, because they can be secret", () => {
   const response = { clientDataJSON: bytes(2), attestationObject: bytes(3) };
   const results = { credProps: { rk: true }, prf: { results: { first: bytes(4) } } };
-  const made = answer({ ...credential, response, getClientExtensionResults: () => results, clientExtensionResults: results });
-  assert.deepEqual(made.clientExtensionResults, { credProps: { rk: true } });
+  const result = serialize({ ...credential, response, getClientExtensionResults: () => results, clientExtensionResults: results });
+  assert.deepEqual(result.clientExtensionResults, { credProps: { rk: true } });
 });
 
 const credential = {
@@ -64,18 +64,18 @@ const credential = {
   getClientExtensionResults: () => ({}),
 };
 
-test("an attestation includes transports if the browser reports them", () => {
+test("attestation includes transports if the browser reports them", () => {
   const response = { clientDataJSON: bytes(2), attestationObject: bytes(3) };
-  const told = answer({ ...credential, response: { ...response, getTransports: () => ["usb", "nfc"] } });
-  assert.deepEqual(told.response, { clientDataJSON: "Ag", attestationObject: "Aw", transports: ["usb", "nfc"] });
-  assert.equal(told.rawId, "AQ");
-  assert.equal("authenticatorAttachment" in JSON.parse(JSON.stringify(told)), false);
-  assert.deepEqual(answer({ ...credential, response }).response.transports, []);
+  const withTransports = serialize({ ...credential, response: { ...response, getTransports: () => ["usb", "nfc"] } });
+  assert.deepEqual(withTransports.response, { clientDataJSON: "Ag", attestationObject: "Aw", transports: ["usb", "nfc"] });
+  assert.equal(withTransports.rawId, "AQ");
+  assert.equal("authenticatorAttachment" in JSON.parse(JSON.stringify(withTransports)), false);
+  assert.deepEqual(serialize({ ...credential, response }).response.transports, []);
 });
 
-test("an assertion never has an empty user handle", () => {
+test("assertion never has an empty user handle", () => {
   const response = { clientDataJSON: bytes(2), authenticatorData: bytes(3), signature: bytes(4) };
-  const handle = (userHandle) => answer({ ...credential, response: { ...response, userHandle } }).response.userHandle;
+  const handle = (userHandle) => serialize({ ...credential, response: { ...response, userHandle } }).response.userHandle;
   assert.equal(handle(bytes(5)), "BQ");
   assert.equal(handle(null), null);
   assert.equal(handle(undefined), null);
@@ -83,33 +83,33 @@ test("an assertion never has an empty user handle", () => {
 });
 
 test("every WebAuthn error maps to a message", () => {
-  const named = (name) => sentence(Object.assign(new Error(name), { name }));
-  assert.equal(named("NotAllowedError"), "cancelled");
-  assert.equal(named("AbortError"), "cancelled");
-  assert.equal(named("InvalidStateError"), "already");
-  assert.equal(named("ConstraintError"), "pin");
-  assert.equal(named("SecurityError"), "elsewhere");
-  assert.equal(named("NotSupportedError"), "unsupported");
-  assert.equal(named("UnknownError"), "failed");
-  assert.equal(sentence(undefined), "failed");
+  const keyForError = (name) => messageKey(Object.assign(new Error(name), { name }));
+  assert.equal(keyForError("NotAllowedError"), "cancelled");
+  assert.equal(keyForError("AbortError"), "cancelled");
+  assert.equal(keyForError("InvalidStateError"), "already");
+  assert.equal(keyForError("ConstraintError"), "pin");
+  assert.equal(keyForError("SecurityError"), "elsewhere");
+  assert.equal(keyForError("NotSupportedError"), "unsupported");
+  assert.equal(keyForError("UnknownError"), "failed");
+  assert.equal(messageKey(undefined), "failed");
 });
 
-test("a ceremony that returns null or throws a TypeError counts as cancelled", () => {
-  assert.equal(sentence(new TypeError("Cannot read properties of undefined")), "cancelled");
-  for (const nothing of [null, undefined, {}, { response: null }]) {
-    assert.throws(() => answer(nothing), (error) => sentence(error) === "cancelled");
+test("ceremony that returns null or throws a TypeError counts as cancelled", () => {
+  assert.equal(messageKey(new TypeError("Cannot read properties of undefined")), "cancelled");
+  for (const empty of [null, undefined, {}, { response: null }]) {
+    assert.throws(() => serialize(empty), (error) => messageKey(error) === "cancelled");
   }
 });
 
-test("a network error or unreadable response counts as an outage", async () => {
-  for (const act of [async () => { throw new TypeError("Failed to fetch"); }, async () => JSON.parse("<html>"), async () => options(undefined)]) {
-    await assert.rejects(reached(act), (error) => error instanceof Unreachable && sentence(error) === "away");
+test("network error or unreadable response counts as an outage", async () => {
+  for (const fn of [async () => { throw new TypeError("Failed to fetch"); }, async () => JSON.parse("<html>"), async () => options(undefined)]) {
+    await assert.rejects(tryNetwork(fn), (error) => error instanceof NetworkError && messageKey(error) === "away");
   }
-  assert.equal(await reached(async () => 7), 7);
+  assert.equal(await tryNetwork(async () => 7), 7);
 });
 
 test("server errors are left to the page, except rate limits and outages", () => {
-  for (const status of [401, 404, 409]) assert.equal(sentence(new Refused(status)), null);
-  assert.equal(sentence(new Refused(429)), "often");
-  assert.equal(sentence(new Refused(503)), "away");
+  for (const status of [401, 404, 409]) assert.equal(messageKey(new HttpError(status)), null);
+  assert.equal(messageKey(new HttpError(429)), "often");
+  assert.equal(messageKey(new HttpError(503)), "away");
 });

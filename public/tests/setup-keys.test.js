@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
 import { check, format, parse } from "../vault/otpauth.js";
-import { flaw } from "./flaws.js";
+import { errorCode } from "./error-code.js";
 
 const table = JSON.parse(readFileSync(new URL("../../app/core/tests/domain/setup_keys.json", import.meta.url), "utf8"));
 
@@ -13,22 +13,22 @@ const refused = table["refused uris"];
 const isSteam = (/** @type {{ uri: string }} */ { uri }) => /steam/iu.test(uri);
 
 /** Returns an example with the default values that it omits. */
-function whole({ uri: _, counter, ...given }) {
-  const moves = counter === undefined ? { type: "totp", period: 30 } : { type: "hotp", counter };
-  return { issuer: "", account: "", secret: "JBSWY3DPEHPK3PXP", algorithm: "SHA1", digits: 6, ...moves, ...given };
+function withDefaults({ uri: _, counter, ...given }) {
+  const movingFactor = counter === undefined ? { type: "totp", period: 30 } : { type: "hotp", counter };
+  return { issuer: "", account: "", secret: "JBSWY3DPEHPK3PXP", algorithm: "SHA1", digits: 6, ...movingFactor, ...given };
 }
 
 test("keys are parsed in every spelling, and invalid base32 is rejected", () => {
   for (const { typed, secret } of table["accepted keys"]) assert.equal(check({ secret: typed }).secret, secret, typed);
-  for (const typed of table["refused keys"]) assert.equal(flaw(() => check({ secret: typed })), "secret", typed);
+  for (const input of table["refused keys"]) assert.equal(errorCode(() => check({ secret: input })), "secret", input);
 });
 
-test("URIs are read with every value, or refused with the name of the wrong part", () => {
-  for (const example of table["accepted uris"]) assert.deepEqual(parse(example.uri), whole(example), example.uri);
-  for (const { uri, reason } of refused.filter((example) => !isSteam(example))) assert.equal(flaw(() => parse(uri)), reason, uri);
+test("valid URIs parse completely, and errors name the invalid part", () => {
+  for (const example of table["accepted uris"]) assert.deepEqual(parse(example.uri), withDefaults(example), example.uri);
+  for (const { uri, reason } of refused.filter((example) => !isSteam(example))) assert.equal(errorCode(() => parse(uri)), reason, uri);
 });
 
-test("unlike the portal, the vault reads Steam's URIs, however they are marked", () => {
+test("Steam URIs parse in every notation, unlike on the server", () => {
   const steam = [...refused.filter(isSteam), { uri: "steam://JBSWY3DPEHPK3PXP" }, { uri: "otpauth://totp/Steam:ada?secret=JBSWY3DPEHPK3PXP&issuer=Steam" }];
   assert.equal(steam.length, 6);
   for (const { uri } of steam) {
@@ -37,6 +37,6 @@ test("unlike the portal, the vault reads Steam's URIs, however they are marked",
   }
 });
 
-test("URIs are written as the portal writes them", () => {
-  for (const example of table["written uris"]) assert.equal(format(check(whole(example))), example.uri);
+test("formatted URIs match the server's", () => {
+  for (const example of table["written uris"]) assert.equal(format(check(withDefaults(example))), example.uri);
 });

@@ -11,13 +11,13 @@ import { check } from "../vault/otp.js";
 const seed = (/** @type {number} */ length) => base32.encode(new Uint8Array(Buffer.from("1234567890".repeat(7).slice(0, length))));
 const SEEDS = { SHA1: seed(20), SHA256: seed(32), SHA512: seed(64) };
 
-test("HOTP codes are those of RFC 4226, appendix D", async () => {
+test("HOTP codes match RFC 4226, appendix D", async () => {
   const codes = ["755224", "287082", "359152", "969429", "338314", "254676", "287922", "162583", "399871", "520489"];
   const otp = check({ type: "hotp", secret: SEEDS.SHA1, counter: 0 });
   for (const [counter, code] of codes.entries()) assert.equal(await hotp(otp, counter), code);
 });
 
-test("TOTP codes are those of RFC 6238, appendix B", async () => {
+test("TOTP codes match RFC 6238, appendix B", async () => {
   const vectors = [
     [59, "94287082", "46119246", "90693936"],
     [1111111109, "07081804", "68084774", "25091201"],
@@ -41,35 +41,35 @@ test("codes equal oathtool's for every algorithm, number of digits and period", 
       for (const period of [15, 20, 30, 45, 60]) {
         const otp = check({ secret, algorithm, digits, period });
         for (const seconds of [0, 1111111109, 1763800000, 4102444799]) {
-          const how = [`--totp=${algorithm}`, "--base32", `--digits=${digits}`, `--time-step-size=${period}s`, `--now=@${seconds}`];
+          const args = [`--totp=${algorithm}`, "--base32", `--digits=${digits}`, `--time-step-size=${period}s`, `--now=@${seconds}`];
           // The current code and the five after it.
-          const codes = execFileSync("oathtool", [...how, "--window=5", secret], { encoding: "utf8" }).trim().split("\n");
-          const ours = await Promise.all(codes.map((_, later) => totp(otp, seconds + later * period)));
-          assert.deepEqual(ours, codes, how.join(" "));
+          const codes = execFileSync("oathtool", [...args, "--window=5", secret], { encoding: "utf8" }).trim().split("\n");
+          const actual = await Promise.all(codes.map((_, later) => totp(otp, seconds + later * period)));
+          assert.deepEqual(actual, codes, args.join(" "));
         }
       }
     }
   }
 });
 
-test("HOTP codes equal oathtool's, far counters too", async () => {
+test("HOTP codes match oathtool, including large counters", async () => {
   for (const digits of [6, 7, 8]) {
     for (const counter of [0, 9, 2 ** 31, 2 ** 32, 2 ** 53 - 4]) {
       const otp = check({ type: "hotp", secret: "JBSWY3DPEHPK3PXP", digits, counter });
-      const how = ["--hotp", "--base32", `--digits=${digits}`, `--counter=${counter}`, "--window=3", "JBSWY3DPEHPK3PXP"];
-      const codes = execFileSync("oathtool", how, { encoding: "utf8" }).trim().split("\n");
+      const args = ["--hotp", "--base32", `--digits=${digits}`, `--counter=${counter}`, "--window=3", "JBSWY3DPEHPK3PXP"];
+      const codes = execFileSync("oathtool", args, { encoding: "utf8" }).trim().split("\n");
       assert.deepEqual(await Promise.all(codes.map((_, later) => hotp(otp, counter + later))), codes);
     }
   }
 });
 
-test("Steam codes are those of the package steam-totp 2.1.2 for the same key", async () => {
+test("Steam codes match steam-totp 2.1.2", async () => {
   const otp = check({ type: "steam", secret: "OJZ2BP7STWSLUD7I23Q5AYZELZB5OAFU", digits: 8, period: 60, algorithm: "SHA512" });
   const codes = { 0: "W3J46", 59: "3DP36", 1111111109: "GX57J", 2000000000: "68J6V" };
   for (const [seconds, code] of Object.entries(codes)) assert.equal(await totp(otp, Number(seconds)), code, seconds);
 });
 
-test("a time step reports its remaining time with fractions", () => {
+test("time step reports its remaining time with fractions", () => {
   assert.deepEqual(step({ period: 30 }, 59), { counter: 1, left: 1 });
   assert.deepEqual(step({ period: 30 }, 60), { counter: 2, left: 30 });
   assert.deepEqual(step({ period: 60 }, 89.75), { counter: 1, left: 30.25 });

@@ -2,17 +2,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { Fault } from "../vault/flaw.js";
+import { ApiError } from "../vault/flaw.js";
 import { newUuid } from "../vault/identity.js";
 import { check } from "../vault/otp.js";
 import { Server } from "../vault/server.js";
 import { Vault } from "../vault/vault.js";
-import { FakeVaultServer } from "./kept.js";
+import { FakeVaultServer } from "./fake-server.js";
 
 const SHOP = check({ issuer: "Shop", secret: "JBSWY3DPEHPK3PXP" });
 const BANK = check({ issuer: "Bank", secret: "GEZDGNBVGY3TQOJQ" });
 
-/** In place of the browser's database. */
+/** In-memory fake of the IndexedDB store. */
 class Copies {
   /** @type {import("../vault/copies.js").Lists | null} */
   lists = null;
@@ -20,7 +20,7 @@ class Copies {
   read = async () => this.lists;
 }
 
-test("the offline copy follows each change and opens during an outage", async () => {
+test("offline copy follows each change and opens during an outage", async () => {
   const [fake, copies, uuid] = [new FakeVaultServer(), new Copies(), newUuid()];
   const server = new Server(fake.fetch);
   const vault = await Vault.open(uuid, server);
@@ -34,7 +34,7 @@ test("the offline copy follows each change and opens during an outage", async ()
   const copy = await Vault.open(uuid, server, copies);
   assert.deepEqual([copy.isCopy, copy.entries.map(({ otp }) => otp?.issuer)], [true, ["Bank"]]);
   fake.next = ["away", "away"];
-  await assert.rejects(copy.add([SHOP]), Fault, "nothing is written to a copy alone");
+  await assert.rejects(copy.add([SHOP]), ApiError, "nothing is written to a copy alone");
   await copy.add([SHOP]);
   assert.equal(copies.lists?.own.length, 2);
 

@@ -9,7 +9,7 @@ import * as base64url from "../vault/base64url.js";
 const bytes = (/** @type {string} */ text) => new Uint8Array(Buffer.from(text));
 const hex = (/** @type {string} */ text) => new Uint8Array(Buffer.from(text, "hex"));
 
-test("base32 is that of RFC 4648, section 10, without padding", () => {
+test("base32 matches the RFC 4648 test vectors, without padding", () => {
   const vectors = { "": "", f: "MY", fo: "MZXQ", foo: "MZXW6", foob: "MZXW6YQ", fooba: "MZXW6YTB", foobar: "MZXW6YTBOI" };
   for (const [plain, text] of Object.entries(vectors)) {
     assert.equal(base32.encode(bytes(plain)), text);

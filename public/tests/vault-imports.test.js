@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 
-import { Flaw } from "../vault/flaw.js";
+import { InputError } from "../vault/flaw.js";
 import { contentOf, kindOf } from "../vault/imports/file.js";
 import { formatOf } from "../vault/imports/formats.js";
 import { format } from "../vault/otpauth.js";
@@ -145,19 +145,19 @@ function content(file) {
   return contentOf(file instanceof Uint8Array ? new Uint8Array(file) : new Uint8Array(Buffer.from(text)));
 }
 
-/** Returns what reading a file gives, or the code of the Flaw that it throws. @param {unknown} file @param {string} [password] */
+/** Returns what reading a file gives, or the code of the InputError that it throws. @param {unknown} file @param {string} [password] */
 async function attempt(file, password) {
   const read = content(file);
   try {
     return await formatOf(read).read(read, password === undefined ? undefined : { password });
   } catch (error) {
-    if (error instanceof Flaw) return error.code;
+    if (error instanceof InputError) return error.code;
     throw error;
   }
 }
 
 for (const [name, [file, otps, refusals]] of Object.entries(plain)) {
-  test(`a plain export is recognised and read: ${name || "a list of links"}`, async () => {
+  test(`plain export is recognised and read: ${name || "a list of links"}`, async () => {
     const read = content(file);
     const format = formatOf(read);
     assert.equal(format.name, name);
@@ -168,7 +168,7 @@ for (const [name, [file, otps, refusals]] of Object.entries(plain)) {
 }
 
 for (const [name, [file, otps]] of Object.entries(encrypted)) {
-  test(`an encrypted export opens only with its password: ${name}`, async () => {
+  test(`encrypted export opens only with its password: ${name}`, async () => {
     const read = content(await file);
     const format = formatOf(read);
     assert.equal(format.name, name.trim());
@@ -186,18 +186,18 @@ test("Bitwarden CSV is read, and an account-bound export is rejected", async () 
   assert.equal(await attempt(bound), "account-bound");
 });
 
-test("a file with very many empty lines or columns is parsed, including a trailing empty column", async () => {
+test("file with very many empty lines or columns is parsed, including a trailing empty column", async () => {
   assert.equal(await attempt("\n".repeat(1e6)), "unknown");
   const csv = `${",".repeat(1e5)}login_totp\n${"\n".repeat(1e5)}`;
   assert.deepEqual(await attempt(csv), { otps: [], refusals: [] });
   assert.equal(formatOf(content("login_totp,")).name, "Bitwarden");
 });
 
-test("a Google Authenticator export is recognised", () => {
+test("Google Authenticator export is recognised", () => {
   assert.equal(formatOf(content("otpauth-migration://offline?data=AA")).name, "Google Authenticator");
 });
 
-test("a file that would take hours or all memory is refused before a password is asked for", async () => {
+test("excessive KDF parameters are rejected before the password prompt", async () => {
   const file = await aegis(AEGIS, PASSWORD);
   const costs = [{ n: 2 ** 30 }, { r: 2 ** 20 }, { p: 10_000 }, { n: 0 }, { n: "32768" }, { n: 3 }];
   for (const cost of costs) {
@@ -211,7 +211,7 @@ test("a file that would take hours or all memory is refused before a password is
   assert.equal(await attempt({ ...bank, kdfIterations: 1e9 }), "costly");
 });
 
-test("a modified or truncated age file is reported as damaged", async () => {
+test("modified or truncated age file is reported as damaged", async () => {
   const file = age(LINKS, PASSWORD);
   const changed = Buffer.from(file);
   changed[file.length - 1] ^= 1;
@@ -224,9 +224,9 @@ test("a modified or truncated age file is reported as damaged", async () => {
 test("decryption reports progress and can be aborted", async () => {
   const read = content(await aegis(AEGIS, PASSWORD));
   /** @type {number[]} */
-  const seen = [];
-  await formatOf(read).read(read, { password: PASSWORD, onProgress: (done) => seen.push(done) });
-  assert.ok(seen.length > 10 && seen.every((done, at) => done > (seen[at - 1] ?? -1)) && seen.at(-1) === 1);
+  const progress = [];
+  await formatOf(read).read(read, { password: PASSWORD, onProgress: (done) => progress.push(done) });
+  assert.ok(progress.length > 10 && progress.every((done, at) => done > (progress[at - 1] ?? -1)) && progress.at(-1) === 1);
   const stop = () => {
     throw new Error("closed");
   };
@@ -238,21 +238,21 @@ test("too many entries and unknown formats are rejected", async () => {
   const file = (/** @type {unknown} */ inside) => ({ version: 1, header: { slots: null }, db: inside });
   assert.equal(await attempt(file(db)), "too-many");
   assert.equal(await attempt(`${SHOP_LINK}\n`.repeat(1001)), "too-many");
-  for (const odd of [{}, { entries: {} }, null, 7]) assert.equal(await attempt(file(odd)), "damaged", JSON.stringify(odd));
+  for (const malformed of [{}, { entries: {} }, null, 7]) assert.equal(await attempt(file(malformed)), "damaged", JSON.stringify(malformed));
   for (const other of ["", "hello", "{}", "[]", "null", "7", '{"entries":[]}', "a,b\n1,2", '{"toString":1,"app":{"toString":1}}']) assert.equal(await attempt(other), "unknown", other);
 });
 
-test("entries with values of odd types are refused one by one", async () => {
-  const odd = [null, 7, "text", [], { info: null }, { type: {}, info: { secret: {}, digits: [] } }, { type: "totp", name: { toString: 1 }, info: { secret: KEY, period: {} } }];
-  const { otps, refusals } = await attempt({ version: 1, header: { slots: null }, db: { entries: odd } });
+test("entries with wrongly typed values are rejected individually", async () => {
+  const malformed = [null, 7, "text", [], { info: null }, { type: {}, info: { secret: {}, digits: [] } }, { type: "totp", name: { toString: 1 }, info: { secret: KEY, period: {} } }];
+  const { otps, refusals } = await attempt({ version: 1, header: { slots: null }, db: { entries: malformed } });
   assert.deepEqual(otps.map((/** @type {{ account: string }} */ otp) => otp.account), [""]);
   assert.deepEqual(refusals.map((/** @type {{ code: string }} */ refusal) => refusal.code), Array(6).fill("secret"));
 });
 
-test("pictures and documents are told apart by their first bytes", () => {
-  const of = (/** @type {string} */ latin) => kindOf(new Uint8Array(Buffer.from(latin, "latin1")));
-  assert.equal(of("%PDF-1.7\n"), "pdf");
-  for (const brand of ["heic", "heix", "mif1"]) assert.equal(of(`\0\0\0\x18ftyp${brand}\0\0\0\0`), "heic");
-  for (const start of ["\x89PNG\r\n\x1a\n", "\xff\xd8\xff\xe0", "GIF89a", "RIFF\0\0\0\0WEBPVP8 "]) assert.equal(of(start), "picture");
-  for (const text of ["", "{", "otpauth://totp/a", "AUTHENTICATORPRO"]) assert.equal(of(text), null);
+test("images and documents are detected by their magic bytes", () => {
+  const detect = (/** @type {string} */ latin) => kindOf(new Uint8Array(Buffer.from(latin, "latin1")));
+  assert.equal(detect("%PDF-1.7\n"), "pdf");
+  for (const brand of ["heic", "heix", "mif1"]) assert.equal(detect(`\0\0\0\x18ftyp${brand}\0\0\0\0`), "heic");
+  for (const start of ["\x89PNG\r\n\x1a\n", "\xff\xd8\xff\xe0", "GIF89a", "RIFF\0\0\0\0WEBPVP8 "]) assert.equal(detect(start), "picture");
+  for (const text of ["", "{", "otpauth://totp/a", "AUTHENTICATORPRO"]) assert.equal(detect(text), null);
 });

@@ -4,18 +4,18 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { Clock } from "../vault/clock.js";
-import { Fault } from "../vault/flaw.js";
+import { ApiError } from "../vault/flaw.js";
 import { Server } from "../vault/server.js";
-import { FakeVaultServer } from "./kept.js";
+import { FakeVaultServer } from "./fake-server.js";
 
-/** @param {Partial<Fault>} told */
-const fault = (told) => (/** @type {any} */ error) => {
-  assert.ok(error instanceof Fault, String(error));
-  assert.deepEqual({ kind: error.kind, wait: error.wait, type: error.type, detail: error.detail }, { wait: null, type: null, detail: null, ...told });
+/** @param {Partial<ApiError>} expected */
+const fault = (expected) => (/** @type {any} */ error) => {
+  assert.ok(error instanceof ApiError, String(error));
+  assert.deepEqual({ kind: error.kind, wait: error.wait, type: error.type, detail: error.detail }, { wait: null, type: null, detail: null, ...expected });
   return true;
 };
 
-test("lists are added to, replaced in and removed from", async () => {
+test("client adds, replaces and removes list entries", async () => {
   const server = new Server(new FakeVaultServer().fetch);
   assert.deepEqual(await server.list("me"), [], "nobody the server knows");
   assert.deepEqual(await server.add("me", [{ enc_secret: "a", name: "A" }, { enc_secret: "b" }]), [
@@ -29,15 +29,15 @@ test("lists are added to, replaced in and removed from", async () => {
   assert.deepEqual(await server.list("you"), []);
 });
 
-test("a request has the hash in its header, goes without cookies, and asks no cache", async () => {
+test("requests send the user hash in a header, omit cookies and bypass the cache", async () => {
   /** @type {any[]} */
-  const asked = [];
+  const requests = [];
   const server = new Server(async (...request) => {
-    asked.push(request);
+    requests.push(request);
     return Response.json({ totps: [] });
   }, "/elsewhere");
   await server.add("me", [{ enc_secret: "a", name: null }]);
-  const [url, { signal, ...request }] = asked[0];
+  const [url, { signal, ...request }] = requests[0];
   assert.equal(url, "/elsewhere/totps");
   assert.ok(signal instanceof AbortSignal);
   assert.deepEqual(request, {
@@ -51,9 +51,9 @@ test("a request has the hash in its header, goes without cookies, and asks no ca
 });
 
 test("each server error maps to an error kind", async () => {
-  const kept = new FakeVaultServer();
-  const server = new Server(kept.fetch);
-  const fates = [
+  const fake = new FakeVaultServer();
+  const server = new Server(fake.fetch);
+  const failures = [
     ["away", { kind: "offline" }],
     [429, { kind: "busy", wait: 7 }],
     [507, { kind: "full" }],
@@ -62,20 +62,20 @@ test("each server error maps to an error kind", async () => {
     [400, { kind: "refused", type: "urn:postern:odd", detail: "told so" }],
     [413, { kind: "refused", type: "urn:postern:odd", detail: "told so" }],
   ];
-  for (const [fate, told] of fates) {
-    for (const act of [() => server.list("me"), () => server.add("me", []), () => server.replace("me", "a", "b"), () => server.remove("me", [])]) {
-      kept.next = [fate];
-      await assert.rejects(act(), fault(told), String(fate));
+  for (const [failure, expected] of failures) {
+    for (const fn of [() => server.list("me"), () => server.add("me", []), () => server.replace("me", "a", "b"), () => server.remove("me", [])]) {
+      fake.next = [failure];
+      await assert.rejects(fn(), fault(expected), String(failure));
     }
   }
 });
 
-test("a malformed response is a server error", async () => {
+test("malformed response is a server error", async () => {
   const bodies = ["", "<html>", "null", "[]", "{}", '{"totps":7}', '{"totps":[7]}', '{"totps":[{"enc_secret":7}]}', '{"deleted":"1"}'];
   for (const text of bodies) {
     const server = new Server(async () => new Response(text));
-    for (const act of [() => server.list("me"), () => server.add("me", []), () => server.remove("me", [])]) {
-      await assert.rejects(act(), fault({ kind: "down" }), text);
+    for (const fn of [() => server.list("me"), () => server.add("me", []), () => server.remove("me", [])]) {
+      await assert.rejects(fn(), fault({ kind: "down" }), text);
     }
   }
   for (const text of ["<html>", "null", '{"type":7,"detail":7}']) {
@@ -86,14 +86,14 @@ test("a malformed response is a server error", async () => {
   assert.deepEqual(await named.list("me"), [{ enc_secret: "a", name: null }]);
 });
 
-test("a correct clock has an offset within the uncertainty of one response", () => {
+test("correct clock has an offset within the uncertainty of one response", () => {
   const clock = new Clock();
   assert.deepEqual([clock.offset, clock.uncertainty], [0, Infinity]);
   const noon = Date.parse("2026-11-22T12:00:00Z");
-  clock.hear("Sun, 22 Nov 2026 12:00:00 GMT", noon + 400, noon + 600);
+  clock.sample("Sun, 22 Nov 2026 12:00:00 GMT", noon + 400, noon + 600);
   assert.ok(Math.abs(clock.offset) < 1e-6);
   assert.ok(Math.abs(clock.uncertainty - 0.6) < 1e-6, "half a second, and half the way there and back");
-  for (const nothing of [null, "", "soon"]) clock.hear(nothing, noon, noon);
+  for (const nothing of [null, "", "soon"]) clock.sample(nothing, noon, noon);
   assert.ok(Math.abs(clock.offset) < 1e-6);
 });
 
@@ -103,7 +103,7 @@ test("more responses narrow the clock offset, and a clock change resets it", () 
   const noon = Date.parse("2026-11-22T12:00:00Z");
   const ask = (/** @type {number} */ at, /** @type {number} */ offset) => {
     const device = at - offset * 1000;
-    clock.hear(new Date(at).toUTCString(), device - 30, device + 20);
+    clock.sample(new Date(at).toUTCString(), device - 30, device + 20);
     assert.ok(Math.abs(clock.offset - offset) <= clock.uncertainty + 1e-6, `${clock.offset}`);
   };
   for (const at of [0, 310, 777, 1490, 5930]) ask(noon + at, late);

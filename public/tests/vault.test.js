@@ -3,14 +3,14 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 
 import { hotp, totp } from "../vault/code.js";
-import { Conflict, Fault, Flaw } from "../vault/flaw.js";
+import { Conflict, ApiError, InputError } from "../vault/flaw.js";
 import { newUuid } from "../vault/identity.js";
 import { read } from "../vault/imports/links.js";
 import { check, format } from "../vault/otpauth.js";
 import { askBeforeLeaving } from "../vault/page/tab.js";
 import { Server } from "../vault/server.js";
 import { Vault } from "../vault/vault.js";
-import { FakeVaultServer } from "./kept.js";
+import { FakeVaultServer } from "./fake-server.js";
 
 const UUID = "5dae9a2e-8f0b-4f5a-9d5e-1f2a3b4c5d6e";
 const KEYS = ["JBSWY3DPEHPK3PXP", "GEZDGNBVGY3TQOJQ", "MFRGGZDFMZTWQ2LK", "NNWG23TPOBYXE43U"];
@@ -18,15 +18,15 @@ const github = check({ issuer: "GitHub", account: "ada", secret: KEYS[0] });
 const aws = check({ issuer: "AWS", account: "ops", secret: KEYS[1], algorithm: "SHA512", digits: 8, period: 60 });
 const token = check({ type: "hotp", issuer: "Bank", account: "token", secret: KEYS[2], counter: 5 });
 
-/** @param {KeptLists} kept */
-const open = (kept) => Vault.open(UUID, new Server(kept.fetch));
+/** @param {KeptLists} fake */
+const open = (fake) => Vault.open(UUID, new Server(fake.fetch));
 const names = (/** @type {Vault} */ vault) => vault.entries.map(({ otp, flaw }) => (otp ? `${otp.issuer}/${otp.account}` : flaw));
-const named = (/** @type {Vault} */ vault, /** @type {string} */ issuer) => {
+const byIssuer = (/** @type {Vault} */ vault, /** @type {string} */ issuer) => {
   const entry = vault.entries.find(({ otp }) => otp?.issuer === issuer);
   assert.ok(entry, issuer);
   return entry;
 };
-const isFlaw = (/** @type {string} */ code) => (/** @type {any} */ error) => error instanceof Flaw && error.code === code;
+const isInputError = (/** @type {string} */ code) => (/** @type {any} */ error) => error instanceof InputError && error.code === code;
 const isConflict = (/** @type {boolean} */ gone) => (/** @type {any} */ error) => error instanceof Conflict && error.gone === gone;
 
 /** @param {Vault} vault */
@@ -36,45 +36,45 @@ async function reloaded(vault) {
 }
 
 /** Returns a vault with all three entries. */
-async function filled(kept = new FakeVaultServer()) {
-  const vault = await open(kept);
+async function seedVault(fake = new FakeVaultServer()) {
+  const vault = await open(fake);
   await vault.add([token, github, aws]);
-  return { kept, vault };
+  return { kept: fake, vault };
 }
 
-test("a vault with nothing in it is new until something is added", async () => {
-  const kept = new FakeVaultServer();
-  const vault = await open(kept);
+test("empty vault is reported as new until an entry is added", async () => {
+  const fake = new FakeVaultServer();
+  const vault = await open(fake);
   assert.equal(vault.isNew, true);
   assert.equal(vault.uuid, UUID);
   const { added, doubles } = await vault.add([token, github, aws]);
   assert.deepEqual([added.length, doubles, vault.isNew], [3, 0, false]);
   assert.deepEqual(names(vault), ["AWS/ops", "Bank/token", "GitHub/ada"]);
   assert.deepEqual(added, vault.entries);
-  const again = await open(kept);
+  const again = await open(fake);
   assert.deepEqual(again.entries.map(({ otp }) => otp), [aws, token, github]);
   assert.ok(again.entries.every((entry) => entry.rev === 1 && entry.format === "own" && !entry.unread && entry.flaw === null));
-  await assert.rejects(Vault.open("no uuid", new Server(kept.fetch)), isFlaw("uuid"));
+  await assert.rejects(Vault.open("no uuid", new Server(fake.fetch)), isInputError("uuid"));
 });
 
-test("no request has a name, a secret or the UUID in it", async () => {
-  const { kept, vault } = await filled();
-  await vault.change(named(vault, "AWS"), { ...aws, account: "operations" });
-  await vault.press(named(vault, "Bank"));
-  const github = named(vault, "GitHub");
+test("requests contain no name, secret or UUID", async () => {
+  const { kept, vault } = await seedVault();
+  await vault.change(byIssuer(vault, "AWS"), { ...aws, account: "operations" });
+  await vault.press(byIssuer(vault, "Bank"));
+  const github = byIssuer(vault, "GitHub");
   await vault.remove(github);
   await vault.restore(github);
-  const asked = JSON.stringify(kept.asked).toLowerCase();
+  const requests = JSON.stringify(kept.asked).toLowerCase();
   const secrets = [...KEYS, "github", "ada", "aws", "operations", "bank", "token", UUID, UUID.replaceAll("-", ""), vault.identity.uuid];
   const forms = (/** @type {string} */ text) => [text, Buffer.from(text).toString("base64").replace(/=+$/u, ""), Buffer.from(text).toString("hex")];
   // Short words can appear in a blob by chance.
   for (const secret of secrets.filter((word) => word.length > 4)) {
-    for (const form of forms(secret)) assert.ok(!asked.includes(form.toLowerCase()), secret);
+    for (const form of forms(secret)) assert.ok(!requests.includes(form.toLowerCase()), secret);
   }
 });
 
 test("duplicates are skipped and counted, also within one import", async () => {
-  const { vault } = await filled();
+  const { vault } = await seedVault();
   const renamed = { ...github, issuer: "Elsewhere" };
   const fresh = check({ issuer: "New", secret: KEYS[3] });
   // The same secret with another type is another entry.
@@ -91,20 +91,20 @@ test("entries sort by issuer, then account, ignoring case", async () => {
   assert.deepEqual(names(vault), ["/z", "a/9", "A/10", "Ä/0", "B/a", "b/x"]);
 });
 
-test("a thousand entries are added in a few requests, each with a blob of its own", async () => {
-  const kept = new FakeVaultServer();
-  const vault = await open(kept);
-  const before = kept.asked.length;
+test("1,000 entries are added in batches, with one blob per entry", async () => {
+  const fake = new FakeVaultServer();
+  const vault = await open(fake);
+  const before = fake.asked.length;
   const letters = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ234567"];
   const otps = Array.from({ length: 1000 }, (_, at) => check({ account: `n${at}`, secret: `${letters[at >> 5]}${letters[at & 31]}AAAAAA` }));
   const { added } = await vault.add(otps);
   assert.equal(added.length, 1000);
-  assert.equal(kept.asked.length - before, 5);
+  assert.equal(fake.asked.length - before, 5);
   assert.equal(new Set(added.map(({ blob }) => blob)).size, 1000);
-  assert.equal((await open(kept)).entries.filter(({ otp }) => otp).length, 1000);
+  assert.equal((await open(fake)).entries.filter(({ otp }) => otp).length, 1000);
 });
 
-test("the largest entry fits into what the server takes", async () => {
+test("largest possible entry fits the server's size limit", async () => {
   const vault = await open(new FakeVaultServer());
   const widest = check({ issuer: "\u{1f511}".repeat(200), account: "\u{1f511}".repeat(200), secret: "A".repeat(410), algorithm: "SHA512", digits: 8 });
   const { added } = await vault.add([widest]);
@@ -112,163 +112,163 @@ test("the largest entry fits into what the server takes", async () => {
   assert.ok((added[0]?.blob.length ?? 0) <= 4096 - 1000, `${added[0]?.blob.length}`);
 });
 
-test("a change is the next revision, and keeps the entry's key and id", async () => {
-  const { kept, vault } = await filled();
-  const before = named(vault, "GitHub");
+test("editing an entry increments its revision and keeps its key and id", async () => {
+  const { kept, vault } = await seedVault();
+  const before = byIssuer(vault, "GitHub");
   const renamed = { ...github, account: "ada lovelace" };
   const after = await vault.change(before, renamed);
   assert.deepEqual([after.otp, after.rev, after.key, after.id], [renamed, 2, before.key, before.id]);
   assert.notEqual(after.blob, before.blob);
   assert.deepEqual([before.rev, before.otp], [1, github], "what was handed out stays");
   assert.deepEqual((await open(kept)).entries.map(({ otp }) => otp), [aws, token, renamed]);
-  await assert.rejects(vault.change(after, { ...github, secret: "?" }), isFlaw("secret"));
+  await assert.rejects(vault.change(after, { ...github, secret: "?" }), isInputError("secret"));
 });
 
-test("the second of two changes to one entry gets a conflict", async () => {
-  const { kept, vault } = await filled();
+test("second of two changes to one entry gets a conflict", async () => {
+  const { kept, vault } = await seedVault();
   const other = await open(kept);
-  const seen = named(other, "GitHub");
-  await vault.change(named(vault, "GitHub"), { ...github, account: "first" });
-  await assert.rejects(other.change(seen, { ...github, account: "second" }), isConflict(false));
-  const now = named(other, "GitHub");
-  assert.deepEqual([now.otp?.account, now.key], ["first", seen.key]);
+  const staleEntry = byIssuer(other, "GitHub");
+  await vault.change(byIssuer(vault, "GitHub"), { ...github, account: "first" });
+  await assert.rejects(other.change(staleEntry, { ...github, account: "second" }), isConflict(false));
+  const now = byIssuer(other, "GitHub");
+  assert.deepEqual([now.otp?.account, now.key], ["first", staleEntry.key]);
   assert.equal((await other.change(now, { ...github, account: "second" })).rev, 3);
-  await vault.remove(named(await reloaded(vault), "GitHub"));
-  await assert.rejects(other.change(named(other, "GitHub"), github), isConflict(true));
+  await vault.remove(byIssuer(await reloaded(vault), "GitHub"));
+  await assert.rejects(other.change(byIssuer(other, "GitHub"), github), isConflict(true));
 });
 
-test("a removed entry can be restored unchanged", async () => {
-  const { kept, vault } = await filled();
-  const entry = named(vault, "Bank");
+test("removed entry can be restored unchanged", async () => {
+  const { kept, vault } = await seedVault();
+  const entry = byIssuer(vault, "Bank");
   await vault.remove(entry);
   assert.deepEqual(names(vault), ["AWS/ops", "GitHub/ada"]);
   assert.deepEqual(names(await open(kept)), ["AWS/ops", "GitHub/ada"]);
   await vault.restore(entry);
-  assert.deepEqual(named(vault, "Bank"), entry);
+  assert.deepEqual(byIssuer(vault, "Bank"), entry);
   assert.deepEqual(names(await open(kept)), ["AWS/ops", "Bank/token", "GitHub/ada"]);
 });
 
 test("removing an entry that another device changed or removed gets a conflict", async () => {
-  const { kept, vault } = await filled();
+  const { kept, vault } = await seedVault();
   const other = await open(kept);
-  await vault.press(named(vault, "Bank"));
-  await vault.remove(named(vault, "AWS"));
-  await assert.rejects(other.remove(named(other, "Bank")), isConflict(false));
-  assert.equal(named(other, "Bank").rev, 2);
+  await vault.press(byIssuer(vault, "Bank"));
+  await vault.remove(byIssuer(vault, "AWS"));
+  await assert.rejects(other.remove(byIssuer(other, "Bank")), isConflict(false));
+  assert.equal(byIssuer(other, "Bank").rev, 2);
   assert.deepEqual(names(other), ["Bank/token", "GitHub/ada"]);
   const third = await open(kept);
-  const seen = named(third, "Bank");
-  await other.remove(named(other, "Bank"));
-  await assert.rejects(third.remove(seen), isConflict(true));
+  const staleEntry = byIssuer(third, "Bank");
+  await other.remove(byIssuer(other, "Bank"));
+  await assert.rejects(third.remove(staleEntry), isConflict(true));
 });
 
-test("twenty concurrent presses on two devices use twenty different counters", async () => {
-  const { kept, vault } = await filled();
+test("twenty concurrent HOTP requests on two devices use distinct counters", async () => {
+  const { kept, vault } = await seedVault();
   const other = await open(kept);
   const pressed = await Promise.all(
     Array.from({ length: 20 }, (_, n) => {
       const device = n % 2 === 0 ? vault : other;
-      return device.press(named(device, "Bank"));
+      return device.press(byIssuer(device, "Bank"));
     }),
   );
   assert.deepEqual(pressed.map(({ counter }) => counter).sort((a, b) => a - b), Array.from({ length: 20 }, (_, at) => at + 5));
   for (const { code, counter } of pressed) assert.equal(code, await hotp(token, counter));
-  const last = named(await open(kept), "Bank");
+  const last = byIssuer(await open(kept), "Bank");
   assert.deepEqual(last.otp, { ...token, counter: 25 });
   assert.equal(last.rev, 21);
 });
 
-test("a code is shown only when its counter is used up on the server", async () => {
-  const { kept, vault } = await filled();
-  const entry = named(vault, "Bank");
-  for (const fate of ["away", 503, 507]) {
-    kept.next = [fate];
-    await assert.rejects(vault.press(entry), Fault);
+test("HOTP code is returned only after the server stores the new counter", async () => {
+  const { kept, vault } = await seedVault();
+  const entry = byIssuer(vault, "Bank");
+  for (const failure of ["away", 503, 507]) {
+    kept.next = [failure];
+    await assert.rejects(vault.press(entry), ApiError);
   }
   assert.equal((await vault.press(entry)).counter, 5);
-  // Nobody can know that the request succeeded: the code of that counter is skipped, not shown twice.
+  // The outcome is unknown, so that counter is skipped rather than reused.
   kept.next = ["lost", "away"];
-  await assert.rejects(vault.press(entry), Fault);
+  await assert.rejects(vault.press(entry), ApiError);
   assert.equal((await vault.press(entry)).counter, 7);
 });
 
-test("a press fails after repeated conflicts and at the maximum counter", async () => {
-  const { kept, vault } = await filled();
+test("HOTP generation fails after repeated conflicts and at the maximum counter", async () => {
+  const { kept, vault } = await seedVault();
   kept.next = Array.from({ length: 40 }, (_, at) => (at % 2 === 0 ? 409 : undefined));
   const before = kept.asked.length;
-  await assert.rejects(vault.press(named(vault, "Bank")), isConflict(false));
+  await assert.rejects(vault.press(byIssuer(vault, "Bank")), isConflict(false));
   assert.equal(kept.asked.length - before, 40, "20 times, with one look at the one list after each");
   assert.deepEqual(kept.next, []);
-  assert.equal((await vault.press(named(vault, "Bank"))).counter, 5);
+  assert.equal((await vault.press(byIssuer(vault, "Bank"))).counter, 5);
   const last = { ...token, counter: Number.MAX_SAFE_INTEGER };
-  await assert.rejects(vault.press(await vault.change(named(vault, "Bank"), last)), isFlaw("counter"));
-  await assert.rejects(vault.press(named(vault, "AWS")), isFlaw("type"));
-  await vault.remove(named(vault, "Bank"));
-  await assert.rejects(vault.press({ ...named(vault, "AWS"), key: "gone" }), isConflict(true));
+  await assert.rejects(vault.press(await vault.change(byIssuer(vault, "Bank"), last)), isInputError("counter"));
+  await assert.rejects(vault.press(byIssuer(vault, "AWS")), isInputError("type"));
+  await vault.remove(byIssuer(vault, "Bank"));
+  await assert.rejects(vault.press({ ...byIssuer(vault, "AWS"), key: "gone" }), isConflict(true));
 });
 
 test("concurrent operations run in sequence", async () => {
-  const { kept, vault } = await filled();
+  const { kept, vault } = await seedVault();
   const fresh = check({ issuer: "New", secret: KEYS[3] });
   const both = await Promise.all([vault.add([fresh]), vault.add([fresh])]);
   assert.deepEqual(both.map(({ added, doubles }) => [added.length, doubles]), [[1, 0], [0, 1]]);
-  const entry = named(vault, "New");
+  const entry = byIssuer(vault, "New");
   const [moved, refused] = await Promise.allSettled([vault.change(entry, { ...fresh, account: "a" }), vault.change(entry, { ...fresh, account: "b" })]);
   assert.deepEqual([moved.status, refused.status], ["fulfilled", "rejected"]);
   // After a refusal the server's state is known, so nothing is loaded again.
-  await assert.rejects(vault.press(named(vault, "AWS")), isFlaw("type"));
+  await assert.rejects(vault.press(byIssuer(vault, "AWS")), isInputError("type"));
   const before = kept.asked.length;
-  await vault.press(named(vault, "Bank"));
+  await vault.press(byIssuer(vault, "Bank"));
   assert.deepEqual(kept.asked.slice(before).map(({ method }) => method), ["PUT"]);
 });
 
-test("a write whose response was lost is not applied twice", async () => {
-  const { kept, vault } = await filled();
+test("write whose response was lost is not applied twice", async () => {
+  const { kept, vault } = await seedVault();
   const fresh = check({ issuer: "New", secret: KEYS[3] });
   kept.next = ["lost", "away"];
-  await assert.rejects(vault.add([fresh]), Fault);
+  await assert.rejects(vault.add([fresh]), ApiError);
   assert.deepEqual(await vault.add([fresh]), { added: [], doubles: 1 });
-  const [entry, renamed] = [named(vault, "New"), { ...fresh, account: "ada" }];
+  const [entry, renamed] = [byIssuer(vault, "New"), { ...fresh, account: "ada" }];
   kept.next = ["lost", "away"];
-  await assert.rejects(vault.change(entry, renamed), Fault);
+  await assert.rejects(vault.change(entry, renamed), ApiError);
   assert.equal((await vault.change(entry, renamed)).rev, 2);
   assert.equal((await open(kept)).entries.length, 4);
 });
 
-test("a write whose response was lost is confirmed by reloading", async () => {
-  const { kept, vault } = await filled();
-  const lost = (/** @type {() => Promise<any>} */ act) => {
+test("write whose response was lost is confirmed by reloading", async () => {
+  const { kept, vault } = await seedVault();
+  const lost = (/** @type {() => Promise<any>} */ fn) => {
     kept.next = ["lost"];
-    return act();
+    return fn();
   };
   const fresh = check({ issuer: "New", secret: KEYS[3] });
   assert.equal((await lost(() => vault.add([fresh]))).added[0]?.otp?.issuer, "New");
-  assert.equal((await lost(() => vault.change(named(vault, "New"), { ...fresh, account: "ada" }))).rev, 2);
-  assert.deepEqual(await lost(() => vault.press(named(vault, "Bank"))), { code: await hotp(token, 5), counter: 5 });
-  const entry = named(vault, "New");
+  assert.equal((await lost(() => vault.change(byIssuer(vault, "New"), { ...fresh, account: "ada" }))).rev, 2);
+  assert.deepEqual(await lost(() => vault.press(byIssuer(vault, "Bank"))), { code: await hotp(token, 5), counter: 5 });
+  const entry = byIssuer(vault, "New");
   await lost(() => vault.remove(entry));
   assert.deepEqual(names(vault), ["AWS/ops", "Bank/token", "GitHub/ada"]);
   await lost(() => vault.restore(entry));
-  assert.deepEqual(named(vault, "New"), entry);
+  assert.deepEqual(byIssuer(vault, "New"), entry);
   const { added: [old] } = await lost(() => vault.add([check({ account: "old", secret: "MFRGGZDF" })], { old: true }));
   assert.equal((await lost(() => vault.change(old, { ...old.otp, account: "older" }))).name, "older");
   assert.deepEqual(names(await open(kept)), names(vault));
 });
 
-test("a write without a clear answer is unconfirmed, and the list is loaded as soon as possible", async () => {
-  const { kept, vault } = await filled();
+test("write with an unknown outcome is reported as unconfirmed and triggers a reload", async () => {
+  const { kept, vault } = await seedVault();
   const other = await open(kept);
-  await other.remove(named(other, "AWS"));
-  const [github, bank] = [named(vault, "GitHub"), named(vault, "Bank")];
-  const isUnconfirmed = (/** @type {any} */ error) => error instanceof Fault && error.kind === "unconfirmed";
+  await other.remove(byIssuer(other, "AWS"));
+  const [github, bank] = [byIssuer(vault, "GitHub"), byIssuer(vault, "Bank")];
+  const isUnconfirmed = (/** @type {any} */ error) => error instanceof ApiError && error.kind === "unconfirmed";
   kept.next = ["away"];
   await assert.rejects(vault.remove(github), isUnconfirmed);
   assert.deepEqual(names(vault), ["Bank/token", "GitHub/ada"], "loaded at once");
-  for (const act of [() => vault.remove(github), () => vault.restore(github), () => vault.press(bank), () => vault.change(github, aws), () => vault.add([aws])]) {
-    for (const fate of ["away", 503]) {
+  for (const fn of [() => vault.remove(github), () => vault.restore(github), () => vault.press(bank), () => vault.change(github, aws), () => vault.add([aws])]) {
+    for (const failure of ["away", 503]) {
       await vault.reload();
-      kept.next = [fate, "away"];
-      await assert.rejects(act(), isUnconfirmed);
+      kept.next = [failure, "away"];
+      await assert.rejects(fn(), isUnconfirmed);
     }
   }
   await vault.reload();
@@ -282,16 +282,16 @@ test("a write without a clear answer is unconfirmed, and the list is loaded as s
   await assert.rejects(vault.reload(), (/** @type {any} */ error) => error.kind === "offline", "a read changes nothing");
 });
 
-test("an entry that another device changed is not taken for deleted when the answer got lost", async () => {
-  const { kept, vault } = await filled();
+test("delete with a lost response is not confirmed if another device edited the entry", async () => {
+  const { kept, vault } = await seedVault();
   const other = await open(kept);
-  await other.press(named(other, "Bank"));
+  await other.press(byIssuer(other, "Bank"));
   kept.next = ["lost"];
-  await assert.rejects(vault.remove(named(vault, "Bank")), isConflict(false));
-  assert.equal(named(vault, "Bank").rev, 2);
+  await assert.rejects(vault.remove(byIssuer(vault, "Bank")), isConflict(false));
+  assert.equal(byIssuer(vault, "Bank").rev, 2);
 });
 
-test("the beforeunload prompt appears only while it is enabled", () => {
+test("beforeunload prompt appears only while it is enabled", () => {
   const tab = /** @type {any} */ ({ onbeforeunload: null });
   askBeforeLeaving(true, tab);
   assert.equal(tab.onbeforeunload(), true, "any value but null makes the browser ask");
@@ -299,10 +299,10 @@ test("the beforeunload prompt appears only while it is enabled", () => {
   assert.equal(tab.onbeforeunload, null);
 });
 
-test("a tampered entry is marked, and the others still work", async () => {
-  const { kept, vault } = await filled();
+test("tampered entry is marked, and the others still work", async () => {
+  const { kept, vault } = await seedVault();
   const list = kept.lists.get(vault.identity.own.id) ?? [];
-  const good = named(vault, "GitHub");
+  const good = byIssuer(vault, "GitHub");
   const stranger = await Vault.open(newUuid(), new Server(kept.fetch));
   await stranger.add([github]);
   const bytes = (/** @type {string} */ blob) => Buffer.from(blob.slice(3), "base64url");
@@ -323,33 +323,33 @@ test("a tampered entry is marked, and the others still work", async () => {
   assert.deepEqual(broken, tampered);
   assert.deepEqual(names(again).slice(0, 3), ["AWS/ops", "Bank/token", "GitHub/ada"], "what cannot be read comes last");
   assert.equal(new Set(again.entries.map(({ key }) => key)).size, 10);
-  assert.equal((await again.press(named(again, "Bank"))).counter, 5);
+  assert.equal((await again.press(byIssuer(again, "Bank"))).counter, 5);
   for (const entry of again.entries.filter(({ unread }) => unread)) {
-    await assert.rejects(again.codeOf(entry, 0), isFlaw("type"));
+    await assert.rejects(again.codeOf(entry, 0), isInputError("type"));
     await again.remove(entry);
   }
   assert.equal(again.entries.length, 3);
 });
 
-test("a replayed revision does not become a second entry", async () => {
-  const { kept, vault } = await filled();
-  const past = named(vault, "Bank");
+test("replayed revision does not become a second entry", async () => {
+  const { kept, vault } = await seedVault();
+  const past = byIssuer(vault, "Bank");
   await vault.press(past);
   (kept.lists.get(vault.identity.own.id) ?? []).unshift({ enc_secret: past.blob, name: null });
   for (const device of [vault, await open(kept)]) {
     await device.reload();
     assert.deepEqual(names(device), ["AWS/ops", "Bank/token", "GitHub/ada", "superseded"]);
-    assert.equal(named(device, "Bank").rev, 2);
+    assert.equal(byIssuer(device, "Bank").rev, 2);
     assert.equal(new Set(device.entries.map(({ key }) => key)).size, 4);
   }
   assert.equal((await vault.press(past)).counter, 6);
 });
 
-test("a rollback is detected on a device that saw the newer revision", async () => {
-  const { kept, vault } = await filled();
+test("rollback is detected on a device that saw the newer revision", async () => {
+  const { kept, vault } = await seedVault();
   const past = structuredClone(kept.lists.get(vault.identity.own.id) ?? []);
-  const { key } = named(vault, "Bank");
-  await vault.press(named(vault, "Bank"));
+  const { key } = byIssuer(vault, "Bank");
+  await vault.press(byIssuer(vault, "Bank"));
   kept.lists.set(vault.identity.own.id, past);
   await vault.reload();
   assert.deepEqual(names(vault), ["AWS/ops", "GitHub/ada", "superseded"]);
@@ -357,12 +357,12 @@ test("a rollback is detected on a device that saw the newer revision", async () 
   await assert.rejects(vault.press({ ...past[0], key, format: "own" }), isConflict(true));
 });
 
-test("entries that stay keep their keys and are the same objects", async () => {
-  const { kept, vault } = await filled();
+test("reloading preserves the keys and object identity of unchanged entries", async () => {
+  const { kept, vault } = await seedVault();
   await vault.add([check({ issuer: "Zzz", secret: "MFRGGZDF" })], { old: true });
   const before = [...vault.entries];
   const other = await open(kept);
-  await other.press(named(other, "Bank"));
+  await other.press(byIssuer(other, "Bank"));
   await other.add([check({ issuer: "Aaa", secret: KEYS[3] })]);
   await vault.reload();
   assert.deepEqual(names(vault), ["/Zzz", "Aaa/", "AWS/ops", "Bank/token", "GitHub/ada"]);
@@ -371,37 +371,37 @@ test("entries that stay keep their keys and are the same objects", async () => {
   assert.deepEqual(after.map((entry, at) => entry === before[at]), [true, true, false, true]);
 });
 
-test("the open2fa format accepts only settings that open2fa supports", async () => {
-  const kept = new FakeVaultServer();
-  const vault = await open(kept);
+test("open2fa format accepts only settings that open2fa supports", async () => {
+  const fake = new FakeVaultServer();
+  const vault = await open(fake);
   for (const otp of [aws, token, { ...github, digits: 8 }, { ...github, period: 60 }]) {
-    await assert.rejects(vault.add([github, otp], { old: true }), isFlaw("old"));
+    await assert.rejects(vault.add([github, otp], { old: true }), isInputError("old"));
   }
   assert.equal(vault.isNew, true);
   const nameless = check({ secret: KEYS[3], account: "mail" });
   const { added } = await vault.add([github, nameless], { old: true });
   assert.deepEqual(added.map(({ format, otp, rev, id }) => [format, otp?.account, rev, id]), [["old", "GitHub:ada", 0, ""], ["old", "mail", 0, ""]]);
   // The output of `O2FAUUID(UUID).remote.encrypt("JBSWY3DPEHPK3PXP")` in open2fa 1.4.6.
-  assert.deepEqual(kept.lists.get(vault.identity.old.id)?.[0], { enc_secret: "4vJguvVeXhcPYCuKR25gF8DeXEoDP3aBf226fQJaubxM", name: "GitHub:ada" });
-  assert.equal(kept.lists.get(vault.identity.own.id), undefined);
+  assert.deepEqual(fake.lists.get(vault.identity.old.id)?.[0], { enc_secret: "4vJguvVeXhcPYCuKR25gF8DeXEoDP3aBf226fQJaubxM", name: "GitHub:ada" });
+  assert.equal(fake.lists.get(vault.identity.own.id), undefined);
   assert.deepEqual(await vault.add([github]), { added: [], doubles: 1 });
 });
 
-test("a legacy entry can be renamed, removed and restored", async () => {
-  const kept = new FakeVaultServer();
-  const vault = await open(kept);
+test("legacy entry can be renamed, removed and restored", async () => {
+  const fake = new FakeVaultServer();
+  const vault = await open(fake);
   await vault.add([github], { old: true });
   const [entry] = vault.entries;
   assert.ok(entry?.otp);
   const renamed = await vault.change(entry, { ...entry.otp, account: "work" });
   assert.deepEqual([renamed.key, renamed.blob, renamed.otp?.account], [entry.key, entry.blob, "work"]);
-  await assert.rejects(vault.change(renamed, aws), isFlaw("old"));
-  await assert.rejects(vault.change(renamed, { ...github, secret: KEYS[3] }), isFlaw("old"));
+  await assert.rejects(vault.change(renamed, aws), isInputError("old"));
+  await assert.rejects(vault.change(renamed, { ...github, secret: KEYS[3] }), isInputError("old"));
   await vault.remove(renamed);
   assert.equal(vault.isNew, true);
-  const other = await open(kept);
+  const other = await open(fake);
   await vault.restore(renamed);
-  assert.deepEqual(kept.lists.get(vault.identity.old.id), [{ enc_secret: entry.blob, name: "work" }]);
+  assert.deepEqual(fake.lists.get(vault.identity.old.id), [{ enc_secret: entry.blob, name: "work" }]);
   await other.reload();
   await vault.remove(renamed);
   await assert.rejects(other.change(renamed, entry.otp), isConflict(true), "what is gone does not come back under another name");
@@ -409,7 +409,7 @@ test("a legacy entry can be renamed, removed and restored", async () => {
 });
 
 test("legacy, current and unreadable entries are listed together", async () => {
-  const { kept, vault } = await filled();
+  const { kept, vault } = await seedVault();
   const blob = "4vJguvVeXhcPYCuKR25gF8DeXEoDP3aBf226fQJaubxM";
   kept.lists.set(vault.identity.old.id, [{ enc_secret: blob, name: null }, { enc_secret: "junk", name: "Broken" }]);
   await vault.reload();
@@ -418,51 +418,51 @@ test("legacy, current and unreadable entries are listed together", async () => {
   assert.equal(vault.entries[4]?.name, "Broken");
 });
 
-test("an old name of any length and kind is shown, and never keeps an entry from being read", async () => {
-  const kept = new FakeVaultServer();
+test("legacy entry stays readable with a name of any length or content", async () => {
+  const fake = new FakeVaultServer();
   const blobs = ["4vJguvVeXhcPYCuKR25gF8DeXEoDP3aBf226fQJaubxM", "A5fd494Ymxd4CLkZqeui8T559RayPBxWKfxs7KYrLpxTpxgNWEpsTeT982Wsf4Roes"];
-  const vault = await open(kept);
+  const vault = await open(fake);
   const long = "n".repeat(512);
-  kept.lists.set(vault.identity.old.id, [{ enc_secret: blobs[0] ?? "", name: long }, { enc_secret: blobs[1] ?? "", name: "a\u0000\n b" }]);
+  fake.lists.set(vault.identity.old.id, [{ enc_secret: blobs[0] ?? "", name: long }, { enc_secret: blobs[1] ?? "", name: "a\u0000\n b" }]);
   await vault.reload();
   assert.deepEqual(vault.entries.map(({ otp, name }) => [otp?.account, name]), [["a b", "a\u0000\n b"], ["n".repeat(200), long]]);
 });
 
 test("conversion adds the new entry, with both names, before removing the legacy one", async () => {
-  const kept = new FakeVaultServer();
-  const vault = await open(kept);
+  const fake = new FakeVaultServer();
+  const vault = await open(fake);
   const plain = check({ account: "mail", secret: KEYS[1] });
-  const stays = check({ account: "stays", secret: KEYS[3] });
-  await vault.add([github, plain, stays], { old: true });
+  const unchanged = check({ account: "stays", secret: KEYS[3] });
+  await vault.add([github, plain, unchanged], { old: true });
   const old = vault.entries.filter(({ otp }) => otp?.account !== "stays");
-  const before = kept.asked.length;
+  const before = fake.asked.length;
   const added = await vault.convert(old);
   assert.deepEqual(added.map(({ otp, format }) => [format, otp]), [["own", plain], ["own", github]]);
-  assert.deepEqual(kept.asked.slice(before).map(({ method, hash }) => [method, hash === vault.identity.own.id]), [["POST", true], ["DELETE", false]]);
-  assert.deepEqual(names(await open(kept)), names(vault));
+  assert.deepEqual(fake.asked.slice(before).map(({ method, hash }) => [method, hash === vault.identity.own.id]), [["POST", true], ["DELETE", false]]);
+  assert.deepEqual(names(await open(fake)), names(vault));
   assert.deepEqual(names(vault), ["/mail", "/stays", "GitHub/ada"]);
 });
 
-test("an interrupted conversion can be resumed", async () => {
-  const kept = new FakeVaultServer();
-  const vault = await open(kept);
+test("interrupted conversion can be resumed", async () => {
+  const fake = new FakeVaultServer();
+  const vault = await open(fake);
   await vault.add([github], { old: true });
-  kept.next = [undefined, 503];
-  await assert.rejects(vault.convert([...vault.entries]), Fault);
+  fake.next = [undefined, 503];
+  await assert.rejects(vault.convert([...vault.entries]), ApiError);
   assert.deepEqual((await reloaded(vault)).entries.map(({ format }) => format).sort(), ["old", "own"], "nothing is lost");
   assert.deepEqual(await vault.convert([...vault.entries]), []);
   assert.deepEqual(vault.entries.map(({ format, otp }) => [format, otp]), [["own", github]]);
 });
 
-test("a code is returned with the next code and its remaining time", async () => {
-  const { vault } = await filled();
-  const entry = named(vault, "AWS");
+test("code is returned with the next code and its remaining time", async () => {
+  const { vault } = await seedVault();
+  const entry = byIssuer(vault, "AWS");
   assert.deepEqual(await vault.codeOf(entry, 1763800031.5), { code: await totp(aws, 1763800031), next: await totp(aws, 1763800091), left: 48.5 });
-  await assert.rejects(vault.codeOf(named(vault, "Bank"), 0), isFlaw("type"));
+  await assert.rejects(vault.codeOf(byIssuer(vault, "Bank"), 0), isInputError("type"));
 });
 
 test("exported entries can be added to another vault", async () => {
-  const { vault } = await filled();
+  const { vault } = await seedVault();
   const uris = vault.entries.flatMap(({ otp }) => (otp ? format(otp) : []));
   const other = await Vault.open(newUuid(), new Server(new FakeVaultServer().fetch));
   await other.add(read({ text: uris.join("\n") }).otps);

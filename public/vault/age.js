@@ -1,11 +1,11 @@
 // @ts-check
 /**
  * Files of age that are encrypted with a password: version 1 of the format (c2sp.org/age) with the recipient type
- * `scrypt`. The page loads this module when it is needed.
+ * `scrypt`. Loaded on demand.
  */
-import { Flaw } from "./flaw.js";
+import { InputError } from "./flaw.js";
 import { hkdf, hmac } from "./hmac.js";
-import { fromBase64, joined } from "./imports/encodings.js";
+import { fromBase64, concat } from "./imports/encodings.js";
 import { scrypt } from "./imports/password.js";
 import { chacha20poly1305 } from "./vendor/ciphers/chacha.js";
 
@@ -15,46 +15,46 @@ import { chacha20poly1305 } from "./vendor/ciphers/chacha.js";
  */
 
 /** The base-2 logarithm of scrypt's N, as the `age` program chooses it. */
-const WORK = 18;
+const LOG_N = 18;
 
-/** The maximum length of a chunk of the content, and how much longer it is when it is encrypted. */
+/** Maximum chunk size and authentication tag size, in bytes. */
 const [CHUNK, TAG] = [64 << 10, 16];
 
 /** Groups: what is authenticated, with salt, logarithm of N, and encrypted file key; then its MAC. */
 const HEADER = /^(age-encryption\.org\/v1\n-> scrypt ([A-Za-z\d+/]{22}) ([1-9]\d?)\n([A-Za-z\d+/]{43})\n---) ([A-Za-z\d+/]{43})\n/u;
 
-/** The maximum length of such a header. */
-const LONGEST_HEADER = 200;
+/** The maximum header length. */
+const MAX_HEADER = 200;
 
 /** @param {string} text @param {Unlock} unlock @returns {Promise<Bytes>} */
 export async function encrypt(text, unlock) {
   const [fileKey, salt, nonce] = [random(), random(), random()];
-  const wrapped = chacha20poly1305(await wrappingKey(unlock, salt, WORK), new Uint8Array(12)).encrypt(fileKey);
-  const header = `age-encryption.org/v1\n-> scrypt ${base64(salt)} ${WORK}\n${base64(wrapped)}\n---`;
+  const wrapped = chacha20poly1305(await wrappingKey(unlock, salt, LOG_N), new Uint8Array(12)).encrypt(fileKey);
+  const header = `age-encryption.org/v1\n-> scrypt ${base64(salt)} ${LOG_N}\n${base64(wrapped)}\n---`;
   const head = utf8(`${header} ${base64(await macOf(fileKey, header))}\n`);
-  return joined(head, nonce, streamed("encrypt", await hkdf(fileKey, "payload", 32, nonce), utf8(text), CHUNK));
+  return concat(head, nonce, mapChunks("encrypt", await hkdf(fileKey, "payload", 32, nonce), utf8(text), CHUNK));
 }
 
 /**
- * Throws Flaw `locked`, `password`, `costly` or `damaged`.
+ * Throws InputError `locked`, `password`, `costly` or `damaged`.
  * @param {Bytes} file
  * @param {Unlock} [unlock]
  */
 export async function decrypt(file, unlock) {
-  const found = HEADER.exec(String.fromCharCode(...file.subarray(0, LONGEST_HEADER)));
-  if (!found) throw new Flaw("damaged");
-  const [head, header = "", salt, work, wrapped, mac = ""] = found;
+  const match = HEADER.exec(String.fromCharCode(...file.subarray(0, MAX_HEADER)));
+  if (!match) throw new InputError("damaged");
+  const [head, header = "", salt, work, wrapped, mac = ""] = match;
   const key = await wrappingKey(unlock, fromBase64(salt), Number(work));
-  const fileKey = opened("password", () => chacha20poly1305(key, new Uint8Array(12)).decrypt(fromBase64(wrapped)));
-  if (base64(await macOf(fileKey, header)) !== mac) throw new Flaw("damaged");
+  const fileKey = tryDecrypt("password", () => chacha20poly1305(key, new Uint8Array(12)).decrypt(fromBase64(wrapped)));
+  if (base64(await macOf(fileKey, header)) !== mac) throw new InputError("damaged");
   const [nonce, content] = [file.slice(head.length, head.length + 16), file.subarray(head.length + 16)];
   const payloadKey = await hkdf(fileKey, "payload", 32, nonce);
-  return new TextDecoder().decode(opened("damaged", () => streamed("decrypt", payloadKey, content, CHUNK + TAG)));
+  return new TextDecoder().decode(tryDecrypt("damaged", () => mapChunks("decrypt", payloadKey, content, CHUNK + TAG)));
 }
 
 /** @param {Unlock | undefined} unlock @param {Bytes} salt @param {number} work */
 function wrappingKey(unlock, salt, work) {
-  return scrypt(unlock, joined(utf8("age-encryption.org/v1/scrypt"), salt), { N: 2 ** work, r: 8, p: 1 });
+  return scrypt(unlock, concat(utf8("age-encryption.org/v1/scrypt"), salt), { N: 2 ** work, r: 8, p: 1 });
 }
 
 /** @param {Bytes} fileKey @param {string} header */
@@ -64,29 +64,29 @@ async function macOf(fileKey, header) {
 
 /**
  * Encrypts or decrypts the content chunk by chunk. The nonce is the number of the chunk and whether it is the last one.
- * @param {"encrypt" | "decrypt"} act
+ * @param {"encrypt" | "decrypt"} mode
  * @param {Bytes} key
  * @param {Bytes} content
  * @param {number} size of a chunk
  */
-function streamed(act, key, content, size) {
+function mapChunks(mode, key, content, size) {
   const count = Math.max(1, Math.ceil(content.length / size));
   const chunks = [...Array(count).keys()].map((index) => {
     const nonce = new DataView(new ArrayBuffer(12));
     nonce.setUint32(7, index);
     nonce.setUint8(11, index === count - 1 ? 1 : 0);
     const chunk = content.subarray(index * size, (index + 1) * size);
-    return chacha20poly1305(key, new Uint8Array(nonce.buffer))[act](chunk);
+    return chacha20poly1305(key, new Uint8Array(nonce.buffer))[mode](chunk);
   });
-  return joined(...chunks);
+  return concat(...chunks);
 }
 
-/** The library throws if the data does not authenticate. @param {string} flaw @param {() => Uint8Array} decrypt */
-function opened(flaw, decrypt) {
+/** The library throws if the data does not authenticate. @param {string} code @param {() => Uint8Array} decrypt */
+function tryDecrypt(code, decrypt) {
   try {
     return new Uint8Array(decrypt());
   } catch {
-    throw new Flaw(flaw);
+    throw new InputError(code);
   }
 }
 

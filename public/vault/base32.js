@@ -5,13 +5,13 @@ const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
 
 /** @param {Uint8Array} bytes */
 export function encode(bytes) {
-  let [text, held, bits] = ["", 0, 0];
+  let [text, buffer, bits] = ["", 0, 0];
   for (const byte of bytes) {
-    held = (held << 8) | byte;
-    for (bits += 8; bits >= 5; bits -= 5) text += ALPHABET[(held >>> (bits - 5)) & 31];
-    held &= 31;
+    buffer = (buffer << 8) | byte;
+    for (bits += 8; bits >= 5; bits -= 5) text += ALPHABET[(buffer >>> (bits - 5)) & 31];
+    buffer &= 31;
   }
-  return bits > 0 ? text + ALPHABET[(held << (5 - bits)) & 31] : text;
+  return bits > 0 ? text + ALPHABET[(buffer << (5 - bits)) & 31] : text;
 }
 
 /**
@@ -23,16 +23,16 @@ export function encode(bytes) {
 export function decode(text) {
   if ([1, 3, 6].includes(text.length % 8)) return null;
   const bytes = new Uint8Array(Math.floor((text.length * 5) / 8));
-  let [at, held, bits] = [0, 0, 0];
+  let [i, buffer, bits] = [0, 0, 0];
   for (const char of text) {
     const value = ALPHABET.indexOf(char);
     if (value < 0) return null;
-    held = ((held << 5) | value) & 0xfff;
+    buffer = ((buffer << 5) | value) & 0xfff;
     bits += 5;
     if (bits < 8) continue;
     bits -= 8;
-    bytes[at] = held >>> bits;
-    at += 1;
+    bytes[i] = buffer >>> bits;
+    i += 1;
   }
   return bytes;
 }

@@ -39,9 +39,9 @@ function inBase(digits, from, to) {
   const out = [];
   for (const digit of digits) {
     let carry = digit;
-    for (let at = 0; at < out.length; at += 1) {
-      carry += (out[at] ?? 0) * from;
-      out[at] = carry % to;
+    for (let i = 0; i < out.length; i += 1) {
+      carry += (out[i] ?? 0) * from;
+      out[i] = carry % to;
       carry = Math.floor(carry / to);
     }
     for (; carry > 0; carry = Math.floor(carry / to)) out.push(carry % to);

@@ -9,30 +9,30 @@ export class Clock {
   /**
    * The minimum and maximum of the seconds to add to the device's clock. @type {{ least: number, most: number } | null}
    */
-  #between = null;
+  #range = null;
 
   /**
    * @param {string | null} date the value of the header
    * @param {number} sent milliseconds since the epoch on the device's clock
    * @param {number} received the same for the response
    */
-  hear(date, sent, received) {
-    const said = Date.parse(date ?? "") / 1000;
-    if (Number.isNaN(said)) return;
-    const heard = { least: said - received / 1000, most: said + 1 - sent / 1000 };
-    const before = this.#between ?? heard;
-    const both = { least: Math.max(before.least, heard.least), most: Math.min(before.most, heard.most) };
+  sample(date, sent, received) {
+    const server = Date.parse(date ?? "") / 1000;
+    if (Number.isNaN(server)) return;
+    const range = { least: server - received / 1000, most: server + 1 - sent / 1000 };
+    const before = this.#range ?? range;
+    const overlap = { least: Math.max(before.least, range.least), most: Math.min(before.most, range.most) };
     // If the ranges do not overlap, one of the clocks was changed in the meantime.
-    this.#between = both.least <= both.most ? both : heard;
+    this.#range = overlap.least <= overlap.most ? overlap : range;
   }
 
   /** The seconds to add to the device's clock to get the server's time. 0 before the first response. */
   get offset() {
-    return this.#between ? (this.#between.least + this.#between.most) / 2 : 0;
+    return this.#range ? (this.#range.least + this.#range.most) / 2 : 0;
   }
 
   /** The maximum error of `offset`, in seconds. */
   get uncertainty() {
-    return this.#between ? (this.#between.most - this.#between.least) / 2 : Infinity;
+    return this.#range ? (this.#range.most - this.#range.least) / 2 : Infinity;
   }
 }

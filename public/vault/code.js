@@ -25,13 +25,13 @@ function importKey({ secret, algorithm }) {
  * @param {number} counter
  * @param {Otp} otp
  */
-async function truncated(key, counter, { type, digits }) {
-  const moving = new DataView(new ArrayBuffer(8));
-  moving.setBigUint64(0, BigInt(counter));
-  const mac = new DataView(await crypto.subtle.sign("HMAC", key, moving));
+async function compute(key, counter, { type, digits }) {
+  const message = new DataView(new ArrayBuffer(8));
+  message.setBigUint64(0, BigInt(counter));
+  const mac = new DataView(await crypto.subtle.sign("HMAC", key, message));
   const offset = mac.getUint8(mac.byteLength - 1) & 0xf;
   const number = mac.getUint32(offset) & 0x7fffffff;
-  return type === "steam" ? letters(number, digits) : String(number % 10 ** digits).padStart(digits, "0");
+  return type === "steam" ? steamCode(number, digits) : String(number % 10 ** digits).padStart(digits, "0");
 }
 
 /**
@@ -39,7 +39,7 @@ async function truncated(key, counter, { type, digits }) {
  * @param {number} number
  * @param {number} digits
  */
-function letters(number, digits) {
+function steamCode(number, digits) {
   const places = [...Array(digits).keys()];
   return places.map((place) => STEAM[Math.floor(number / STEAM.length ** place) % STEAM.length]).join("");
 }
@@ -49,7 +49,7 @@ function letters(number, digits) {
  * @param {number} counter
  */
 export async function hotp(otp, counter) {
-  return truncated(await importKey(otp), counter, otp);
+  return compute(await importKey(otp), counter, otp);
 }
 
 /**
@@ -75,7 +75,7 @@ export function step({ period }, seconds) {
  */
 export class Codes {
   /** @type {WeakMap<Otp, { key: Promise<CryptoKey>, codes: Map<number, Promise<string>> }>} */
-  #kept = new WeakMap();
+  #cache = new WeakMap();
 
   /**
    * @param {Otp} otp the same object each time
@@ -83,19 +83,19 @@ export class Codes {
    * @returns {Promise<string>}
    */
   at(otp, counter) {
-    const { key, codes } = this.#of(otp);
+    const { key, codes } = this.#lookup(otp);
     const known = codes.get(counter);
     if (known) return known;
-    const code = key.then((imported) => truncated(imported, counter, otp));
+    const code = key.then((imported) => compute(imported, counter, otp));
     codes.set(counter, code);
     for (const old of codes.keys()) if (codes.size > 2 && old !== counter) codes.delete(old);
     return code;
   }
 
   /** @param {Otp} otp */
-  #of(otp) {
-    const kept = this.#kept.get(otp) ?? { key: importKey(otp), codes: new Map() };
-    this.#kept.set(otp, kept);
-    return kept;
+  #lookup(otp) {
+    const cached = this.#cache.get(otp) ?? { key: importKey(otp), codes: new Map() };
+    this.#cache.set(otp, cached);
+    return cached;
   }
 }

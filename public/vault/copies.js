@@ -9,27 +9,27 @@ import { hkdf } from "./hmac.js";
 
 /**
  * @typedef {import("./identity.js").Identity} Identity
- * @typedef {import("./server.js").Kept} Kept
- * @typedef {Record<"own" | "old", Kept[]>} Lists
+ * @typedef {import("./server.js").Stored} Stored
+ * @typedef {Record<"own" | "old", Stored[]>} Lists
  */
 
 const DATABASE = "postern-vault";
 const STORE = "copies";
-const PLACE = new TextEncoder().encode("postern vault copy");
+const AAD = new TextEncoder().encode("postern vault copy");
 
 /** The name under which the security keys of an account are stored, so that they open a copy. */
 const KEYS = "keys";
 
 /** @param {Identity} identity @param {Lists} lists */
 export async function write(identity, lists) {
-  const sealed = await gcm.seal(identity.own.key, new TextEncoder().encode(JSON.stringify(lists)), PLACE);
+  const sealed = await gcm.seal(identity.own.key, new TextEncoder().encode(JSON.stringify(lists)), AAD);
   await put(await nameOf(identity), sealed);
 }
 
 /** Returns `null` if there is no copy of the vault. @param {Identity} identity @returns {Promise<Lists | null>} */
 export async function read(identity) {
   const sealed = await get(await nameOf(identity));
-  const plain = sealed && (await gcm.open(identity.own.key, sealed, PLACE));
+  const plain = sealed && (await gcm.open(identity.own.key, sealed, AAD));
   return plain ? JSON.parse(new TextDecoder().decode(plain)) : null;
 }
 
@@ -56,15 +56,15 @@ async function nameOf({ own }) {
 /**
  * Runs one request in a transaction of its own.
  * @param {IDBTransactionMode} mode
- * @param {(store: IDBObjectStore) => IDBRequest} act
+ * @param {(store: IDBObjectStore) => IDBRequest} fn
  * @returns {Promise<any>}
  */
-async function run(mode, act) {
+async function run(mode, fn) {
   const opening = indexedDB.open(DATABASE);
   opening.onupgradeneeded = () => opening.result.createObjectStore(STORE);
   const database = await settled(opening);
   try {
-    return await settled(act(database.transaction(STORE, mode).objectStore(STORE)));
+    return await settled(fn(database.transaction(STORE, mode).objectStore(STORE)));
   } finally {
     database.close();
   }

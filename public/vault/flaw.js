@@ -1,8 +1,8 @@
 // @ts-check
 /** The errors of a vault. They only have codes; the texts are in the page. */
 
-/** Something that was typed, scanned or loaded is not valid. */
-export class Flaw extends Error {
+/** Invalid typed, scanned or loaded input. */
+export class InputError extends Error {
   /**
    * @param {string} code
    * @param {string | null} [field] the field in which it was typed
@@ -19,7 +19,7 @@ export class Flaw extends Error {
  * A request to the server failed. `unconfirmed`: a write got no clear response, so it may have been done.
  * @typedef {"offline" | "busy" | "full" | "down" | "refused" | "unconfirmed"} Kind
  */
-export class Fault extends Error {
+export class ApiError extends Error {
   /**
    * @param {Kind} kind
    * @param {{ wait?: number | null, type?: string | null, detail?: string | null }} [told] `wait`: seconds, when busy;

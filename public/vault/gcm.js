@@ -9,11 +9,11 @@ const NONCE = 12;
  * impossible. The nonce precedes the ciphertext.
  * @param {CryptoKey} key
  * @param {Uint8Array<ArrayBuffer>} plain
- * @param {Uint8Array<ArrayBuffer>} place
+ * @param {Uint8Array<ArrayBuffer>} aad
  */
-export async function seal(key, plain, place) {
+export async function seal(key, plain, aad) {
   const nonce = crypto.getRandomValues(new Uint8Array(NONCE));
-  const encrypted = await encrypt(key, nonce, plain, place);
+  const encrypted = await encrypt(key, nonce, plain, aad);
   const sealed = new Uint8Array(NONCE + encrypted.length);
   sealed.set(nonce);
   sealed.set(encrypted, NONCE);
@@ -24,20 +24,20 @@ export async function seal(key, plain, place) {
  * Returns `null` if the data does not authenticate.
  * @param {CryptoKey} key
  * @param {Uint8Array<ArrayBuffer>} sealed
- * @param {Uint8Array<ArrayBuffer>} place
+ * @param {Uint8Array<ArrayBuffer>} aad
  */
-export function open(key, sealed, place) {
-  return decrypt(key, sealed.slice(0, NONCE), sealed.slice(NONCE), place);
+export function open(key, sealed, aad) {
+  return decrypt(key, sealed.slice(0, NONCE), sealed.slice(NONCE), aad);
 }
 
 /**
  * @param {CryptoKey} key
  * @param {Uint8Array<ArrayBuffer>} nonce 12 bytes, never reused with the same key: only `seal` chooses it
  * @param {Uint8Array<ArrayBuffer>} plain
- * @param {Uint8Array<ArrayBuffer>} place associated data
+ * @param {Uint8Array<ArrayBuffer>} aad associated data
  */
-export async function encrypt(key, nonce, plain, place) {
-  return new Uint8Array(await crypto.subtle.encrypt(parameters(nonce, place), key, plain));
+export async function encrypt(key, nonce, plain, aad) {
+  return new Uint8Array(await crypto.subtle.encrypt(parameters(nonce, aad), key, plain));
 }
 
 /**
@@ -45,11 +45,11 @@ export async function encrypt(key, nonce, plain, place) {
  * @param {CryptoKey} key
  * @param {Uint8Array<ArrayBuffer>} nonce
  * @param {Uint8Array<ArrayBuffer>} sealed
- * @param {Uint8Array<ArrayBuffer>} place
+ * @param {Uint8Array<ArrayBuffer>} aad
  */
-export async function decrypt(key, nonce, sealed, place) {
+export async function decrypt(key, nonce, sealed, aad) {
   try {
-    return new Uint8Array(await crypto.subtle.decrypt(parameters(nonce, place), key, sealed));
+    return new Uint8Array(await crypto.subtle.decrypt(parameters(nonce, aad), key, sealed));
   } catch {
     return null;
   }

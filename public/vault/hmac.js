@@ -19,7 +19,7 @@ export async function hmac(key, bytes) {
  * @returns {Promise<Bytes>}
  */
 export async function hkdf(bytes, info, length, salt = new Uint8Array()) {
-  const from = await crypto.subtle.importKey("raw", bytes, "HKDF", false, ["deriveBits"]);
-  const how = { name: "HKDF", hash: "SHA-256", salt, info: new TextEncoder().encode(info) };
-  return new Uint8Array(await crypto.subtle.deriveBits(how, from, length * 8));
+  const ikm = await crypto.subtle.importKey("raw", bytes, "HKDF", false, ["deriveBits"]);
+  const params = { name: "HKDF", hash: "SHA-256", salt, info: new TextEncoder().encode(info) };
+  return new Uint8Array(await crypto.subtle.deriveBits(params, ikm, length * 8));
 }

@@ -1,13 +1,13 @@
 // @ts-check
 /** The identity of a vault: both user hashes and both keys are derived from one UUID, which the server never sees. */
 import * as base58 from "./base58.js";
-import { Flaw } from "./flaw.js";
+import { InputError } from "./flaw.js";
 import { hkdf } from "./hmac.js";
 
 /**
  * The id of a list on the server, and the key to its entries. The key cannot be exported.
- * @typedef {{ id: string, key: CryptoKey }} Half
- * @typedef {{ uuid: string, own: Half, old: Half }} Identity `own`: for our `v2` entries; `old`: for those of `open2fa`
+ * @typedef {{ id: string, key: CryptoKey }} ListKey
+ * @typedef {{ uuid: string, own: ListKey, old: ListKey }} Identity `own`: for our `v2` entries; `old`: for those of `open2fa`
  */
 
 /**
@@ -17,17 +17,17 @@ import { hkdf } from "./hmac.js";
 const VERSION = "8";
 
 /** The position of the checksum, in hex digits. */
-const CHECKED = 28;
+const CHECKSUM_AT = 28;
 
 /** Creates a UUID with 106 random bits from the browser's secure generator. */
 export function newUuid() {
   const digits = crypto.randomUUID().replaceAll("-", "");
-  const checked = `${digits.slice(0, 12)}${VERSION}${digits.slice(13, CHECKED)}`;
+  const checked = `${digits.slice(0, 12)}${VERSION}${digits.slice(13, CHECKSUM_AT)}`;
   return dashed(checked + checksum(checked));
 }
 
 /**
- * Returns the remainder by the largest prime of 16 bits, which changes with any wrong digit and any two swapped digits.
+ * Returns the value modulo the largest 16-bit prime, which detects any wrong digit or transposition.
  * @param {string} hex
  */
 function checksum(hex) {
@@ -41,28 +41,28 @@ function dashed(hex) {
 
 /**
  * Derives the identity from a UUID in any notation: upper case, without dashes, in braces, `urn:uuid:`, with spaces.
- * Throws Flaw `uuid`, or `mistyped` if the checksum is wrong.
+ * Throws InputError `uuid`, or `mistyped` if the checksum is wrong.
  * @param {string} text
  * @returns {Promise<Identity>}
  */
 export async function identify(text) {
   const hex = text.replace(/[\s\p{Cf}\p{Pd}]+/gu, "").toLowerCase().replace(/^urn:uuid:/u, "").replace(/[{}]/gu, "");
-  if (!/^[\da-f]{32}$/u.test(hex)) throw new Flaw("uuid", "uuid");
-  if (hex[12] === VERSION && checksum(hex.slice(0, CHECKED)) !== hex.slice(CHECKED)) throw new Flaw("mistyped", "uuid");
+  if (!/^[\da-f]{32}$/u.test(hex)) throw new InputError("uuid", "uuid");
+  if (hex[12] === VERSION && checksum(hex.slice(0, CHECKSUM_AT)) !== hex.slice(CHECKSUM_AT)) throw new InputError("mistyped", "uuid");
   const bytes = Uint8Array.from(hex.match(/../gu) ?? [], (pair) => Number.parseInt(pair, 16));
-  const [own, old] = await Promise.all([ownHalf(bytes), oldHalf(bytes)]);
+  const [own, old] = await Promise.all([deriveV2(bytes), deriveLegacy(bytes)]);
   return { uuid: dashed(hex), own, old };
 }
 
 /** @param {Uint8Array<ArrayBuffer>} bytes of the UUID */
-async function ownHalf(bytes) {
+async function deriveV2(bytes) {
   const id = await hkdf(bytes, "postern vault v2 id", 16);
   const key = await hkdf(bytes, "postern vault v2 key", 32);
   return { id: base58.encode(id), key: await aesKey(key, "AES-GCM") };
 }
 
 /** Derives the same values as `O2FAUUID` of `open2fa` 1.4.6. @param {Uint8Array<ArrayBuffer>} bytes */
-async function oldHalf(bytes) {
+async function deriveLegacy(bytes) {
   const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
   return { id: base58.encode(digest.subarray(0, 16)), key: await aesKey(digest.slice(16), "AES-CBC") };
 }

@@ -4,7 +4,7 @@
  * (`MigrationPayload`). An export with many entries has several parts, each in its own QR code.
  */
 import * as base32 from "./base32.js";
-import { Flaw } from "./flaw.js";
+import { InputError } from "./flaw.js";
 
 /**
  * @typedef {import("./otp.js").Fields} Fields
@@ -19,20 +19,20 @@ const ALGORITHMS = ["SHA1", "SHA1", "SHA256", "SHA512", "MD5"];
 const DIGITS = [6, 6, 8];
 const TYPES = ["totp", "hotp", "totp"];
 
-/** Throws Flaw `migration` if the text is not such an export. @param {string} uri @returns {Part} */
-export function exported(uri) {
+/** Throws InputError `migration` if the text is not such an export. @param {string} uri @returns {Part} */
+export function parseExport(uri) {
   const data = new URLSearchParams(uri.trim().replace(/^[^?]*\??/u, "")).get("data") ?? "";
   const payload = fields(bytesOf(data));
   const entries = payload.filter(([number]) => number === 1);
-  if (entries.length === 0) throw new Flaw("migration");
-  const of = new Map(payload);
-  const [size, index, id] = [of.get(3) ?? 1, of.get(4) ?? 0, of.get(5) ?? 0].map(Number);
+  if (entries.length === 0) throw new InputError("migration");
+  const byTag = new Map(payload);
+  const [size, index, id] = [byTag.get(3) ?? 1, byTag.get(4) ?? 0, byTag.get(5) ?? 0].map(Number);
   return { entries: entries.map(([, entry]) => fieldsOf(entry)), id: id ?? 0, index: index ?? 0, size: size ?? 1 };
 }
 
 /** @param {Value} entry an `OtpParameters` @returns {Fields} */
 function fieldsOf(entry) {
-  if (typeof entry === "number") throw new Flaw("migration");
+  if (typeof entry === "number") throw new InputError("migration");
   const found = new Map(fields(entry));
   const issuer = text(found.get(3));
   const name = text(found.get(2));
@@ -53,7 +53,7 @@ function bytesOf(data) {
   try {
     return Uint8Array.from(atob(data.replace(/ /gu, "+").replace(/-/gu, "+").replace(/_/gu, "/")), (char) => char.charCodeAt(0));
   } catch {
-    throw new Flaw("migration");
+    throw new InputError("migration");
   }
 }
 
@@ -75,14 +75,14 @@ function text(value) {
 function fields(message) {
   /** @type {[number, Value][]} */
   const found = [];
-  for (let at = 0; at < message.length; ) {
-    const tag = varint(message, at);
+  for (let i = 0; i < message.length; ) {
+    const tag = varint(message, i);
     const value = varint(message, tag.end);
     const [number, wire] = [Math.floor(tag.value / 8), tag.value % 8];
     const end = wire === 2 ? value.end + value.value : value.end;
-    if ((wire !== 0 && wire !== 2) || end > message.length) throw new Flaw("migration");
+    if ((wire !== 0 && wire !== 2) || end > message.length) throw new InputError("migration");
     found.push([number, wire === 2 ? message.subarray(value.end, end) : value.value]);
-    at = end;
+    i = end;
   }
   return found;
 }
@@ -90,11 +90,11 @@ function fields(message) {
 /** @param {Uint8Array} message @param {number} from */
 function varint(message, from) {
   let value = 0;
-  for (let at = from; at < from + 10; at += 1) {
-    const byte = message[at];
+  for (let i = from; i < from + 10; i += 1) {
+    const byte = message[i];
     if (byte === undefined) break;
-    value += (byte & 0x7f) * 2 ** (7 * (at - from));
-    if (byte < 0x80) return { value, end: at + 1 };
+    value += (byte & 0x7f) * 2 ** (7 * (i - from));
+    if (byte < 0x80) return { value, end: i + 1 };
   }
-  throw new Flaw("migration");
+  throw new InputError("migration");
 }

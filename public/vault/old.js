@@ -4,69 +4,69 @@
  * fixed IV and no integrity check, so that changes cannot be detected. The name is stored unencrypted beside it.
  */
 import * as base58 from "./base58.js";
-import { Flaw } from "./flaw.js";
+import { InputError } from "./flaw.js";
 import { check } from "./otp.js";
 
 /**
- * @typedef {import("./identity.js").Half} Half
+ * @typedef {import("./identity.js").ListKey} ListKey
  * @typedef {import("./otp.js").Otp} Otp
  */
 
-const HOW = { name: "AES-CBC", iv: new TextEncoder().encode("0123456789abcdef") };
+const CIPHER = { name: "AES-CBC", iv: new TextEncoder().encode("0123456789abcdef") };
 const BLOCK = 16;
 
 /** The maximum length of a sealed secret, in characters. Decoding longer base58 would take too long. */
-const LONGEST = 700;
+const MAX_LENGTH = 700;
 
 /**
  * Seals a secret with its base32 padding, which the program requires.
- * @param {Half} old
+ * @param {ListKey} old
  * @param {string} secret base32, upper case, unpadded
  * @returns {Promise<string>} `enc_secret`
  */
 export async function sealOld(old, secret) {
   const padded = secret.padEnd(Math.ceil(secret.length / 8) * 8, "=");
-  return base58.encode(new Uint8Array(await crypto.subtle.encrypt(HOW, old.key, new TextEncoder().encode(padded))));
+  return base58.encode(new Uint8Array(await crypto.subtle.encrypt(CIPHER, old.key, new TextEncoder().encode(padded))));
 }
 
 /**
- * Throws Flaw `shape` if the result is not a secret.
- * @param {Half} old
+ * Throws InputError `shape` if the result is not a secret.
+ * @param {ListKey} old
  * @param {string} blob `enc_secret`
  * @returns {Promise<string>} base32, upper case, unpadded
  */
 export async function openOld(old, blob) {
-  const bytes = blob.length <= LONGEST ? base58.decode(blob) : null;
-  if (!bytes || bytes.length === 0 || bytes.length % BLOCK !== 0) throw new Flaw("shape");
+  const bytes = blob.length <= MAX_LENGTH ? base58.decode(blob) : null;
+  if (!bytes || bytes.length === 0 || bytes.length % BLOCK !== 0) throw new InputError("shape");
   try {
-    const plain = await crypto.subtle.decrypt(HOW, old.key, bytes);
+    const plain = await crypto.subtle.decrypt(CIPHER, old.key, bytes);
     return check({ secret: new TextDecoder().decode(plain) }).secret;
   } catch {
-    throw new Flaw("shape");
+    throw new InputError("shape");
   }
 }
 
 /**
- * Returns the entry that the program makes of a secret: SHA1, 6 digits, 30 seconds.
+ * Builds an entry with open2fa's fixed settings: SHA1, 6 digits, 30 seconds.
  * @param {string} secret
  * @param {string} name
  */
-export function ofOld(secret, name) {
+export function fromOld(secret, name) {
   return check({ type: "totp", secret, account: name.slice(0, 200) });
 }
 
-/** Returns whether the program generates the same codes for this entry. @param {Otp} otp */
+/** Returns whether open2fa supports this entry's settings. @param {Otp} otp */
 export function fitsOld(otp) {
   return otp.type === "totp" && otp.algorithm === "SHA1" && otp.digits === 6 && otp.period === 30;
 }
 
-/** Joins issuer and account into the single name that the program supports. @param {Otp} otp */
+/** Joins issuer and account into open2fa's single name. @param {Otp} otp */
 export function nameOf({ issuer, account }) {
   return issuer && account ? `${issuer}:${account}` : issuer || account;
 }
 
 /** Splits the single name at a colon into issuer and account, if it has one. @param {Otp} otp */
-export function renamed(otp) {
+export function splitName(otp) {
   const [issuer = "", ...account] = otp.account.split(":");
   return issuer.trim() && account.join("").trim() ? check({ ...otp, issuer, account: account.join(":") }) : otp;
 }

@@ -1,7 +1,7 @@
 // @ts-check
 /** The fields of an entry, and their valid values. */
 import * as base32 from "./base32.js";
-import { Flaw } from "./flaw.js";
+import { InputError } from "./flaw.js";
 
 /**
  * @typedef {"SHA1" | "SHA256" | "SHA512"} Algorithm
@@ -17,10 +17,10 @@ import { Flaw } from "./flaw.js";
  */
 
 /** The maximum length of a name, in characters. It ensures that every entry fits into the server's limit. */
-const LONGEST_NAME = 200;
+const MAX_NAME = 200;
 
 /** The maximum length of a secret in base32 characters: 2,048 bits, four times what SHA512 needs. */
-const LONGEST_SECRET = 410;
+const MAX_SECRET = 410;
 
 /** The settings of all Steam codes. Apps that write others ignore them as well. */
 const STEAM = /** @type {const} */ ({ algorithm: "SHA1", digits: 5, period: 30 });
@@ -29,29 +29,29 @@ const STEAM = /** @type {const} */ ({ algorithm: "SHA1", digits: 5, period: 30 }
 const ALGORITHMS = { SHA1: "SHA1", SHA256: "SHA256", SHA512: "SHA512" };
 
 /**
- * Throws a Flaw whose code and field name the first invalid field. The type is checked before all others.
+ * Throws an InputError whose code and field name the first invalid field. The type is checked before all others.
  * @param {Fields} fields
  * @returns {Otp}
  */
 export function check(fields) {
   // Other types have other settings, so the type is checked first.
-  const type = String(given(fields.type) ?? "totp").toLowerCase();
-  if (type !== "totp" && type !== "hotp" && type !== "steam") throw new Flaw("type", "type");
+  const type = String(orNull(fields.type) ?? "totp").toLowerCase();
+  if (type !== "totp" && type !== "hotp" && type !== "steam") throw new InputError("type", "type");
   const names = { issuer: name("issuer", fields.issuer), account: name("account", fields.account) };
   if (type === "steam") return { type, ...names, secret: secret(fields.secret), ...STEAM };
   const common = {
     ...names,
     secret: secret(fields.secret),
     algorithm: algorithm(fields.algorithm),
-    digits: /** @type {Digits} */ (whole("digits", given(fields.digits) ?? 6, 6, 8)),
+    digits: /** @type {Digits} */ (integer("digits", orNull(fields.digits) ?? 6, 6, 8)),
   };
   return type === "totp"
-    ? { type, ...common, period: whole("period", given(fields.period) ?? 30, 15, 60) }
-    : { type, ...common, counter: whole("counter", fields.counter, 0, Number.MAX_SAFE_INTEGER) };
+    ? { type, ...common, period: integer("period", orNull(fields.period) ?? 30, 15, 60) }
+    : { type, ...common, counter: integer("counter", fields.counter, 0, Number.MAX_SAFE_INTEGER) };
 }
 
 /** @param {unknown} value */
-function given(value) {
+function orNull(value) {
   return value === undefined || value === null || value === "" ? null : value;
 }
 
@@ -61,8 +61,8 @@ function given(value) {
  * @param {unknown} value
  */
 function name(field, value) {
-  const text = String(given(value) ?? "").replace(/\p{Cf}+/gu, "").replace(/[\s\p{Cc}]+/gu, " ").replace(/\p{Cs}/gu, "\ufffd").trim();
-  if ([...text].length > LONGEST_NAME) throw new Flaw(field, field);
+  const text = String(orNull(value) ?? "").replace(/\p{Cf}+/gu, "").replace(/[\s\p{Cc}]+/gu, " ").replace(/\p{Cs}/gu, "\ufffd").trim();
+  if ([...text].length > MAX_NAME) throw new InputError(field, field);
   return text;
 }
 
@@ -71,9 +71,9 @@ function name(field, value) {
  * @param {unknown} value
  */
 function secret(value) {
-  const text = upper(String(given(value) ?? "").replace(/[\p{White_Space}\p{Pd}\u2212\p{Cf}]+/gu, "").replace(/=+$/u, ""));
-  const bytes = text.length > LONGEST_SECRET ? null : base32.decode(text);
-  if (!bytes || bytes.length === 0) throw new Flaw("secret", "secret");
+  const text = upper(String(orNull(value) ?? "").replace(/[\p{White_Space}\p{Pd}\u2212\p{Cf}]+/gu, "").replace(/=+$/u, ""));
+  const bytes = text.length > MAX_SECRET ? null : base32.decode(text);
+  if (!bytes || bytes.length === 0) throw new InputError("secret", "secret");
   return base32.encode(bytes);
 }
 
@@ -87,22 +87,22 @@ function upper(text) {
 
 /** @param {unknown} value */
 function algorithm(value) {
-  const called = upper(String(given(value) ?? "SHA1")).replace(/^HMAC-?/u, "").replace("-", "");
-  const known = ALGORITHMS[called];
-  if (!known) throw new Flaw("algorithm", "algorithm");
+  const label = upper(String(orNull(value) ?? "SHA1")).replace(/^HMAC-?/u, "").replace("-", "");
+  const known = ALGORITHMS[label];
+  if (!known) throw new InputError("algorithm", "algorithm");
   return known;
 }
 
 /**
  * @param {string} field
  * @param {unknown} value
- * @param {number} least
- * @param {number} most
+ * @param {number} min
+ * @param {number} max
  */
-function whole(field, value, least, most) {
+function integer(field, value, min, max) {
   const text = String(value).trim();
   const number = Number(text);
-  if (!/^\d{1,16}$/u.test(text) || number < least || number > most) throw new Flaw(field, field);
+  if (!/^\d{1,16}$/u.test(text) || number < min || number > max) throw new InputError(field, field);
   return number;
 }
 

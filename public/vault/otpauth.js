@@ -3,7 +3,7 @@
  * Reads and writes `otpauth:` URIs. The format is the de-facto standard of Google Authenticator's wiki, "Key Uri
  * Format". Reading tolerates common deviations; writing gives the same result as the portal's own pages.
  */
-import { Flaw } from "./flaw.js";
+import { InputError } from "./flaw.js";
 import { check } from "./otp.js";
 
 export { check };
@@ -12,13 +12,13 @@ export { check };
 /** @typedef {import("./otp.js").Otp} Otp */
 
 /** Groups: type, label, query. */
-const FORM = /^otpauth:\/\/([^/?#]*)(?:\/([^?#]*))?(?:\?([^#]*))?(?:#.*)?$/isu;
+const URI = /^otpauth:\/\/([^/?#]*)(?:\/([^?#]*))?(?:\?([^#]*))?(?:#.*)?$/isu;
 
 /** Steam's own scheme, as Bitwarden writes it. Group: the key. */
 const STEAM = /^steam:\/\/([^/?#]*)/iu;
 
 /**
- * Throws a Flaw that names the first invalid part: `scheme`, `migration` (an export of Google Authenticator, which can
+ * Throws an InputError that names the first invalid part: `scheme`, `migration` (an export of Google Authenticator, which can
  * contain several entries and is read by `imports/links.js`), `type`, `secret`, `algorithm`, `digits`, `period`,
  * `counter`, `issuer`, `account`.
  * @param {string} uri
@@ -29,23 +29,23 @@ export function parse(uri) {
 }
 
 /**
- * Returns the parts of a URI for `check`. Throws Flaw `scheme` or `migration`.
+ * Returns the parts of a URI for `check`. Throws InputError `scheme` or `migration`.
  * @param {string} uri
  * @returns {Fields}
  */
 export function fieldsOf(uri) {
-  const text = plain(uri);
-  if (isMigration(text)) throw new Flaw("migration");
+  const text = clean(uri);
+  if (isMigration(text)) throw new InputError("migration");
   const steam = STEAM.exec(text);
-  if (steam) return { type: "steam", issuer: "Steam", secret: decoded(steam[1] ?? "") };
-  const found = FORM.exec(text);
-  if (!found) throw new Flaw("scheme");
+  if (steam) return { type: "steam", issuer: "Steam", secret: decode(steam[1] ?? "") };
+  const found = URI.exec(text);
+  if (!found) throw new InputError("scheme");
   const [, type = "", label = "", query = ""] = found;
-  const asked = parameters(query);
+  const params = parameters(query);
   const named = split(label);
-  const issuer = asked.get("issuer") || named.issuer;
-  const counter = asked.get("counter") || "0";
-  return { ...Object.fromEntries(asked), type: typeOf(type, issuer, asked), ...named, issuer, counter };
+  const issuer = params.get("issuer") || named.issuer;
+  const counter = params.get("counter") || "0";
+  return { ...Object.fromEntries(params), type: typeOf(type, issuer, params), ...named, issuer, counter };
 }
 
 /**
@@ -53,28 +53,28 @@ export function fieldsOf(uri) {
  * Steam itself does the last.
  * @param {string} type
  * @param {string} issuer
- * @param {Map<string, string>} asked
+ * @param {Map<string, string>} params
  */
-function typeOf(type, issuer, asked) {
-  const encoder = asked.get("encoder")?.toLowerCase();
+function typeOf(type, issuer, params) {
+  const encoder = params.get("encoder")?.toLowerCase();
   if (encoder) return encoder === "steam" ? "steam" : "unknown";
-  const isOfSteam = issuer.toLowerCase() === "steam" && ["", "5"].includes(asked.get("digits") ?? "");
-  return isOfSteam && type.toLowerCase() === "totp" ? "steam" : type || "none";
+  const isSteam = issuer.toLowerCase() === "steam" && ["", "5"].includes(params.get("digits") ?? "");
+  return isSteam && type.toLowerCase() === "totp" ? "steam" : type || "none";
 }
 
 /** Mail programs wrap long lines. A valid URI has no line breaks, tabs or invisible characters. @param {string} text */
-function plain(text) {
+function clean(text) {
   return text.replace(/[\p{Cc}\p{Cf}]+/gu, "").trim();
 }
 
 /** Returns whether a URI is an export of Google Authenticator. @param {string} uri */
 export function isMigration(uri) {
-  return /^otpauth-migration:/iu.test(plain(uri));
+  return /^otpauth-migration:/iu.test(clean(uri));
 }
 
 /** Returns whether a text is meant as a URI or as an export, not as a key. @param {string} text */
 export function isUri(text) {
-  return /^(?:otpauth(?:-migration)?|steam):/iu.test(plain(text));
+  return /^(?:otpauth(?:-migration)?|steam):/iu.test(clean(text));
 }
 
 /**
@@ -98,12 +98,12 @@ function parameters(query) {
  */
 function split(label) {
   const colon = /:/u.exec(label) ?? /%3a/iu.exec(label);
-  if (!colon) return { issuer: "", account: decoded(label) };
-  return { issuer: decoded(label.slice(0, colon.index)), account: decoded(label.slice(colon.index + colon[0].length)) };
+  if (!colon) return { issuer: "", account: decode(label) };
+  return { issuer: decode(label.slice(0, colon.index)), account: decode(label.slice(colon.index + colon[0].length)) };
 }
 
 /** @param {string} text */
-function decoded(text) {
+function decode(text) {
   try {
     return decodeURIComponent(text);
   } catch {
@@ -118,18 +118,18 @@ function decoded(text) {
  * @param {Otp} otp
  */
 export function format(otp) {
-  const [issuer, account] = [encoded(otp.issuer), encoded(otp.account)];
+  const [issuer, account] = [encode(otp.issuer), encode(otp.account)];
   const label = issuer ? `${issuer}:${account}` : account;
   const named = issuer ? `&issuer=${issuer}` : "";
-  const moves = otp.type === "hotp" ? `counter=${otp.counter}` : `period=${otp.period}`;
+  const factor = otp.type === "hotp" ? `counter=${otp.counter}` : `period=${otp.period}`;
   const encoder = otp.type === "steam" ? "&encoder=steam" : "";
   const { type, secret, algorithm, digits } = otp;
-  const settings = `algorithm=${algorithm}&digits=${digits}&${moves}${encoder}`;
+  const settings = `algorithm=${algorithm}&digits=${digits}&${factor}${encoder}`;
   return `otpauth://${type}/${label}?secret=${secret}${named}&${settings}`;
 }
 
 /** Encodes everything except `@` and the unreserved characters of RFC 3986. @param {string} text */
-function encoded(text) {
+function encode(text) {
   const strict = (/** @type {string} */ char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`;
   return encodeURIComponent(text).replace(/[!'()*]/gu, strict).replace(/%40/gu, "@");
 }

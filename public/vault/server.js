@@ -4,15 +4,15 @@
  * entries.
  */
 import { Clock } from "./clock.js";
-import { Fault } from "./flaw.js";
+import { ApiError } from "./flaw.js";
 
 /**
- * @typedef {{ enc_secret: string, name: string | null }} Kept an entry as the server stores it
- * @typedef {{ enc_secret: string, name?: string | null }} Given
+ * @typedef {{ enc_secret: string, name: string | null }} Stored an entry as the server stores it
+ * @typedef {{ enc_secret: string, name?: string | null }} Upload
  */
 
-/** The number of seconds after which a request without a response counts as failed. */
-const PATIENCE = 30;
+/** Request timeout in seconds. */
+const TIMEOUT = 30;
 
 export class Server {
   #fetch;
@@ -38,15 +38,15 @@ export class Server {
     return this.#clock.uncertainty;
   }
 
-  /** Returns an empty list for an unknown user hash. @param {string} hash @returns {Promise<Kept[]>} */
+  /** Returns an empty list for an unknown user hash. @param {string} hash @returns {Promise<Stored[]>} */
   async list(hash) {
-    const response = await this.#ask("GET", hash, undefined, [404]);
-    return response.status === 404 ? [] : listed(await body(response));
+    const response = await this.#request("GET", hash, undefined, [404]);
+    return response.status === 404 ? [] : parseList(await body(response));
   }
 
-  /** @param {string} hash @param {Given[]} totps @returns {Promise<Kept[]>} all entries of the list */
+  /** @param {string} hash @param {Upload[]} totps @returns {Promise<Stored[]>} all entries of the list */
   async add(hash, totps) {
-    return listed(await body(await this.#ask("POST", hash, { totps })));
+    return parseList(await body(await this.#request("POST", hash, { totps })));
   }
 
   /**
@@ -57,14 +57,14 @@ export class Server {
    * @param {string | null} [name]
    */
   async replace(hash, replaces, enc_secret, name = null) {
-    const response = await this.#ask("PUT", hash, { replaces, enc_secret, name }, [409]);
+    const response = await this.#request("PUT", hash, { replaces, enc_secret, name }, [409]);
     return response.ok;
   }
 
-  /** @param {string} hash @param {Given[]} totps @returns {Promise<number>} how many existed */
+  /** @param {string} hash @param {Upload[]} totps @returns {Promise<number>} how many existed */
   async remove(hash, totps) {
-    const { deleted } = await body(await this.#ask("DELETE", hash, { totps }));
-    if (typeof deleted !== "number") throw new Fault("down");
+    const { deleted } = await body(await this.#request("DELETE", hash, { totps }));
+    if (typeof deleted !== "number") throw new ApiError("down");
     return deleted;
   }
 
@@ -74,12 +74,12 @@ export class Server {
    * @param {unknown} json
    * @param {number[]} expected error statuses that the caller handles
    */
-  async #ask(method, hash, json, expected = []) {
+  async #request(method, hash, json, expected = []) {
     /** @type {Record<string, string>} */
     const headers = { accept: "application/json", "x-user-hash": hash };
     if (json !== undefined) headers["content-type"] = "application/json";
     const response = await this.#send({ method, headers, body: json === undefined ? null : JSON.stringify(json) });
-    if (!response.ok && !expected.includes(response.status)) throw await fault(response);
+    if (!response.ok && !expected.includes(response.status)) throw await toError(response);
     return response;
   }
 
@@ -87,13 +87,13 @@ export class Server {
   async #send(request) {
     const sent = Date.now();
     // Browsers from before 2022 do not support this signal and use their own timeout.
-    const signal = AbortSignal.timeout?.(PATIENCE * 1000) ?? null;
+    const signal = AbortSignal.timeout?.(TIMEOUT * 1000) ?? null;
     try {
       const response = await this.#fetch(`${this.#base}/totps`, { ...request, signal, credentials: "omit", cache: "no-store", redirect: "error" });
-      this.#clock.hear(response.headers.get("date"), sent, Date.now());
+      this.#clock.sample(response.headers.get("date"), sent, Date.now());
       return response;
     } catch {
-      throw new Fault("offline");
+      throw new ApiError("offline");
     }
   }
 }
@@ -103,13 +103,13 @@ async function body(response) {
   try {
     return (await response.json()) ?? {};
   } catch {
-    throw new Fault("down");
+    throw new ApiError("down");
   }
 }
 
-/** @param {any} answer @returns {Kept[]} */
-function listed({ totps }) {
-  if (!Array.isArray(totps) || totps.some((kept) => typeof kept?.enc_secret !== "string")) throw new Fault("down");
+/** @param {any} answer @returns {Stored[]} */
+function parseList({ totps }) {
+  if (!Array.isArray(totps) || totps.some((item) => typeof item?.enc_secret !== "string")) throw new ApiError("down");
   return totps.map(({ enc_secret, name }) => ({ enc_secret, name: text(name) }));
 }
 
@@ -119,10 +119,10 @@ function text(value) {
 }
 
 /** @param {Response} response */
-async function fault(response) {
-  if (response.status === 507) return new Fault("full");
-  if (response.status === 429) return new Fault("busy", { wait: Number(response.headers.get("retry-after")) || null });
-  if (response.status >= 500) return new Fault("down");
+async function toError(response) {
+  if (response.status === 507) return new ApiError("full");
+  if (response.status === 429) return new ApiError("busy", { wait: Number(response.headers.get("retry-after")) || null });
+  if (response.status >= 500) return new ApiError("down");
   const { type, detail } = await body(response).catch(() => ({}));
-  return new Fault("refused", { type: text(type), detail: text(detail) });
+  return new ApiError("refused", { type: text(type), detail: text(detail) });
 }

@@ -2,11 +2,11 @@
 /** An open vault with all its actions. This module is independent of the page. */
 import { Codes, step } from "./code.js";
 import { Contents } from "./contents.js";
-import { Conflict, Fault, Flaw } from "./flaw.js";
+import { Conflict, ApiError, InputError } from "./flaw.js";
 import { identify } from "./identity.js";
-import { fitsOld, nameOf, renamed } from "./old.js";
+import { fitsOld, nameOf, splitName } from "./old.js";
 import { check, same } from "./otp.js";
-import { ActionQueue } from "./turns.js";
+import { ActionQueue } from "./queue.js";
 
 /**
  * @typedef {import("./contents.js").Copies} Copies
@@ -16,20 +16,20 @@ import { ActionQueue } from "./turns.js";
  * @typedef {import("./server.js").Server} Server
  */
 
-/** The maximum number of tries to use a counter while other devices keep changing the entry. */
-const PRESSES = 20;
+/** Maximum attempts to increment an HOTP counter under conflicts. */
+const MAX_TRIES = 20;
 
 export class Vault {
   #server;
   #contents;
   #codes = new Codes();
-  #turns;
+  #queue;
 
   /** Whether it was opened from the copy on this device, because the server could not be reached. */
   isCopy = false;
 
   /**
-   * Loads and opens both lists. Throws Flaw `uuid` or `mistyped`, or Fault.
+   * Loads and opens both lists. Throws InputError `uuid` or `mistyped`, or ApiError.
    * @param {string} uuid
    * @param {Server} server
    * @param {Copies | null} [copies] if this device stores copies
@@ -39,8 +39,8 @@ export class Vault {
     try {
       await vault.reload();
     } catch (error) {
-      const isAway = error instanceof Fault && (error.kind === "offline" || error.kind === "down");
-      vault.isCopy = isAway && (await vault.#contents.openCopy());
+      const isDown = error instanceof ApiError && (error.kind === "offline" || error.kind === "down");
+      vault.isCopy = isDown && (await vault.#contents.openCopy());
       if (!vault.isCopy) throw error;
     }
     return vault;
@@ -51,7 +51,7 @@ export class Vault {
     this.identity = identity;
     this.#server = server;
     this.#contents = new Contents(identity, server, copies);
-    this.#turns = new ActionQueue(() => this.#contents.load());
+    this.#queue = new ActionQueue(() => this.#contents.load());
   }
 
   get uuid() {
@@ -78,55 +78,54 @@ export class Vault {
     return this.#server.offset;
   }
 
-  /** Stores a copy for use without a network, now and after each change, or no more. @param {Copies | null} copies */
+  /** Sets or clears the offline store, which is updated after each change. @param {Copies | null} copies */
   copyTo(copies) {
     return this.#contents.copyTo(copies);
   }
 
   /** Loads the changes of other devices. Entries that still exist keep their keys. */
   reload() {
-    return this.#turns.take(() => this.#contents.load());
+    return this.#queue.run(() => this.#contents.load());
   }
 
   /**
    * Adds entries. Duplicates (with the secret and type of an existing entry or an earlier one in `otps`) are skipped
-   * and counted. `old` selects `open2fa`'s format; if an entry does not fit into it, throws Flaw `old` and adds
+   * and counted. `old` selects `open2fa`'s format; if an entry does not fit into it, throws InputError `old` and adds
    * nothing.
    * @param {Otp[]} otps
    * @param {{ old?: boolean }} [how]
    * @returns {Promise<{ added: Entry[], doubles: number }>}
    */
   add(otps, { old = false } = {}) {
-    return this.#turns.take(async () => {
-      if (old && !otps.every(fitsOld)) throw new Flaw("old");
-      const fresh = withoutDoubles(otps, this.entries);
-      return { added: await this.#contents.keep(old ? "old" : "own", fresh), doubles: otps.length - fresh.length };
+    return this.#queue.run(async () => {
+      if (old && !otps.every(fitsOld)) throw new InputError("old");
+      const fresh = dedupe(otps, this.entries);
+      return { added: await this.#contents.add(old ? "old" : "own", fresh), doubles: otps.length - fresh.length };
     });
   }
 
   /**
-   * Changes an entry; of an old one, only the name can change. Throws Conflict if another device was first, and Flaw
-   * `old`.
+   * Updates an entry (legacy: only its name). Throws Conflict on a concurrent edit, and InputError `old`.
    * @param {Entry} entry
    * @param {Otp} otp
    * @returns {Promise<Entry>}
    */
   change(entry, otp) {
-    return this.#turns.take(async () => {
+    return this.#queue.run(async () => {
       const checked = check(otp);
       return entry.format === "own" ? this.#change(entry, checked) : this.#rename(entry, checked);
     });
   }
 
   /**
-   * Removes an entry. Throws Conflict if another device was first.
+   * Removes an entry. Throws Conflict on a concurrent edit.
    * @param {Entry} entry
    * @returns {Promise<void>}
    */
   remove(entry) {
     const { format, blob, name } = entry;
-    return this.#turns.take(async () => {
-      const count = await this.#contents.forget(format, [{ enc_secret: blob, name }]);
+    return this.#queue.run(async () => {
+      const count = await this.#contents.remove(format, [{ enc_secret: blob, name }]);
       // If the response was lost, the entry may be there in a new revision of another device.
       if (count === 0 || this.#contents.current(entry)) throw await this.#conflict(entry);
     });
@@ -134,21 +133,20 @@ export class Vault {
 
   /** Adds a removed entry again, as it was. @param {Entry} entry @returns {Promise<void>} */
   restore({ format, blob, name }) {
-    return this.#turns.take(() => this.#contents.send(format, [{ enc_secret: blob, name }]));
+    return this.#queue.run(() => this.#contents.send(format, [{ enc_secret: blob, name }]));
   }
 
   /**
-   * Returns the next code of a HOTP entry. The counter is first increased on the server, and only if no other device
-   * did so, so that two devices never show the code of the same counter. Throws Conflict if the entry was removed, or
-   * if other devices were always first.
+   * Returns the next HOTP code. First increments the counter on the server by compare-and-set, so that no two devices
+   * use the same one. Throws Conflict if the entry was removed or the retries run out.
    * @param {Entry} entry
    * @returns {Promise<{ code: string, counter: number }>}
    */
   press(entry) {
-    return this.#turns.take(async () => {
-      for (let tries = 0; tries < PRESSES; tries += 1) {
+    return this.#queue.run(async () => {
+      for (let tries = 0; tries < MAX_TRIES; tries += 1) {
         const now = this.#current(entry);
-        if (now.otp?.type !== "hotp") throw new Flaw("type");
+        if (now.otp?.type !== "hotp") throw new InputError("type");
         const { counter } = now.otp;
         const moved = check({ ...now.otp, counter: counter + 1 });
         if (await this.#contents.replace(now, moved)) return { code: await this.#codes.at(now.otp, counter), counter };
@@ -159,17 +157,17 @@ export class Vault {
   }
 
   /**
-   * Converts old entries into our own format: adds the new ones first, then deletes the old ones.
+   * Converts legacy entries into our own format: adds the new ones first, then deletes the old ones.
    * @param {Entry[]} entries
    * @returns {Promise<Entry[]>} the new entries
    */
   convert(entries) {
-    return this.#turns.take(async () => {
+    return this.#queue.run(async () => {
       const old = entries.filter((entry) => entry.format === "old" && entry.otp);
-      const otps = old.flatMap(({ otp }) => (otp ? renamed(otp) : []));
+      const otps = old.flatMap(({ otp }) => (otp ? splitName(otp) : []));
       const own = this.entries.filter((entry) => entry.format === "own");
-      const added = await this.#contents.keep("own", withoutDoubles(otps, own));
-      await this.#contents.forget("old", old.map(({ blob, name }) => ({ enc_secret: blob, name })));
+      const added = await this.#contents.add("own", dedupe(otps, own));
+      await this.#contents.remove("old", old.map(({ blob, name }) => ({ enc_secret: blob, name })));
       return added;
     });
   }
@@ -181,7 +179,7 @@ export class Vault {
    * @returns {Promise<{ code: string, next: string, left: number }>} `left` is the number of seconds until `next`
    */
   async codeOf({ otp }, seconds) {
-    if (!otp || otp.type === "hotp") throw new Flaw("type");
+    if (!otp || otp.type === "hotp") throw new InputError("type");
     const { counter, left } = step(otp, seconds);
     const [code, next] = await Promise.all([this.#codes.at(otp, counter), this.#codes.at(otp, counter + 1)]);
     return { code, next, left };
@@ -199,7 +197,7 @@ export class Vault {
 
   /** @param {Entry} entry @param {Otp} otp */
   async #rename(entry, otp) {
-    if (!fitsOld(otp) || otp.secret !== entry.otp?.secret) throw new Flaw("old");
+    if (!fitsOld(otp) || otp.secret !== entry.otp?.secret) throw new InputError("old");
     if (!(await this.#contents.rename(entry, nameOf(otp)))) throw await this.#conflict(entry);
     return this.#current(entry);
   }
@@ -223,8 +221,8 @@ export class Vault {
  * @param {Otp[]} otps
  * @param {readonly Entry[]} entries
  */
-function withoutDoubles(otps, entries) {
-  const mark = (/** @type {Otp} */ { type, secret }) => `${type} ${secret}`;
-  const marks = new Set(entries.flatMap(({ otp }) => (otp ? mark(otp) : [])));
-  return otps.filter((otp) => !marks.has(mark(otp)) && marks.add(mark(otp)));
+function dedupe(otps, entries) {
+  const key = (/** @type {Otp} */ { type, secret }) => `${type} ${secret}`;
+  const keys = new Set(entries.flatMap(({ otp }) => (otp ? key(otp) : [])));
+  return otps.filter((otp) => !keys.has(key(otp)) && keys.add(key(otp)));
 }

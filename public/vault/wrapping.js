@@ -8,16 +8,16 @@ import { hkdf } from "./hmac.js";
 
 /** @typedef {import("./hmac.js").Bytes} Bytes */
 
-const NOWHERE = new Uint8Array();
+const NO_AAD = new Uint8Array();
 
 /** @param {Bytes} secret @param {string} uuid */
 export async function wrap(secret, uuid) {
-  return gcm.seal(await keyOf(secret), new TextEncoder().encode(uuid), NOWHERE);
+  return gcm.seal(await keyOf(secret), new TextEncoder().encode(uuid), NO_AAD);
 }
 
 /** Returns `null` if it was encrypted with another secret, or changed. @param {Bytes} secret @param {Bytes} wrapped */
 export async function unwrap(secret, wrapped) {
-  const plain = await gcm.open(await keyOf(secret), wrapped, NOWHERE);
+  const plain = await gcm.open(await keyOf(secret), wrapped, NO_AAD);
   return plain && new TextDecoder().decode(plain);
 }
 

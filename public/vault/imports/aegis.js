@@ -1,7 +1,7 @@
 // @ts-check
 /** Exports of Aegis (github.com/beemdevelopment/Aegis, `docs/vault.md`): JSON whose `db` may be encrypted. */
-import { Flaw } from "../flaw.js";
-import { fromBase64, fromHex, joined } from "./encodings.js";
+import { InputError } from "../flaw.js";
+import { fromBase64, fromHex, concat } from "./encodings.js";
 import { collect, list } from "./outcome.js";
 import { decryptedJson, openGcm, scrypt } from "./password.js";
 
@@ -13,7 +13,7 @@ export const name = "Aegis";
 const PASSWORD = 1;
 
 /** The maximum number of passwords of a file that are tried. */
-const MOST_SLOTS = 4;
+const MAX_SLOTS = 4;
 
 /** @param {import("./file.js").Content} file */
 export function recognises({ json }) {
@@ -22,14 +22,14 @@ export function recognises({ json }) {
 
 /** @param {import("./file.js").Content} file @param {Unlock} [unlock] */
 export async function read({ json }, unlock) {
-  const db = typeof json.db === "string" ? await decrypted(json, unlock) : json.db;
+  const db = typeof json.db === "string" ? await decrypt(json, unlock) : json.db;
   return collect(list(db?.entries), ({ type, name: account, issuer, info }) => {
     return { ...info, type, issuer, account, algorithm: info?.algo };
   });
 }
 
 /** @param {any} json @param {Unlock | undefined} unlock */
-async function decrypted({ header, db }, unlock) {
+async function decrypt({ header, db }, unlock) {
   const key = await masterKey(list(header.slots), unlock);
   return decryptedJson(await openSealed(key, header.params, fromBase64(db)));
 }
@@ -41,15 +41,15 @@ async function decrypted({ header, db }, unlock) {
  */
 async function masterKey(slots, unlock) {
   const withPassword = slots.filter(({ type }) => type === PASSWORD);
-  for (const { n: N, r, p, salt, key, key_params: params } of withPassword.slice(0, MOST_SLOTS)) {
+  for (const { n: N, r, p, salt, key, key_params: params } of withPassword.slice(0, MAX_SLOTS)) {
     const wrapping = await scrypt(unlock, fromHex(salt), { N, r, p });
     const opened = await openSealed(wrapping, params, fromHex(key)).catch(() => null);
     if (opened) return opened;
   }
-  throw new Flaw("password");
+  throw new InputError("password");
 }
 
 /** @param {Uint8Array<ArrayBuffer>} key @param {any} params @param {Uint8Array} sealed */
 function openSealed(key, params, sealed) {
-  return openGcm(key, fromHex(params?.nonce), joined(sealed, fromHex(params?.tag)));
+  return openGcm(key, fromHex(params?.nonce), concat(sealed, fromHex(params?.tag)));
 }

@@ -1,5 +1,5 @@
 // @ts-check
-/** Backups of andOTP (github.com/andOTP/andOTP): a JSON array, or the same encrypted without anything that names it. */
+/** Backups of andOTP (github.com/andOTP/andOTP): a JSON array, optionally encrypted, without magic bytes. */
 import { collect, list } from "./outcome.js";
 import { decryptedJson, openGcm, pbkdf2 } from "./password.js";
 
@@ -8,24 +8,24 @@ export const name = "andOTP";
 /** The lengths of the parts before the ciphertext, in bytes. The first is the number of iterations, big-endian. */
 const [COUNT, SALT, NONCE] = [4, 12, 12];
 
-/** The numbers of iterations of all its versions: 1,000 to 5,000, and later 140,000 to 160,000. */
-const [LEAST, MOST] = [1000, 160_000];
+/** Iteration range across versions: 1,000 to 5,000, later 140,000 to 160,000. */
+const [MIN_ROUNDS, MAX_ROUNDS] = [1000, 160_000];
 
 /** @param {import("./file.js").Content} file */
 export function recognises({ bytes, json }) {
   if (json !== undefined) return Array.isArray(json) && json[0]?.secret !== undefined && json[0].label !== undefined;
   const iterations = iterationsOf(bytes);
-  return iterations >= LEAST && iterations <= MOST;
+  return iterations >= MIN_ROUNDS && iterations <= MAX_ROUNDS;
 }
 
 /** @param {import("./file.js").Content} file @param {import("./password.js").Unlock} [unlock] */
 export async function read({ bytes, json }, unlock) {
-  const entries = json ?? (await decrypted(bytes, unlock));
+  const entries = json ?? (await decrypt(bytes, unlock));
   return collect(list(entries), ({ label, ...entry }) => ({ ...entry, account: label }));
 }
 
 /** @param {Uint8Array<ArrayBuffer>} bytes @param {import("./password.js").Unlock | undefined} unlock */
-async function decrypted(bytes, unlock) {
+async function decrypt(bytes, unlock) {
   const [salt, sealed] = [bytes.slice(COUNT, COUNT + SALT), bytes.slice(COUNT + SALT)];
   const key = await pbkdf2(unlock, salt, "SHA-1", iterationsOf(bytes));
   return decryptedJson(await openGcm(key, sealed.slice(0, NONCE), sealed.slice(NONCE)));

@@ -1,12 +1,12 @@
 // @ts-check
 /**
  * Exports of Bitwarden and Bitwarden Authenticator (github.com/bitwarden/clients, `libs/tools/export`): JSON, CSV, or
- * JSON that is protected by a password. Of its items, only those with a key for codes are read.
+ * JSON that is protected by a password. Of its items, only those with an OTP secret are read.
  */
-import { Flaw } from "../flaw.js";
+import { InputError } from "../flaw.js";
 import { hmac } from "../hmac.js";
 import { headOf, rowsOf } from "./csv.js";
-import { fromBase64, joined } from "./encodings.js";
+import { fromBase64, concat } from "./encodings.js";
 import { collect, fieldsOfKey, list } from "./outcome.js";
 import { argon2id, decryptedJson, openCbc, pbkdf2 } from "./password.js";
 
@@ -21,14 +21,14 @@ export function recognises({ json, text }) {
 }
 
 /**
- * Throws Flaw `account` if only the account that exported the file can open it.
+ * Throws InputError `account` if only the account that exported the file can open it.
  * @param {import("./file.js").Content} file
  * @param {Unlock} [unlock]
  */
 export async function read({ json, text }, unlock) {
   if (json === undefined) return readKeys(rowsOf(text).map((row) => [row.login_totp, row.name, row.login_username]));
-  if (json.encrypted && !json.passwordProtected) throw new Flaw("account-bound");
-  const { items } = json.encrypted ? decryptedJson(await decrypted(json, unlock)) : json;
+  if (json.encrypted && !json.passwordProtected) throw new InputError("account-bound");
+  const { items } = json.encrypted ? decryptedJson(await decrypt(json, unlock)) : json;
   return readKeys(list(items).map(({ name: service, login }) => [login?.totp, service, login?.username]));
 }
 
@@ -38,14 +38,14 @@ function readKeys(items) {
 }
 
 /** @param {any} json @param {Unlock | undefined} unlock */
-async function decrypted(json, unlock) {
+async function decrypt(json, unlock) {
   const key = await keyOf(json, unlock);
   // The key for each purpose is expanded by HKDF (RFC 5869, section 2.3), whose first block is enough.
   const [enc, mac] = await Promise.all([hmac(key, utf8("enc\x01")), hmac(key, utf8("mac\x01"))]);
   const [iv, sealed, tag] = String(json.data).replace(/^2\./u, "").split("|").map(fromBase64);
-  if (!iv || !sealed || !tag) throw new Flaw("damaged");
-  const expected = await hmac(mac, joined(iv, sealed));
-  if (expected.some((byte, at) => byte !== tag[at])) throw new Flaw("password");
+  if (!iv || !sealed || !tag) throw new InputError("damaged");
+  const expected = await hmac(mac, concat(iv, sealed));
+  if (expected.some((byte, i) => byte !== tag[i])) throw new InputError("password");
   return openCbc(enc, iv, sealed);
 }
 
@@ -53,7 +53,7 @@ async function decrypted(json, unlock) {
 async function keyOf({ kdfType, kdfIterations, kdfMemory, kdfParallelism, salt }, unlock) {
   const bytes = utf8(String(salt));
   if (kdfType === 0) return pbkdf2(unlock, bytes, "SHA-256", kdfIterations);
-  if (kdfType !== 1) throw new Flaw("damaged");
+  if (kdfType !== 1) throw new InputError("damaged");
   const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
   return argon2id(unlock, hash, { memory: kdfMemory * 1024, passes: kdfIterations, lanes: kdfParallelism });
 }

@@ -13,7 +13,7 @@ export function headOf(text) {
  */
 export function rowsOf(text) {
   const [head = [], ...rows] = records(text);
-  return rows.map((row) => Object.fromEntries(row.slice(0, head.length).map((value, at) => [head[at] ?? "", value])));
+  return rows.map((row) => Object.fromEntries(row.slice(0, head.length).map((value, i) => [head[i] ?? "", value])));
 }
 
 /** @param {string} text */
@@ -23,13 +23,13 @@ function records(text) {
   /** @type {string[]} */
   let row = [];
   // After a comma at the end of the text there is an empty value.
-  for (let at = 0; at < text.length || row.length > 0; ) {
-    const { value, end } = text[at] === '"' ? quoted(text, at + 1) : bare(text, at);
+  for (let i = 0; i < text.length || row.length > 0; ) {
+    const { value, end } = text[i] === '"' ? quoted(text, i + 1) : bare(text, i);
     row.push(value);
     const isLast = text[end] !== ",";
     if (isLast) found.push(row);
     if (isLast) row = [];
-    at = end + (text.startsWith("\r\n", end) ? 2 : 1);
+    i = end + (text.startsWith("\r\n", end) ? 2 : 1);
   }
   return found;
 }
@@ -46,12 +46,12 @@ function bare(text, from) {
 /** In a quoted value, two quotation marks stand for one. @param {string} text @param {number} from */
 function quoted(text, from) {
   let value = "";
-  for (let at = from; ; ) {
-    const quote = text.indexOf('"', at);
+  for (let i = from; ; ) {
+    const quote = text.indexOf('"', i);
     const end = quote < 0 ? text.length : quote;
-    value += text.slice(at, end);
+    value += text.slice(i, end);
     if (text[end + 1] !== '"') return { value, end: bare(text, end + 1).end };
     value += '"';
-    at = end + 2;
+    i = end + 2;
   }
 }

@@ -3,7 +3,7 @@
  * Exports of Ente Auth (github.com/ente-io/ente, `auth/migration-guides/encrypted_export.md`): a list of links with its
  * own parameter `codeDisplay`, or the same encrypted.
  */
-import { Flaw } from "../flaw.js";
+import { InputError } from "../flaw.js";
 import { fromBase64 } from "./encodings.js";
 import * as links from "./links.js";
 import { argon2id } from "./password.js";
@@ -18,16 +18,16 @@ export function recognises({ json, text }) {
 
 /** @param {import("./file.js").Content} file @param {import("./password.js").Unlock} [unlock] */
 export async function read({ json, text }, unlock) {
-  return links.read({ text: json === undefined ? text : await decrypted(json, unlock) });
+  return links.read({ text: json === undefined ? text : await decrypt(json, unlock) });
 }
 
 /** @param {any} json @param {import("./password.js").Unlock | undefined} unlock */
-async function decrypted({ kdfParams, encryptedData, encryptionNonce }, unlock) {
+async function decrypt({ kdfParams, encryptedData, encryptionNonce }, unlock) {
   const { memLimit, opsLimit, salt } = Object(kdfParams);
   const cost = { memory: Math.floor(memLimit / 1024), passes: opsLimit, lanes: 1 };
   const key = await argon2id(unlock, fromBase64(salt), cost);
   const { openFirst } = await import("./secretstream.js");
   const plain = openFirst(key, fromBase64(encryptionNonce), fromBase64(encryptedData));
-  if (!plain) throw new Flaw("password");
+  if (!plain) throw new InputError("password");
   return new TextDecoder().decode(plain);
 }

@@ -1,15 +1,15 @@
 // @ts-check
-/** The content of a file in the forms that the formats read, and what kind of picture it may be. */
+/** Decodes an import file and detects its type. */
 
 /**
  * @typedef {object} Content
  * @property {Uint8Array<ArrayBuffer>} bytes
  * @property {string} text as UTF-8, without a byte order mark
- * @property {any} json `undefined` if it is none
+ * @property {any} json `undefined` if invalid
  */
 
 /**
- * The kinds of files that are not text, by their first bytes in Latin-1.
+ * Magic bytes of binary file types, as Latin-1.
  * @type {[kind: "pdf" | "heic" | "picture", mark: RegExp][]}
  */
 const KINDS = [
@@ -42,7 +42,7 @@ export function jsonOf(text) {
   }
 }
 
-/** Returns `null` if the file is not of such a kind. @param {Uint8Array} bytes */
+/** Returns `null` for an unknown file type. @param {Uint8Array} bytes */
 export function kindOf(bytes) {
   const start = String.fromCharCode(...bytes.subarray(0, 16));
   return KINDS.find(([, mark]) => mark.test(start))?.[0] ?? null;

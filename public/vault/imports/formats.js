@@ -3,7 +3,7 @@
  * The formats that can be imported. Each is a module with the same three exports. To add a format, write its module and
  * add it to the list.
  */
-import { Flaw } from "../flaw.js";
+import { InputError } from "../flaw.js";
 import * as aegis from "./aegis.js";
 import * as age from "./age.js";
 import * as andotp from "./andotp.js";
@@ -26,7 +26,7 @@ import * as twofauth from "./twofauth.js";
  * @typedef {object} Format
  * @property {string} name of the app
  * @property {(file: Content) => boolean} recognises
- * @property {(file: Content, unlock?: Unlock) => Outcome | Promise<Outcome>} read throws Flaw `locked` (a password is
+ * @property {(file: Content, unlock?: Unlock) => Outcome | Promise<Outcome>} read throws InputError `locked` (a password is
  *   needed), `password` (it is wrong), `costly`, `damaged`, `too-many`, or `account-bound`
  */
 
@@ -50,9 +50,9 @@ const FORMATS = [
   andotp,
 ];
 
-/** Throws Flaw `unknown`. @param {Content} file @returns {Format} */
+/** Throws InputError `unknown`. @param {Content} file @returns {Format} */
 export function formatOf(file) {
   const format = FORMATS.find(({ recognises }) => recognises(file));
-  if (!format) throw new Flaw("unknown");
+  if (!format) throw new InputError("unknown");
   return format;
 }

@@ -16,7 +16,7 @@ export function recognises({ json }) {
 
 /** @param {import("./file.js").Content} file @param {Unlock} [unlock] */
 export async function read({ json }, unlock) {
-  const tokens = json.encrypted ? await decrypted(json, unlock) : list(json.tokens);
+  const tokens = json.encrypted ? await decrypt(json, unlock) : list(json.tokens);
   return collect(tokens, fieldsOf);
 }
 
@@ -41,7 +41,7 @@ function fieldsOf({ secret, ...token }) {
 }
 
 /** @param {any} json @param {Unlock | undefined} unlock */
-async function decrypted({ kdfSalt, kdfIterations, tokens }, unlock) {
+async function decrypt({ kdfSalt, kdfIterations, tokens }, unlock) {
   const key = await pbkdf2(unlock, fromBase64(kdfSalt), "SHA-256", kdfIterations);
   return Promise.all(list(tokens).map(async (token) => {
     const sealed = fromBase64(String(token.secret).replace(/^v1:/u, ""));

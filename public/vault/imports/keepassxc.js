@@ -1,5 +1,5 @@
 // @ts-check
-/** CSV exports of KeePassXC (github.com/keepassxreboot/keepassxc). Only entries with a key for codes are read. */
+/** CSV exports of KeePassXC (github.com/keepassxreboot/keepassxc). Only entries with an OTP secret are read. */
 import { fieldsOf } from "../otpauth.js";
 import { headOf, rowsOf } from "./csv.js";
 import { collect } from "./outcome.js";
@@ -15,6 +15,6 @@ export function recognises({ json, text }) {
 /** @param {import("./file.js").Content} file */
 export function read({ text }) {
   const rows = rowsOf(text).filter(({ TOTP }) => TOTP);
-  // The names in the link are made from those of the entry, with others where they are empty.
+  // The URI repeats the entry's names, with placeholders for empty ones.
   return collect(rows, ({ TOTP = "", Title, Username }) => ({ ...fieldsOf(TOTP), issuer: Title, account: Username }));
 }

@@ -3,21 +3,21 @@
  * Lists with one `otpauth:` URI per line, as many apps export them. Empty lines and those that start with `#` are
  * skipped. A link of Google Authenticator's export is replaced by its entries.
  */
-import { Flaw } from "../flaw.js";
-import { exported } from "../migration.js";
+import { InputError } from "../flaw.js";
+import { parseExport } from "../migration.js";
 import { fieldsOf, isMigration } from "../otpauth.js";
-import { MOST, collect } from "./outcome.js";
+import { MAX_ENTRIES, collect } from "./outcome.js";
 
 /**
  * @typedef {import("../migration.js").Part} Part
  * @typedef {import("../otp.js").Fields} Fields
- * @typedef {{ place: number, fields: Fields | Flaw }} Item
+ * @typedef {{ place: number, fields: Fields | InputError }} Item
  */
 
-/** The page shows its own word for these lists. */
+/** The page supplies a translated name. */
 export const name = "";
 
-/** White space has no line breaks here, as trying each of many empty lines would take hours. */
+/** Excludes line breaks from white space, to avoid quadratic time on many empty lines. */
 const LINK = /^[\p{Zs}\p{Cf}\t\v\f\x85]*(?:otpauth(?:-migration)?|steam):/imu;
 
 /** @param {{ text: string }} file */
@@ -32,22 +32,22 @@ export function read({ text }) {
   /** @type {Part[]} */
   const parts = [];
   for (const [index, line] of text.split(/\r\n|\r|\n/u).entries()) {
-    if (items.length > MOST) break;
+    if (items.length > MAX_ENTRIES) break;
     if (line.trim() === "" || line.trimStart().startsWith("#")) continue;
     const place = index + 1;
-    const found = attempted(() => (isMigration(line) ? exported(line) : fieldsOf(line)));
+    const found = tryParse(() => (isMigration(line) ? parseExport(line) : fieldsOf(line)));
     if (!("entries" in found)) items.push({ place, fields: found });
     else {
       parts.push(found);
       items.push(...found.entries.map((fields) => ({ place, fields })));
     }
   }
-  return { ...collect(items, unlessFlawed, ({ place }) => place), parts: incomplete(parts) };
+  return { ...collect(items, unwrap, ({ place }) => place), parts: incomplete(parts) };
 }
 
 /** @param {Item} item */
-function unlessFlawed({ fields }) {
-  if (fields instanceof Flaw) throw fields;
+function unwrap({ fields }) {
+  if (fields instanceof InputError) throw fields;
   return fields;
 }
 
@@ -60,12 +60,12 @@ function incomplete(parts) {
   return null;
 }
 
-/** @template T @param {() => T} act @returns {T | Flaw} */
-function attempted(act) {
+/** @template T @param {() => T} fn @returns {T | InputError} */
+function tryParse(fn) {
   try {
-    return act();
+    return fn();
   } catch (error) {
-    if (error instanceof Flaw) return error;
+    if (error instanceof InputError) return error;
     throw error;
   }
 }

@@ -1,6 +1,6 @@
 // @ts-check
-/** What reading a file gives: the entries that are valid, and for each of the others its name and the reason. */
-import { Flaw } from "../flaw.js";
+/** The import result: valid entries, and the name and reason for each rejected one. */
+import { InputError } from "../flaw.js";
 import { check } from "../otp.js";
 import { fieldsOf, isUri } from "../otpauth.js";
 
@@ -8,27 +8,27 @@ import { fieldsOf, isUri } from "../otpauth.js";
  * @typedef {import("../otp.js").Fields} Fields
  * @typedef {import("../otp.js").Otp} Otp
  * @typedef {{ name: string, place: number, code: string }} Refusal `name`: may be empty; `place`: the number of the
- * entry or line, from 1; `code`: a Flaw's
+ * entry or line, from 1; `code`: an InputError's
  * @typedef {{ otps: Otp[], refusals: Refusal[], parts?: Parts | null }} Outcome
- * @typedef {{ read: number, all: number }} Parts of an export of which parts are missing
+ * @typedef {{ read: number, all: number }} Parts progress of a multi-part export
  */
 
-/** The maximum number of entries, which is that of a vault. */
-export const MOST = 1000;
+/** The maximum number of entries in a vault. */
+export const MAX_ENTRIES = 1000;
 
 /** The maximum length of the name of a refused entry, in characters. */
-const LONGEST_NAME = 80;
+const MAX_NAME = 80;
 
 /**
- * Validates each entry on its own. Throws Flaw `too-many`.
+ * Validates each entry on its own. Throws InputError `too-many`.
  * @template T
  * @param {T[]} items
- * @param {(item: T) => Fields} toFields may throw a Flaw
+ * @param {(item: T) => Fields} toFields may throw an InputError
  * @param {(item: T, index: number) => number} [placeOf]
  * @returns {Outcome}
  */
 export function collect(items, toFields, placeOf = (_, index) => index + 1) {
-  if (items.length > MOST) throw new Flaw("too-many");
+  if (items.length > MAX_ENTRIES) throw new InputError("too-many");
   /** @type {Outcome} */
   const outcome = { otps: [], refusals: [] };
   for (const [index, item] of items.entries()) {
@@ -38,7 +38,7 @@ export function collect(items, toFields, placeOf = (_, index) => index + 1) {
       fields = withoutObjects(toFields(item));
       outcome.otps.push(check(fields));
     } catch (error) {
-      if (!(error instanceof Flaw)) throw error;
+      if (!(error instanceof InputError)) throw error;
       outcome.refusals.push({ name: nameOf(fields), place: placeOf(item, index), code: error.code });
     }
   }
@@ -59,12 +59,12 @@ export function fieldsOfKey(key, issuer, account) {
 }
 
 /**
- * Returns an array from a file, with objects only. Throws Flaw `damaged` if it is none.
+ * Returns an array of objects. Throws InputError `damaged` for a non-array.
  * @param {unknown} value
  * @returns {any[]}
  */
 export function list(value) {
-  if (!Array.isArray(value)) throw new Flaw("damaged");
+  if (!Array.isArray(value)) throw new InputError("damaged");
   return value.map(Object);
 }
 
@@ -76,5 +76,5 @@ function withoutObjects(fields) {
 /** @param {Fields} fields */
 function nameOf({ issuer, account }) {
   const name = [issuer, account].filter(Boolean).join(": ");
-  return [...name].slice(0, LONGEST_NAME).join("");
+  return [...name].slice(0, MAX_NAME).join("");
 }

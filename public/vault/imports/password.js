@@ -1,10 +1,10 @@
 // @ts-check
 /**
  * Opens encrypted exports: derives a key from the password, and decrypts. The parameters come from the file, so they
- * are limited to what the apps use: a file could otherwise block the browser for hours. Each derivation throws Flaw
- * `costly` if a parameter is beyond its limit, and then Flaw `locked` if there is no password yet.
+ * are limited to what the apps use: a file could otherwise block the browser for hours. Each derivation throws InputError
+ * `costly` if a parameter is beyond its limit, and then InputError `locked` if there is no password yet.
  */
-import { Flaw } from "../flaw.js";
+import { InputError } from "../flaw.js";
 import { decrypt } from "../gcm.js";
 import { jsonOf } from "./file.js";
 
@@ -16,17 +16,17 @@ import { jsonOf } from "./file.js";
  */
 
 /** The maximum that Bitwarden allows. The other apps have up to 160,000. */
-const MOST_ITERATIONS = 2_000_000;
+const MAX_ITERATIONS = 2_000_000;
 
 /** The maximum of N·r·p for scrypt, which age uses: 256 MiB. */
-const MOST_SCRYPT = 1 << 21;
+const MAX_SCRYPT = 1 << 21;
 
 /** The maximum for Argon2, in KiB: 1 GiB at once, and 4 GiB in all passes together, as Ente uses. */
-const MOST_MEMORY = 1 << 20;
-const MOST_WORK = 4 * MOST_MEMORY;
+const MAX_MEMORY = 1 << 20;
+const MAX_WORK = 4 * MAX_MEMORY;
 
-/** The number of milliseconds after which the libraries let the browser do other work. */
-const SLICE = 50;
+/** Milliseconds between yields to the event loop. */
+const YIELD_MS = 50;
 
 /**
  * @param {Unlock | undefined} unlock
@@ -36,7 +36,7 @@ const SLICE = 50;
  * @returns {Promise<Bytes>} 32 bytes
  */
 export async function pbkdf2(unlock, salt, hash, iterations) {
-  limit(iterations, 1, MOST_ITERATIONS);
+  limit(iterations, 1, MAX_ITERATIONS);
   const key = await crypto.subtle.importKey("raw", utf8(unlock), "PBKDF2", false, ["deriveBits"]);
   return new Uint8Array(await crypto.subtle.deriveBits({ name: "PBKDF2", hash, salt, iterations }, key, 256));
 }
@@ -48,14 +48,14 @@ export async function pbkdf2(unlock, salt, hash, iterations) {
  * @returns {Promise<Bytes>} 32 bytes
  */
 export async function scrypt(unlock, salt, { N, r, p }) {
-  limit(N, 2, MOST_SCRYPT);
+  limit(N, 2, MAX_SCRYPT);
   limit(Math.log2(N), 1, 32);
-  for (const value of [r, p]) limit(value, 1, MOST_SCRYPT);
-  limit(N * r * p, 2, MOST_SCRYPT);
+  for (const value of [r, p]) limit(value, 1, MAX_SCRYPT);
+  limit(N * r * p, 2, MAX_SCRYPT);
   const password = utf8(unlock);
   const library = await import("../vendor/hashes/scrypt.js");
-  const how = { N, r, p, dkLen: 32, asyncTick: SLICE, onProgress: unlock?.onProgress };
-  return derived(() => library.scryptAsync(password, salt, how));
+  const opts = { N, r, p, dkLen: 32, asyncTick: YIELD_MS, onProgress: unlock?.onProgress };
+  return runKdf(() => library.scryptAsync(password, salt, opts));
 }
 
 /**
@@ -66,60 +66,60 @@ export async function scrypt(unlock, salt, { N, r, p }) {
  */
 export async function argon2id(unlock, salt, { memory, passes, lanes }) {
   limit(lanes, 1, 16);
-  limit(memory, 8 * lanes, MOST_MEMORY);
-  limit(passes, 1, MOST_WORK / memory);
+  limit(memory, 8 * lanes, MAX_MEMORY);
+  limit(passes, 1, MAX_WORK / memory);
   const password = utf8(unlock);
   const library = await import("../vendor/hashes/argon2.js");
-  const how = { m: memory, t: passes, p: lanes, dkLen: 32, asyncTick: SLICE, onProgress: unlock?.onProgress };
-  return derived(() => library.argon2idAsync(password, salt, how));
+  const opts = { m: memory, t: passes, p: lanes, dkLen: 32, asyncTick: YIELD_MS, onProgress: unlock?.onProgress };
+  return runKdf(() => library.argon2idAsync(password, salt, opts));
 }
 
 /**
- * Throws Flaw `costly` if the value is no whole number between the limits.
+ * Throws InputError `costly` unless the value is an integer in range.
  * @param {unknown} value
- * @param {number} least
- * @param {number} most
+ * @param {number} min
+ * @param {number} max
  */
-function limit(value, least, most) {
-  if (!Number.isInteger(value) || Number(value) < least || Number(value) > most) throw new Flaw("costly");
+function limit(value, min, max) {
+  if (!Number.isInteger(value) || Number(value) < min || Number(value) > max) throw new InputError("costly");
 }
 
 /** @param {Unlock | undefined} unlock */
 function utf8(unlock) {
-  if (!unlock) throw new Flaw("locked");
+  if (!unlock) throw new InputError("locked");
   return new TextEncoder().encode(unlock.password);
 }
 
 /**
- * Throws Flaw `costly` if the device has not enough memory.
+ * Throws InputError `costly` if the device has not enough memory.
  * @param {() => Promise<Uint8Array>} derive
  * @returns {Promise<Bytes>}
  */
-async function derived(derive) {
+async function runKdf(derive) {
   try {
     return new Uint8Array(await derive());
   } catch (error) {
-    if (error instanceof RangeError) throw new Flaw("costly");
+    if (error instanceof RangeError) throw new InputError("costly");
     throw error;
   }
 }
 
 /**
- * Decrypts AES-256-GCM with a tag of 128 bits after the ciphertext. Throws Flaw `password` if it does not authenticate.
+ * Decrypts AES-256-GCM with a tag of 128 bits after the ciphertext. Throws InputError `password` if it does not authenticate.
  * @param {Bytes} key
  * @param {Bytes} nonce
  * @param {Bytes} sealed
- * @param {string} [place] associated data
+ * @param {string} [aad] associated data
  */
-export async function openGcm(key, nonce, sealed, place = "") {
+export async function openGcm(key, nonce, sealed, aad = "") {
   const aes = await crypto.subtle.importKey("raw", key, "AES-GCM", false, ["decrypt"]);
-  const plain = await decrypt(aes, nonce, sealed, new TextEncoder().encode(place));
-  if (!plain) throw new Flaw("password");
+  const plain = await decrypt(aes, nonce, sealed, new TextEncoder().encode(aad));
+  if (!plain) throw new InputError("password");
   return plain;
 }
 
 /**
- * Decrypts AES-256-CBC. Throws Flaw `password` if the padding is wrong.
+ * Decrypts AES-256-CBC. Throws InputError `password` if the padding is wrong.
  * @param {Bytes} key
  * @param {Bytes} iv
  * @param {Bytes} sealed
@@ -129,13 +129,13 @@ export async function openCbc(key, iv, sealed) {
   try {
     return new Uint8Array(await crypto.subtle.decrypt({ name: "AES-CBC", iv }, aes, sealed));
   } catch {
-    throw new Flaw("password");
+    throw new InputError("password");
   }
 }
 
-/** Reads what was decrypted. Throws Flaw `damaged` if it is no JSON. @param {Uint8Array} plain @returns {any} */
+/** Parses plaintext. Throws InputError `damaged` for invalid JSON. @param {Uint8Array} plain @returns {any} */
 export function decryptedJson(plain) {
   const json = jsonOf(new TextDecoder().decode(plain));
-  if (json === undefined || json === null) throw new Flaw("damaged");
+  if (json === undefined || json === null) throw new InputError("damaged");
   return json;
 }

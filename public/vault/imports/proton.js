@@ -14,7 +14,7 @@ import { argon2id, decryptedJson, openGcm } from "./password.js";
 export const name = "Proton Authenticator";
 
 const COST = { memory: 19 * 1024, passes: 2, lanes: 1 };
-const PLACE = "proton.authenticator.export.v1";
+const AAD = "proton.authenticator.export.v1";
 
 /** @param {import("./file.js").Content} file */
 export function recognises({ json }) {
@@ -28,7 +28,7 @@ function isPlain(json) {
 
 /** @param {import("./file.js").Content} file @param {Unlock} [unlock] */
 export async function read({ json }, unlock) {
-  const { entries } = isPlain(json) ? json : await decrypted(json, unlock);
+  const { entries } = isPlain(json) ? json : await decrypt(json, unlock);
   return collect(list(entries), ({ content }) => {
     const uri = String(content?.uri);
     const fields = content?.entry_type === "Steam" ? fieldsOfSteam(uri) : fieldsOf(uri);
@@ -46,8 +46,8 @@ function fieldsOfSteam(uri) {
 }
 
 /** @param {any} json @param {Unlock | undefined} unlock */
-async function decrypted({ salt, content }, unlock) {
+async function decrypt({ salt, content }, unlock) {
   const sealed = fromBase64(content);
   const key = await argon2id(unlock, fromBase64(salt), COST);
-  return decryptedJson(await openGcm(key, sealed.slice(0, 12), sealed.slice(12), PLACE));
+  return decryptedJson(await openGcm(key, sealed.slice(0, 12), sealed.slice(12), AAD));
 }

@@ -5,7 +5,7 @@
  */
 import { chacha20, hchacha } from "../vendor/ciphers/chacha.js";
 import { poly1305 } from "../vendor/ciphers/_poly1305.js";
-import { joined } from "./encodings.js";
+import { concat } from "./encodings.js";
 
 const BLOCK = 64;
 const MAC = 16;
@@ -24,21 +24,21 @@ export function openFirst(key, header, sealed) {
   const subkey = new Uint32Array(8);
   hchacha(SIGMA, words(key), words(header.subarray(0, 16)), subkey);
   const streamKey = new Uint8Array(subkey.buffer);
-  const nonce = joined(Uint8Array.of(1, 0, 0, 0), header.subarray(16));
+  const nonce = concat(Uint8Array.of(1, 0, 0, 0), header.subarray(16));
   /** @param {Uint8Array} bytes @param {number} block the number of the first block */
   const stream = (bytes, block) => chacha20(streamKey, nonce, bytes, undefined, block);
 
   const message = sealed.subarray(1, -MAC);
   const tagBlock = stream(new Uint8Array(BLOCK), 1);
   tagBlock[0] = sealed[0] ?? 0;
-  // libsodium pads by this length, which is not that to the next full block.
+  // libsodium's padding length does not align to a full block.
   const padding = new Uint8Array((MAC - BLOCK + message.length) & 15);
   const lengths = new DataView(new ArrayBuffer(16));
   lengths.setBigUint64(8, BigInt(BLOCK + message.length), true);
-  const authenticated = joined(tagBlock, message, padding, new Uint8Array(lengths.buffer));
+  const authenticated = concat(tagBlock, message, padding, new Uint8Array(lengths.buffer));
   /** @type {Uint8Array} */
   const mac = poly1305(authenticated, stream(new Uint8Array(32), 0));
-  if (mac.some((byte, at) => byte !== sealed[sealed.length - MAC + at])) return null;
+  if (mac.some((byte, i) => byte !== sealed[sealed.length - MAC + i])) return null;
   return stream(message, 2);
 }
 

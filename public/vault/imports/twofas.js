@@ -1,6 +1,6 @@
 // @ts-check
 /** Exports of 2FAS (github.com/twofas): JSON with `services`, or with `servicesEncrypted`. */
-import { Flaw } from "../flaw.js";
+import { InputError } from "../flaw.js";
 import { fromBase64 } from "./encodings.js";
 import { collect, list } from "./outcome.js";
 import { decryptedJson, openGcm, pbkdf2 } from "./password.js";
@@ -18,7 +18,7 @@ export function recognises({ json }) {
 
 /** @param {import("./file.js").Content} file @param {Unlock} [unlock] */
 export async function read({ json }, unlock) {
-  const services = json.servicesEncrypted ? await decrypted(json.servicesEncrypted, unlock) : json.services;
+  const services = json.servicesEncrypted ? await decrypt(json.servicesEncrypted, unlock) : json.services;
   return collect(list(services), ({ name: service, secret, otp }) => ({
     ...otp,
     type: otp?.tokenType,
@@ -28,8 +28,8 @@ export async function read({ json }, unlock) {
 }
 
 /** @param {unknown} encrypted ciphertext, salt and nonce, each in base64 @param {Unlock | undefined} unlock */
-async function decrypted(encrypted, unlock) {
+async function decrypt(encrypted, unlock) {
   const [sealed, salt, nonce] = String(encrypted).split(":").map(fromBase64);
-  if (!sealed || !salt || !nonce) throw new Flaw("damaged");
+  if (!sealed || !salt || !nonce) throw new InputError("damaged");
   return decryptedJson(await openGcm(await pbkdf2(unlock, salt, "SHA-256", ITERATIONS), nonce, sealed));
 }

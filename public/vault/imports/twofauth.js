@@ -5,7 +5,7 @@ import { collect, list } from "./outcome.js";
 
 export const name = "2FAuth";
 
-/** Its names of types that are not the usual ones. @type {Record<string, string>} */
+/** 2FAuth's non-standard type names. @type {Record<string, string>} */
 const TYPES = { steamtotp: "steam" };
 
 /** @param {import("./file.js").Content} file */

@@ -1,11 +1,11 @@
 // @ts-check
 /** The dialog for a new entry. Its key is typed, pasted, or read from a picture or with the camera. */
-import { Flaw } from "../flaw.js";
+import { InputError } from "../flaw.js";
 import { isMigration, isUri, parse } from "../otpauth.js";
-import * as carry from "./carry.js";
+import * as transfer from "./transfer.js";
 import * as fields from "./fields.js";
-import { dialog, input, onPress } from "./parts.js";
-import { clearMessages, say } from "./says.js";
+import { dialog, input, onPress } from "./dom.js";
+import { clearMessages, notify } from "./messages.js";
 
 /** @typedef {import("../otpauth.js").Otp} Otp */
 
@@ -14,10 +14,10 @@ export function start(run) {
   fields.watch("add");
   onPress("scan-key", () => run(scan));
   // Reacts to `change` instead of `input`, so that the text is complete.
-  input("add-key").addEventListener("change", () => typedLink(run));
+  input("add-key").addEventListener("change", () => onKeyChange(run));
   input("add-picture").addEventListener("change", () => {
     const [picture] = input("add-picture").files ?? [];
-    if (picture) void run(() => look(picture));
+    if (picture) void run(() => readImage(picture));
   });
 }
 
@@ -32,7 +32,7 @@ export function open() {
  * If the key's field contains a complete link, its other values are filled in as well.
  * @param {(act: () => unknown) => Promise<void>} run
  */
-function typedLink(run) {
+function onKeyChange(run) {
   const key = input("add-key").value;
   if (isMigration(key)) void run(() => importAll(key));
   else if (isUri(key)) {
@@ -45,9 +45,9 @@ function typedLink(run) {
 }
 
 /** Returns the typed entry. */
-export function typed() {
+export function readForm() {
   const key = input("add-key").value.trim();
-  if (key === "") throw new Flaw("missing");
+  if (key === "") throw new InputError("missing");
   return isUri(key) ? parse(key) : fields.read("add", key);
 }
 
@@ -60,7 +60,7 @@ export function clear() {
 }
 
 /** @param {Blob} picture */
-export async function look(picture) {
+export async function readImage(picture) {
   open();
   const { linkIn } = await import("./picture.js");
   await readLink(await linkIn(picture));
@@ -78,7 +78,7 @@ async function readLink(link) {
   if (link === null) return;
   if (isMigration(link)) return importAll(link);
   fill(parse(link));
-  say("read");
+  notify("read");
   input("add-key").focus();
 }
 
@@ -91,7 +91,7 @@ function fill(otp) {
 /** Opens the import dialog for an export of Google Authenticator. @param {string} link */
 async function importAll(link) {
   clear();
-  carry.open();
+  transfer.open();
   const { readLinks } = await import("./import-entries.js");
   await readLinks([link]);
 }

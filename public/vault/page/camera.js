@@ -1,19 +1,19 @@
 // @ts-check
-/** Reads a QR code with the camera. The page loads this module when it is needed. */
+/** Reads a QR code with the camera. Loaded on demand. */
 import { readFrame } from "../../qr/qr.js";
-import { Flaw } from "../flaw.js";
-import { dialog, the } from "./parts.js";
+import { InputError } from "../flaw.js";
+import { dialog, query } from "./dom.js";
 
 /** Returns the text of the first code that the camera sees, or `null` if the dialog was closed before. */
 export async function scan() {
   const stream = await openCamera();
-  const video = the(HTMLVideoElement, "[data-camera]");
-  const shown = dialog("camera");
-  shown.showModal();
+  const video = query(HTMLVideoElement, "[data-camera]");
+  const modal = dialog("camera");
+  modal.showModal();
   try {
     video.srcObject = stream;
     await video.play();
-    while (shown.open) {
+    while (modal.open) {
       const text = await readFrame(video);
       if (text !== null) return text;
       await new Promise(requestAnimationFrame);
@@ -22,7 +22,7 @@ export async function scan() {
   } finally {
     for (const track of stream.getTracks()) track.stop();
     video.srcObject = null;
-    shown.close();
+    modal.close();
   }
 }
 
@@ -31,6 +31,6 @@ async function openCamera() {
   try {
     return await navigator.mediaDevices.getUserMedia({ video: { facingMode: "environment", width: { ideal: 1280 } } });
   } catch {
-    throw new Flaw("no-camera");
+    throw new InputError("no-camera");
   }
 }

@@ -4,9 +4,9 @@ import { Conflict } from "../flaw.js";
 import { format } from "../otpauth.js";
 import { drawInto } from "./drawing.js";
 import * as fields from "./fields.js";
-import { dialog, input, onPress, onSubmit, the } from "./parts.js";
+import { dialog, input, onPress, onSubmit, query } from "./dom.js";
 import { nameOf } from "./row.js";
-import { clearMessages, say } from "./says.js";
+import { clearMessages, notify } from "./messages.js";
 
 /** @typedef {import("../vault.js").Entry} Entry */
 /** @typedef {import("../vault.js").Vault} Vault */
@@ -14,27 +14,27 @@ import { clearMessages, say } from "./says.js";
 
 export class EntryDialog {
   #dialog = dialog("entry");
-  #words = the(HTMLTemplateElement, "template[data-row]").dataset;
+  #labels = query(HTMLTemplateElement, "template[data-row]").dataset;
   /** @type {Entry | null} */
   #entry = null;
 
   /** @param {{ run: Run, remove: (open: Vault, entry: Entry, name: string) => Promise<void> }} acts */
   constructor({ run, remove }) {
     fields.watch("edit");
-    onSubmit("change", () => run((open) => this.#change(open)));
-    onPress("convert", () => run((open) => this.#convert(open)));
-    onPress("delete", () => run(async (open) => {
+    onSubmit("change", () => run((vault) => this.#change(vault)));
+    onPress("convert", () => run((vault) => this.#convert(vault)));
+    onPress("delete", () => run(async (vault) => {
       const entry = this.#entry;
       if (!entry) return;
       this.#dialog.close();
-      await remove(open, entry, this.#name);
+      await remove(vault, entry, this.#name);
     }));
     onPress("show-qr", () => run(() => this.#draw()));
     this.#dialog.addEventListener("close", () => this.#clear());
   }
 
   get #name() {
-    return this.#entry ? nameOf(this.#entry, this.#words) : "";
+    return this.#entry ? nameOf(this.#entry, this.#labels) : "";
   }
 
   /** @param {Entry} entry */
@@ -49,61 +49,61 @@ export class EntryDialog {
   #show(entry) {
     this.#entry = entry;
     const { otp, format } = entry;
-    the(HTMLElement, "#entry-heading").textContent = this.#name;
-    the(HTMLFormElement, "form", this.#dialog).hidden = !otp;
+    query(HTMLElement, "#entry-heading").textContent = this.#name;
+    query(HTMLFormElement, "form", this.#dialog).hidden = !otp;
     fields.fill("edit", otp ?? {});
     const isOld = format === "old";
-    // An old entry has one name and no settings.
-    for (const it of this.#dialog.querySelectorAll("[data-not-old]")) it.toggleAttribute("hidden", isOld);
-    the(HTMLElement, "[data-qr]", this.#dialog).hidden = !otp;
-    the(HTMLElement, "[data-of-old]", this.#dialog).hidden = !isOld || !otp;
+    // Legacy entries have only a name.
+    for (const el of this.#dialog.querySelectorAll("[data-not-old]")) el.toggleAttribute("hidden", isOld);
+    query(HTMLElement, "[data-qr]", this.#dialog).hidden = !otp;
+    query(HTMLElement, "[data-of-old]", this.#dialog).hidden = !isOld || !otp;
   }
 
-  /** @param {Vault} open */
-  async #change(open) {
+  /** @param {Vault} vault */
+  async #change(vault) {
     const entry = this.#entry;
     if (!entry?.otp) return;
     const name = this.#name;
-    const typed = fields.read("edit", entry.otp.secret);
-    await open.change(entry, typed).catch((error) => {
-      if (error instanceof Conflict) this.#overtaken(open, entry);
+    const edited = fields.read("edit", entry.otp.secret);
+    await vault.change(entry, edited).catch((error) => {
+      if (error instanceof Conflict) this.#onConflict(vault, entry);
       throw error;
     });
     this.#dialog.close();
-    say("changed", { name });
+    notify("changed", { name });
   }
 
-  /** Another device was first, so the fields show its changes. @param {Vault} open @param {Entry} before */
-  #overtaken(open, before) {
-    const now = open.entries.find(({ key }) => key === before.key);
-    if (now) this.#show(now);
+  /** After a conflict, shows the other device's changes. @param {Vault} vault @param {Entry} before */
+  #onConflict(vault, before) {
+    const latest = vault.entries.find(({ key }) => key === before.key);
+    if (latest) this.#show(latest);
     else this.#dialog.close();
   }
 
-  /** @param {Vault} open */
-  async #convert(open) {
+  /** @param {Vault} vault */
+  async #convert(vault) {
     if (!this.#entry) return;
-    await open.convert([this.#entry]);
+    await vault.convert([this.#entry]);
     this.#dialog.close();
-    say("converted", { n: 1 });
+    notify("converted", { n: 1 });
   }
 
   async #draw() {
     if (!this.#entry?.otp) return;
-    const place = the(HTMLElement, "[data-entry-qr]", this.#dialog);
-    await drawInto(the(SVGSVGElement, "svg", place), format(this.#entry.otp));
-    place.hidden = false;
-    place.scrollIntoView({ block: "nearest" });
+    const root = query(HTMLElement, "[data-entry-qr]", this.#dialog);
+    await drawInto(query(SVGSVGElement, "svg", root), format(this.#entry.otp));
+    root.hidden = false;
+    root.scrollIntoView({ block: "nearest" });
   }
 
   /** Removes everything about the entry from the page. */
   #clear() {
     this.#entry = null;
-    the(HTMLElement, "#entry-heading").textContent = "";
-    const place = the(HTMLElement, "[data-entry-qr]", this.#dialog);
-    the(SVGSVGElement, "svg", place).replaceChildren();
-    place.hidden = true;
+    query(HTMLElement, "#entry-heading").textContent = "";
+    const root = query(HTMLElement, "[data-entry-qr]", this.#dialog);
+    query(SVGSVGElement, "svg", root).replaceChildren();
+    root.hidden = true;
     fields.fill("edit", {});
-    the(HTMLElement, "[data-says]", this.#dialog).replaceChildren();
+    query(HTMLElement, "[data-says]", this.#dialog).replaceChildren();
   }
 }

@@ -8,8 +8,8 @@ const QUIET = 4;
 export async function drawInto(svg, text) {
   const { draw } = await import("../../qr/qr.js");
   const { size, isDark } = await draw(text);
-  const cells = [...Array(size * size).keys()].filter((at) => isDark(at % size, Math.floor(at / size)));
-  const path = cells.map((at) => `M${(at % size) + QUIET} ${Math.floor(at / size) + QUIET}h1v1h-1z`).join("");
+  const cells = [...Array(size * size).keys()].filter((i) => isDark(i % size, Math.floor(i / size)));
+  const path = cells.map((i) => `M${(i % size) + QUIET} ${Math.floor(i / size) + QUIET}h1v1h-1z`).join("");
   const side = size + 2 * QUIET;
   svg.setAttribute("viewBox", `0 0 ${side} ${side}`);
   svg.replaceChildren(shape("rect", { width: side, height: side, fill: "#ffffff" }), shape("path", { d: path, fill: "#000000" }));

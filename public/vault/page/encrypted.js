@@ -1,29 +1,28 @@
 // @ts-check
-/** Exports all entries as a file that only its password opens. The page loads this module when it is needed. */
+/** Exports all entries as a file that only its password opens. Loaded on demand. */
 import { encrypt } from "../age.js";
-import { Flaw } from "../flaw.js";
-import { linksOf } from "./carry.js";
-import { dialog, input, the } from "./parts.js";
-import { say } from "./says.js";
+import { InputError } from "../flaw.js";
+import { linksOf } from "./transfer.js";
+import { dialog, input, query } from "./dom.js";
+import { notify } from "./messages.js";
 
 /**
- * The minimum length of the password, in characters (NIST SP 800-63B-4, 3.1.1.2). Whoever has the file can try as many
- * as they like.
+ * Minimum password length in characters (NIST SP 800-63B-4, 3.1.1.2). The file allows offline guessing.
  */
-const SHORTEST = 15;
+const MIN_LENGTH = 15;
 
 /** @param {readonly import("../vault.js").Entry[]} entries */
 export async function download(entries) {
   const password = input("export-password").value;
-  if ([...password].length < SHORTEST) throw new Flaw("short-password");
-  say("encrypting");
+  if ([...password].length < MIN_LENGTH) throw new InputError("short-password");
+  notify("encrypting");
   // The messages are at the top of the dialog, and this form is at its end.
   dialog("carry").scrollTo(0, 0);
   const file = await encrypt(linksOf(entries).map((link) => `${link}\n`).join(""), { password });
-  const link = the(HTMLAnchorElement, "[data-encrypted-file]");
+  const link = query(HTMLAnchorElement, "[data-encrypted-file]");
   link.href = URL.createObjectURL(new Blob([file]));
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 1000);
   input("export-password").value = "";
-  say("encrypted");
+  notify("encrypted");
 }

@@ -1,7 +1,7 @@
 // @ts-check
 /** The fields of an entry, in the form that adds one (`add-…`) and in the form that edits one (`edit-…`). */
 import { check } from "../otpauth.js";
-import { input, select } from "./parts.js";
+import { input, select } from "./dom.js";
 
 /** @typedef {import("../otpauth.js").Otp} Otp */
 
@@ -9,50 +9,50 @@ const DEFAULTS = { type: "totp", issuer: "", account: "", secret: "", algorithm:
 
 /**
  * Shows only the settings that the type has.
- * @param {string} of
+ * @param {string} form
  */
-function fit(of) {
-  const type = select(`${of}-type`);
-  for (const it of type.form?.querySelectorAll("[data-of-type]") ?? []) {
-    it.toggleAttribute("hidden", !it.matches(`[data-of-type~="${type.value}"]`));
+function syncType(form) {
+  const type = select(`${form}-type`);
+  for (const el of type.form?.querySelectorAll("[data-of-type]") ?? []) {
+    el.toggleAttribute("hidden", !el.matches(`[data-of-type~="${type.value}"]`));
   }
 }
 
-/** @param {string} of */
-export function watch(of) {
-  select(`${of}-type`).addEventListener("change", () => fit(of));
-  fill(of, {});
+/** @param {string} form */
+export function watch(form) {
+  select(`${form}-type`).addEventListener("change", () => syncType(form));
+  fill(form, {});
 }
 
 /**
- * @param {string} of
+ * @param {string} form
  * @param {Partial<typeof DEFAULTS>} otp
  */
-export function fill(of, otp) {
+export function fill(form, otp) {
   const all = { ...DEFAULTS, ...otp };
-  // Steam's five digits are no choice of the other types.
+  // Only Steam entries can have five digits.
   if (all.type === "steam") all.digits = DEFAULTS.digits;
-  for (const name of /** @type {const} */ (["issuer", "account", "period", "counter"])) input(`${of}-${name}`).value = String(all[name]);
-  for (const name of /** @type {const} */ (["type", "algorithm", "digits"])) select(`${of}-${name}`).value = String(all[name]);
-  fit(of);
+  for (const name of /** @type {const} */ (["issuer", "account", "period", "counter"])) input(`${form}-${name}`).value = String(all[name]);
+  for (const name of /** @type {const} */ (["type", "algorithm", "digits"])) select(`${form}-${name}`).value = String(all[name]);
+  syncType(form);
 }
 
 /**
- * @param {string} of
+ * @param {string} form
  * @param {string} secret
  * @returns {Otp}
  */
-export function read(of, secret) {
-  const typed = (/** @type {string} */ name) => input(`${of}-${name}`).value;
-  const chosen = (/** @type {string} */ name) => select(`${of}-${name}`).value;
+export function read(form, secret) {
+  const text = (/** @type {string} */ name) => input(`${form}-${name}`).value;
+  const chosen = (/** @type {string} */ name) => select(`${form}-${name}`).value;
   return check({
     type: chosen("type"),
-    issuer: typed("issuer"),
-    account: typed("account"),
+    issuer: text("issuer"),
+    account: text("account"),
     secret,
     algorithm: chosen("algorithm"),
     digits: chosen("digits"),
-    period: typed("period"),
-    counter: typed("counter"),
+    period: text("period"),
+    counter: text("counter"),
   });
 }

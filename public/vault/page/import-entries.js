@@ -1,15 +1,15 @@
 // @ts-check
 /**
  * The import of the dialog: reads files, pictures and pasted links, asks for the password of an encrypted file, and
- * keeps what it found until it is imported. The page loads this module when it is needed.
+ * keeps what it found until it is imported. Loaded on demand.
  */
-import { Flaw } from "../flaw.js";
+import { InputError } from "../flaw.js";
 import { contentOf, contentOfText } from "../imports/file.js";
-import { emptyLinks, isOpen } from "./carry.js";
-import { hideFound, showFound } from "./found.js";
-import { dialog, input, the } from "./parts.js";
+import { emptyLinks, isOpen } from "./transfer.js";
+import { hideFound, showFound } from "./preview.js";
+import { dialog, input, query } from "./dom.js";
 import { kindOfFile, linkIn } from "./picture.js";
-import { say } from "./says.js";
+import { notify } from "./messages.js";
 
 /**
  * @typedef {import("../imports/file.js").Content} Content
@@ -17,49 +17,49 @@ import { say } from "./says.js";
  */
 
 /** The maximum size of a file in bytes. Backups with icons can have some megabytes. */
-const LARGEST = 16 << 20;
+const MAX_BYTES = 16 << 20;
 
-const lines = () => the(HTMLTextAreaElement, "#lines");
-const progress = () => the(HTMLProgressElement, "[data-decrypting]");
+const lines = () => query(HTMLTextAreaElement, "#lines");
+const progress = () => query(HTMLProgressElement, "[data-decrypting]");
 
 /** The links of the pictures that were read, because an export can have several. @type {Set<string>} */
 const links = new Set();
 /** The encrypted file whose password is asked for. @type {Content | null} */
 let locked = null;
-/** What was read and can be imported. @type {Outcome | null} */
-let found = null;
+/** Parsed entries awaiting import. @type {Outcome | null} */
+let parsed = null;
 
 dialog("carry").addEventListener("close", () => {
-  forget();
+  reset();
   links.clear();
 });
-lines().addEventListener("input", forget);
+lines().addEventListener("input", reset);
 
-/** Forgets what was read. */
-function forget() {
-  [locked, found] = [null, null];
+/** Resets the import. */
+function reset() {
+  [locked, parsed] = [null, null];
   hideFound();
   input("file-password").value = "";
-  the(HTMLElement, "[data-locked]").hidden = true;
+  query(HTMLElement, "[data-locked]").hidden = true;
 }
 
 /** Reads one file of an app, or any number of pictures. @param {File[]} files */
 export async function readFiles(files) {
-  if (files.some(({ size }) => size > LARGEST)) return say("too-large");
+  if (files.some(({ size }) => size > MAX_BYTES)) return notify("too-large");
   const kinds = await Promise.all(files.map(kindOfFile));
   if (kinds.every((kind) => kind)) return readPictures(files);
   const [file, ...others] = files;
   if (!file) return;
-  if (others.length > 0) return say("several-files");
+  if (others.length > 0) return notify("several-files");
   await readInstead(contentOf(new Uint8Array(await file.arrayBuffer())));
 }
 
-/** Reads a file instead of what was read before. @param {Content} file */
+/** Reads a file, replacing the pending import. @param {Content} file */
 async function readInstead(file) {
-  forget();
+  reset();
   emptyLinks(true);
   await read(file);
-  emptyLinks(!found && !locked);
+  emptyLinks(!parsed && !locked);
   announce();
 }
 
@@ -76,22 +76,22 @@ async function readPictures(pictures) {
 
 /** Reads links from QR codes, together with earlier ones if these are parts of an export. @param {string[]} read */
 export async function readLinks(read) {
-  if (!found?.parts) links.clear();
+  if (!parsed?.parts) links.clear();
   for (const link of read) links.add(link);
   await readInstead(contentOfText([...links].join("\n")));
 }
 
 /**
  * Does the next step of the import: decrypts the file or reads the pasted links.
- * @returns {Promise<import("../otp.js").Otp[] | null>} `null` if there is something to look at first
+ * @returns {Promise<import("../otp.js").Otp[] | null>} `null` if review is needed
  */
 export async function next() {
-  const isSeen = found !== null;
+  const isSeen = parsed !== null;
   if (locked) await decrypt(locked);
-  else if (!found && lines().value.trim() !== "") await read(contentOfText(lines().value));
+  else if (!parsed && lines().value.trim() !== "") await read(contentOfText(lines().value));
   if (!isOpen()) return null;
-  if (found && found.otps.length > 0 && (isSeen || isClean(found))) return found.otps;
-  if (!found && !locked) say("no-lines");
+  if (parsed && parsed.otps.length > 0 && (isSeen || isClean(parsed))) return parsed.otps;
+  if (!parsed && !locked) notify("no-lines");
   else announce();
   return null;
 }
@@ -101,19 +101,19 @@ function isClean({ refusals, parts }) {
   return refusals.length === 0 && !parts;
 }
 
-/** Says what was read, and what is missing. */
+/** Reports the result and missing parts. */
 function announce() {
-  if (!found) return;
-  if (found.parts) say("parts", found.parts);
-  else if (found.otps.length === 0) say(found.refusals.length > 0 ? "all-refused" : "no-lines");
-  else say(isClean(found) ? "read" : "some-refused");
-  // What was found is shown directly above the button.
-  if (found.otps.length > 0) the(HTMLElement, "#import-entries").focus();
+  if (!parsed) return;
+  if (parsed.parts) notify("parts", parsed.parts);
+  else if (parsed.otps.length === 0) notify(parsed.refusals.length > 0 ? "all-refused" : "no-lines");
+  else notify(isClean(parsed) ? "read" : "some-refused");
+  // The preview is directly above the button.
+  if (parsed.otps.length > 0) query(HTMLElement, "#import-entries").focus();
 }
 
 /** @param {Content} file */
 async function decrypt(file) {
-  say("decrypting");
+  notify("decrypting");
   progress().hidden = false;
   progress().removeAttribute("value");
   try {
@@ -125,7 +125,7 @@ async function decrypt(file) {
 
 /** Stops the decryption if the dialog was closed. @param {number} done */
 function onProgress(done) {
-  if (!isOpen()) throw new Flaw("closed");
+  if (!isOpen()) throw new InputError("closed");
   progress().value = done;
 }
 
@@ -136,11 +136,11 @@ async function read(file, unlock) {
   try {
     const outcome = await format.read(file, unlock);
     if (!isOpen()) return;
-    forget();
-    found = outcome;
+    reset();
+    parsed = outcome;
     showFound(format.name, outcome);
   } catch (error) {
-    if (!(error instanceof Flaw)) throw error;
+    if (!(error instanceof InputError)) throw error;
     if (error.code === "locked") askPassword(file, format.name);
     else if (error.code !== "closed") throw error;
   }
@@ -149,7 +149,7 @@ async function read(file, unlock) {
 /** @param {Content} file @param {string} app */
 function askPassword(file, app) {
   locked = file;
-  the(HTMLElement, "[data-locked]").hidden = false;
-  say("locked", { app });
+  query(HTMLElement, "[data-locked]").hidden = false;
+  notify("locked", { app });
   input("file-password").focus();
 }

@@ -1,8 +1,8 @@
 // @ts-check
 /** The list of an open vault's entries: sorts and filters them, and updates the codes of visible ones. */
-import { the } from "./parts.js";
+import { query } from "./dom.js";
 import { Row } from "./row.js";
-import { filled } from "./says.js";
+import { interpolate } from "./messages.js";
 
 /** @typedef {import("../vault.js").Entry} Entry */
 /** @typedef {import("../vault.js").Vault} Vault */
@@ -23,20 +23,20 @@ export class List {
   /** @type {Map<string, Row>} */
   #rows = new Map();
   /** @type {Set<Row>} */
-  #inSight = new Set();
+  #visible = new Set();
   /** @type {Vault | null} */
   #vault = null;
   #order = "issuer";
   #term = "";
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   #timer;
-  #place = the(HTMLUListElement, "[data-list]");
-  #template = the(HTMLTemplateElement, "template[data-row]");
-  #observer = new IntersectionObserver((changes) => this.#seen(changes), { rootMargin: "200px 0px" });
+  #root = query(HTMLUListElement, "[data-list]");
+  #template = query(HTMLTemplateElement, "template[data-row]");
+  #observer = new IntersectionObserver((changes) => this.#onIntersect(changes), { rootMargin: "200px 0px" });
 
-  /** @param {import("./row.js").Acts} acts @param {() => number} clock seconds since the epoch */
-  constructor(acts, clock) {
-    this.acts = acts;
+  /** @param {import("./row.js").Actions} actions @param {() => number} clock seconds since the epoch */
+  constructor(actions, clock) {
+    this.acts = actions;
     this.clock = clock;
   }
 
@@ -51,9 +51,9 @@ export class List {
   close() {
     clearTimeout(this.#timer);
     this.#observer.disconnect();
-    this.#place.replaceChildren();
+    this.#root.replaceChildren();
     this.#rows.clear();
-    this.#inSight.clear();
+    this.#visible.clear();
     this.#vault = null;
     this.#term = "";
   }
@@ -67,7 +67,7 @@ export class List {
     for (const [key, row] of before) if (!this.#rows.has(key)) this.#drop(row);
     this.#arrange();
     this.#filter();
-    void this.#tickAll([...this.#inSight]);
+    void this.#tickAll([...this.#visible]);
   }
 
   /** Scrolls to an entry. @param {Entry} entry */
@@ -90,20 +90,20 @@ export class List {
   /** @param {Entry} entry @param {Row | undefined} row */
   #rowOf(entry, row) {
     if (row) {
-      row.become(entry);
+      row.update(entry);
       return row;
     }
-    const made = new Row(this.#template, entry, this.acts);
-    this.#observer.observe(made.element);
-    return made;
+    const newRow = new Row(this.#template, entry, this.acts);
+    this.#observer.observe(newRow.element);
+    return newRow;
   }
 
   /** Moves only rows that are in the wrong place, because a moved row loses the focus. */
   #arrange() {
-    let next = this.#place.firstElementChild;
+    let next = this.#root.firstElementChild;
     for (const { element } of this.#rows.values()) {
       if (element === next) next = element.nextElementSibling;
-      else this.#place.insertBefore(element, next);
+      else this.#root.insertBefore(element, next);
     }
   }
 
@@ -112,49 +112,49 @@ export class List {
     if (row.element.contains(document.activeElement)) this.#focusBeside(row.element);
     row.element.remove();
     this.#observer.unobserve(row.element);
-    this.#inSight.delete(row);
+    this.#visible.delete(row);
   }
 
   /** @param {HTMLLIElement} element */
   #focusBeside(element) {
-    const inSight = [...this.#place.querySelectorAll("li")].filter((it) => !it.hidden);
-    const at = inSight.indexOf(element);
-    const neighbour = inSight[at + 1] ?? inSight[at - 1];
+    const visible = [...this.#root.querySelectorAll("li")].filter((el) => !el.hidden);
+    const i = visible.indexOf(element);
+    const neighbour = visible[i + 1] ?? visible[i - 1];
     const button = neighbour?.querySelector("button:not([hidden])") ?? document.querySelector('[data-press="show-add"]');
     if (button instanceof HTMLElement) button.focus();
   }
 
   #filter() {
-    let found = 0;
+    let count = 0;
     for (const row of this.#rows.values()) {
-      const fits = row.matches(this.#term);
-      if (row.element.hidden === fits) row.element.hidden = !fits;
-      if (fits) found += 1;
+      const match = row.matches(this.#term);
+      if (row.element.hidden === match) row.element.hidden = !match;
+      if (match) count += 1;
     }
-    this.#count(found, this.#rows.size);
+    this.#count(count, this.#rows.size);
   }
 
   /** @param {number} n @param {number} all */
   #count(n, all) {
-    the(HTMLElement, "[data-empty]").hidden = all > 0;
+    query(HTMLElement, "[data-empty]").hidden = all > 0;
     const when = n === all ? (all === 1 ? "one" : "all") : n === 0 ? "none" : "some";
-    const text = the(HTMLTemplateElement, `template[data-count="${when}"]`).content.textContent ?? "";
-    the(HTMLElement, "[data-counted]").textContent = all > 0 ? filled(text, { n, all }) : "";
+    const text = query(HTMLTemplateElement, `template[data-count="${when}"]`).content.textContent ?? "";
+    query(HTMLElement, "[data-counted]").textContent = all > 0 ? interpolate(text, { n, all }) : "";
   }
 
   /** @param {IntersectionObserverEntry[]} changes */
-  #seen(changes) {
+  #onIntersect(changes) {
     const byElement = new Map([...this.#rows.values()].map((row) => [/** @type {Element} */ (row.element), row]));
-    const came = [];
+    const entered = [];
     for (const { target, isIntersecting } of changes) {
       const row = byElement.get(target);
       if (!row) continue;
       if (isIntersecting) {
-        this.#inSight.add(row);
-        came.push(row);
-      } else this.#inSight.delete(row);
+        this.#visible.add(row);
+        entered.push(row);
+      } else this.#visible.delete(row);
     }
-    void this.#tickAll(came);
+    void this.#tickAll(entered);
   }
 
   /** @param {Row[]} rows */
@@ -167,7 +167,7 @@ export class List {
 
   #tick() {
     if (!this.#vault) return;
-    void this.#tickAll([...this.#inSight]);
+    void this.#tickAll([...this.#visible]);
     const seconds = this.clock();
     this.#timer = setTimeout(() => this.#tick(), 1000 * (1 - (seconds % 1)) + 5);
   }

@@ -3,28 +3,28 @@
  * The vault's page. The ID, the keys and the entries stay in this tab. The ID is in the tab's session storage until the
  * vault or the tab is closed, so that the vault stays open when the page is reloaded; everything else is in memory.
  */
-import { Fault } from "../flaw.js";
+import { ApiError } from "../flaw.js";
 import { newUuid } from "../identity.js";
 import { Server } from "../server.js";
 import { Vault } from "../vault.js";
 import * as add from "./add.js";
-import * as carry from "./carry.js";
+import * as transfer from "./transfer.js";
 import { EntryDialog } from "./dialog.js";
 import { drawInto } from "./drawing.js";
 import { List } from "./list.js";
 import * as menu from "./menu.js";
 import * as offline from "./offline.js";
-import { input, onPress, onSubmit, select, show, the } from "./parts.js";
-import { clearMessages, say, span } from "./says.js";
+import { input, onPress, onSubmit, select, show, query } from "./dom.js";
+import { clearMessages, notify, span } from "./messages.js";
 import * as securityKey from "./security-key.js";
 import * as tab from "./tab.js";
-import { tell } from "./trouble.js";
+import { showError } from "./errors.js";
 
 /** @typedef {import("./row.js").Row} Row */
 /** @typedef {import("../vault.js").Entry} Entry */
 
 /** The clock error, in seconds, from which services may refuse the codes. */
-const MATTERS = 5;
+const MAX_SKEW = 5;
 
 /** @type {Vault | null} */
 let vault = null;
@@ -34,61 +34,61 @@ let busy = false;
 let unconfirmed = null;
 
 /** Returns the seconds by which the device's clock is ahead, or 0 if the error does not matter. */
-function off() {
-  return Math.abs(server.offset) > MATTERS + server.uncertainty ? -server.offset : 0;
+function skew() {
+  return Math.abs(server.offset) > MAX_SKEW + server.uncertainty ? -server.offset : 0;
 }
 
 /** Returns the seconds since the epoch, corrected by the portal's clock if this device's is wrong. */
 function clock() {
-  return Date.now() / 1000 - off();
+  return Date.now() / 1000 - skew();
 }
 
 /**
  * Runs one action at a time, and shows its errors, unless the vault is closed meanwhile.
- * @param {() => unknown} act
+ * @param {() => unknown} fn
  */
-async function run(act) {
+async function run(fn) {
   if (busy) return;
   busy = true;
   const before = vault;
   clearMessages();
   try {
-    await act();
+    await fn();
   } catch (error) {
-    tell(error);
+    showError(error);
   } finally {
     busy = false;
-    if (vault) shown();
+    if (vault) render();
     else if (before) clearMessages();
   }
 }
 
-/** @param {(open: Vault) => unknown} act */
-const withVault = (act) => run(() => vault && act(vault));
+/** @param {(open: Vault) => unknown} fn */
+const withVault = (fn) => run(() => vault && fn(vault));
 
 const list = new List({ copy, press, edit: (entry) => dialog.open(entry) }, clock);
 const dialog = new EntryDialog({ run: withVault, remove });
 
 /** Updates the page to the current state of the vault. */
-function shown() {
+function render() {
   list.refresh();
   const old = vault?.entries.some(({ format, flaw }) => format === "old" && !flaw);
-  the(HTMLElement, "[data-old]").hidden = !old;
+  query(HTMLElement, "[data-old]").hidden = !old;
   void offline.store().then((store) => {
     input("offline").checked = store !== null;
   });
 }
 
 /**
- * @param {string} typed
+ * @param {string} id
  * @param {boolean} isKnown whether it was created here or open in this tab before, so that it may be empty
  */
-async function open(typed, isKnown) {
-  say("opening");
-  const from = new Server();
-  const found = await Vault.open(typed, from, await offline.store());
-  if (isKnown || !found.isNew) enter(found, from);
-  else say("nothing-stored", {}, { name: "start", then: () => run(() => enter(found, from)) });
+async function open(id, isKnown) {
+  notify("opening");
+  const api = new Server();
+  const loaded = await Vault.open(id, api, await offline.store());
+  if (isKnown || !loaded.isNew) enter(loaded, api);
+  else notify("nothing-stored", {}, { name: "start", then: () => run(() => enter(loaded, api)) });
 }
 
 /** Reads a vault ID from the QR code on its sheet. */
@@ -100,47 +100,47 @@ async function scanId() {
   await open(id, false);
 }
 
-/** @param {Vault} found @param {Server} from */
-function enter(found, from) {
-  [vault, server] = [found, from];
-  tab.remember(vault.uuid);
+/** @param {Vault} loaded @param {Server} api */
+function enter(loaded, api) {
+  [vault, server] = [loaded, api];
+  tab.save(vault.uuid);
   clearMessages();
   show("open");
   list.open(vault);
-  the(HTMLElement, "main").focus({ preventScroll: true });
-  if (vault.isCopy) say("copy");
-  else if (off() !== 0) say(off() > 0 ? "clock-ahead" : "clock-behind", { span: span(Math.abs(off())) });
+  query(HTMLElement, "main").focus({ preventScroll: true });
+  if (vault.isCopy) notify("copy");
+  else if (skew() !== 0) notify(skew() > 0 ? "clock-ahead" : "clock-behind", { span: span(Math.abs(skew())) });
 }
 
 function close() {
   vault = null;
   unconfirmed = null;
-  tab.forget();
+  tab.clear();
   list.close();
   add.clear();
   for (const id of ["search", "typed-id"]) input(id).value = "";
-  the(HTMLElement, "#vault-id").textContent = "";
+  query(HTMLElement, "#vault-id").textContent = "";
   clearMessages();
   show("closed");
   input("typed-id").focus();
 }
 
-async function make() {
+async function create() {
   const uuid = newUuid();
-  await drawInto(the(SVGSVGElement, "[data-id-qr]"), uuid);
-  the(HTMLElement, "#vault-id").textContent = uuid;
+  await drawInto(query(SVGSVGElement, "[data-id-qr]"), uuid);
+  query(HTMLElement, "#vault-id").textContent = uuid;
   tab.askBeforeLeaving(true);
   show("made");
-  the(HTMLElement, "main").focus({ preventScroll: true });
+  query(HTMLElement, "main").focus({ preventScroll: true });
 }
 
 /** Opens the new vault and removes its ID from the page. */
-async function saved() {
+async function onSaved() {
   tab.askBeforeLeaving(false);
-  const at = the(HTMLElement, "#vault-id");
-  await open(at.textContent ?? "", true);
-  at.textContent = "";
-  the(SVGSVGElement, "[data-id-qr]").replaceChildren();
+  const el = query(HTMLElement, "#vault-id");
+  await open(el.textContent ?? "", true);
+  el.textContent = "";
+  query(SVGSVGElement, "[data-id-qr]").replaceChildren();
 }
 
 /** @param {Row} row */
@@ -148,9 +148,9 @@ async function copy(row) {
   if (row.code === null) return;
   try {
     await navigator.clipboard.writeText(row.code);
-    say("copied", { name: row.name });
+    notify("copied", { name: row.name });
   } catch {
-    say("not-copied");
+    notify("not-copied");
   }
 }
 
@@ -167,7 +167,7 @@ async function remove(open, entry, name) {
   try {
     await open.remove(entry);
   } catch (error) {
-    if (error instanceof Fault && error.kind === "unconfirmed") unconfirmed = { entry, name };
+    if (error instanceof ApiError && error.kind === "unconfirmed") unconfirmed = { entry, name };
     throw error;
   }
   offerUndo(open, entry, name);
@@ -177,9 +177,9 @@ async function remove(open, entry, name) {
 function offerUndo(open, entry, name) {
   const restore = () => run(async () => {
     await open.restore(entry);
-    say("restored", { name });
+    notify("restored", { name });
   });
-  say("deleted", { name }, { name: "undo", then: restore });
+  notify("deleted", { name }, { name: "undo", then: restore });
 }
 
 /** @param {Vault} open */
@@ -188,12 +188,12 @@ async function reload(open) {
   const deletion = unconfirmed;
   unconfirmed = null;
   if (deletion && !open.entries.some(({ key }) => key === deletion.entry.key)) offerUndo(open, deletion.entry, deletion.name);
-  else say("reloaded");
+  else notify("reloaded");
 }
 
 /** @param {Vault} open */
 async function addTyped(open) {
-  const added = await importEntries(open, [add.typed()], add.isForOpen2fa());
+  const added = await importEntries(open, [add.readForm()], add.isForOpen2fa());
   add.clear();
   list.refresh();
   if (added[0]) list.reveal(added[0]);
@@ -202,9 +202,9 @@ async function addTyped(open) {
 /** @param {Vault} open @param {import("../otpauth.js").Otp[]} otps @param {boolean} old */
 async function importEntries(open, otps, old) {
   const { added, doubles } = await open.add(otps, { old });
-  leave();
-  if (added.length === 0) say("nothing-new");
-  else say(doubles === 0 ? "added" : "added-some", { n: added.length, doubles });
+  closeDialogs();
+  if (added.length === 0) notify("nothing-new");
+  else notify(doubles === 0 ? "added" : "added-some", { n: added.length, doubles });
   return added;
 }
 
@@ -212,8 +212,8 @@ async function importEntries(open, otps, old) {
 async function convertAll(open) {
   const old = open.entries.filter(({ format, flaw }) => format === "old" && !flaw);
   await open.convert(old);
-  leave();
-  say("converted", { n: old.length });
+  closeDialogs();
+  notify("converted", { n: old.length });
 }
 
 /** @param {Vault} open */
@@ -221,15 +221,14 @@ async function useOffline(open) {
   await offline.turnOn(open);
   // Without an account there are no keys, and the vault ID opens the copy.
   await securityKey.load().catch(() => []);
-  say("offline-on");
+  notify("offline-on");
 }
 
-/** Closes all dialogs. */
-function leave() {
-  for (const it of document.querySelectorAll("dialog")) it.close();
+function closeDialogs() {
+  for (const el of document.querySelectorAll("dialog")) el.close();
 }
 
-/** Imports what was read, if there is nothing to look at first. @param {Vault} open */
+/** Imports the parsed entries unless they need review. @param {Vault} open */
 async function importNext(open) {
   const { next } = await import("./import-entries.js");
   const otps = await next();
@@ -243,11 +242,11 @@ async function readFiles(files) {
 }
 
 /** Reads a picture that is pasted anywhere on the page. @param {ClipboardEvent} event */
-function pasted(event) {
+function onPaste(event) {
   const picture = [...(event.clipboardData?.files ?? [])].find(({ type }) => type.startsWith("image/"));
   if (!picture || !vault) return;
   event.preventDefault();
-  void run(() => (carry.isOpen() ? readFiles([picture]) : add.look(picture)));
+  void run(() => (transfer.isOpen() ? readFiles([picture]) : add.readImage(picture)));
 }
 
 function start() {
@@ -265,18 +264,18 @@ function start() {
     const { download } = await import("./encrypted.js");
     await download(open.entries);
   }));
-  onPress("make", () => run(make));
-  onPress("saved", () => run(saved));
+  onPress("make", () => run(create));
+  onPress("saved", () => run(onSaved));
   onPress("show-add", add.open);
-  onPress("show-carry", carry.open);
-  onPress("leave", leave);
+  onPress("show-carry", transfer.open);
+  onPress("leave", closeDialogs);
   onPress("close", close);
   onPress("reload", () => withVault(reload));
   onPress("convert-all", () => withVault(convertAll));
-  onPress("show-all", () => withVault((open) => carry.showExport(open.entries)));
+  onPress("show-all", () => withVault((open) => transfer.showExport(open.entries)));
   onPress("show-codes", () => withVault(async (open) => {
     const { showCodes } = await import("./codes.js");
-    leave();
+    closeDialogs();
     await showCodes(open.entries);
   }));
   input("search").addEventListener("input", () => list.search(input("search").value));
@@ -285,14 +284,14 @@ function start() {
     const files = [...(input("file").files ?? [])];
     if (files.length > 0) void run(() => readFiles(files));
   });
-  document.addEventListener("paste", pasted);
+  document.addEventListener("paste", onPaste);
   add.start(run);
-  carry.start();
+  transfer.start();
   menu.start();
   show("closed");
-  if (!globalThis.crypto?.subtle) return say("unsupported");
-  const kept = tab.remembered();
-  if (kept) void run(() => open(kept, true));
+  if (!globalThis.crypto?.subtle) return notify("unsupported");
+  const storedId = tab.load();
+  if (storedId) void run(() => open(storedId, true));
 }
 
 start();

@@ -1,10 +1,10 @@
 // @ts-check
 /**
- * Use without a network: a service worker stores the page, and copies of the vaults that are opened here are stored
+ * Offline use: a service worker stores the page, and copies of the vaults that are opened here are stored
  * encrypted. Both are deleted when the user turns this off or signs out, which the portal tells the browser by a header.
  */
-import { Flaw } from "../flaw.js";
-import { say } from "./says.js";
+import { InputError } from "../flaw.js";
+import { notify } from "./messages.js";
 
 /** @typedef {import("../vault.js").Vault} Vault */
 
@@ -13,8 +13,7 @@ const loadCopies = () => import("../copies.js");
 const SCOPE = "/vault";
 
 /**
- * Returns the place of the copies, or `null` if this is not turned on. It stores nothing more once this is turned off in
- * another tab, or the user signs out there.
+ * Returns the offline store, or `null` if disabled. It stops writing once another tab disables it or signs out.
  */
 export async function store() {
   if (!(await registration())) return null;
@@ -31,9 +30,9 @@ async function registration() {
 
 /** @param {Vault} vault */
 export async function turnOn(vault) {
-  if (!navigator.serviceWorker) throw new Flaw("no-offline");
+  if (!navigator.serviceWorker) throw new InputError("no-offline");
   const { installing, waiting, active } = await navigator.serviceWorker.register("/vault-worker.js", { scope: SCOPE }).catch(() => {
-    throw new Flaw("no-offline");
+    throw new InputError("no-offline");
   });
   const worker = installing ?? waiting ?? active;
   if (worker) await activated(worker);
@@ -46,17 +45,17 @@ export async function turnOff(vault) {
   await (await registration())?.unregister();
   await (await loadCopies()).clear();
   for (const name of await caches.keys()) await caches.delete(name);
-  say("offline-off");
+  notify("offline-off");
 }
 
 /** Waits until the worker has stored the page. @param {ServiceWorker} worker @returns {Promise<void>} */
 function activated(worker) {
   return new Promise((resolve, reject) => {
-    const look = () => {
+    const check = () => {
       if (worker.state === "activated") resolve();
-      if (worker.state === "redundant") reject(new Flaw("no-offline"));
+      if (worker.state === "redundant") reject(new InputError("no-offline"));
     };
-    worker.addEventListener("statechange", look);
-    look();
+    worker.addEventListener("statechange", check);
+    check();
   });
 }

@@ -2,9 +2,9 @@
 /** Reads the QR code in a picture. */
 import { kindOf } from "../imports/file.js";
 import { isUri } from "../otpauth.js";
-import { say } from "./says.js";
+import { notify } from "./messages.js";
 
-/** Returns what a file is by its content, or `null` if it may be text. @param {Blob} file */
+/** Detects the file type by content. Returns `null` if it may be text. @param {Blob} file */
 export async function kindOfFile(file) {
   return kindOf(new Uint8Array(await file.slice(0, 16).arrayBuffer()));
 }
@@ -12,20 +12,20 @@ export async function kindOfFile(file) {
 /**
  * Returns the link in a QR code: one entry, or an export with several.
  * @param {Blob} file
- * @returns {Promise<string | null>} `null` if the reason was shown
+ * @returns {Promise<string | null>} `null` after showing an error
  */
 export async function linkIn(file) {
   const { readFile } = await import("../../qr/qr.js");
   const text = await readFile(file);
   if (text !== null) return linkOf(text);
   const kind = await kindOfFile(file);
-  say(kind === "heic" || kind === "pdf" ? kind : "no-code");
+  notify(kind === "heic" || kind === "pdf" ? kind : "no-code");
   return null;
 }
 
-/** Returns the link that a QR code contains. @param {string} text @returns {string | null} `null` if the reason was shown */
+/** Returns the link that a QR code contains. @param {string} text @returns {string | null} `null` after showing an error */
 export function linkOf(text) {
   if (isUri(text)) return text.replace(/\p{Cc}+/gu, "");
-  say("other-code");
+  notify("other-code");
   return null;
 }

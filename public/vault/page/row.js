@@ -1,17 +1,17 @@
 // @ts-check
 /** A row of the list, which shows one entry. */
 import { step } from "../code.js";
-import { the } from "./parts.js";
-import { filled } from "./says.js";
+import { query } from "./dom.js";
+import { interpolate } from "./messages.js";
 
 /** @typedef {import("../vault.js").Entry} Entry */
 /** @typedef {import("../vault.js").Vault} Vault */
 /**
- * @typedef {{ copy: (row: Row) => void, press: (row: Row) => void, edit: (entry: Entry) => void }} Acts actions of its buttons
+ * @typedef {{ copy: (row: Row) => void, press: (row: Row) => void, edit: (entry: Entry) => void }} Actions actions of its buttons
  */
 
 /** The number of seconds before a code expires in which the next code is shown as well. */
-const NEXT_IS_NEAR = 5;
+const PREVIEW_SECS = 5;
 
 /** @param {string} code split into two halves, which stay on one line; Steam's five letters are not split */
 export function grouped(code) {
@@ -20,10 +20,10 @@ export function grouped(code) {
   return `${code.slice(0, half)}\u00a0${code.slice(half)}`;
 }
 
-/** @param {Entry} entry @param {DOMStringMap} words */
-export function nameOf({ otp, flaw }, words) {
-  if (flaw) return words.broken ?? "";
-  return otp?.issuer || otp?.account || words.noName || "";
+/** @param {Entry} entry @param {DOMStringMap} labels */
+export function nameOf({ otp, flaw }, labels) {
+  if (flaw) return labels.broken ?? "";
+  return otp?.issuer || otp?.account || labels.noName || "";
 }
 
 export class Row {
@@ -32,25 +32,25 @@ export class Row {
   /** The time step of that code. @type {number | null} */
   #step = null;
   #next = "";
-  #words;
-  #at;
+  #labels;
+  #els;
 
-  /** @param {HTMLTemplateElement} template @param {Entry} entry @param {Acts} acts */
-  constructor(template, entry, acts) {
+  /** @param {HTMLTemplateElement} template @param {Entry} entry @param {Actions} actions */
+  constructor(template, entry, actions) {
     this.entry = entry;
-    this.#words = template.dataset;
+    this.#labels = template.dataset;
     const copy = /** @type {DocumentFragment} */ (template.content.cloneNode(true));
-    this.element = the(HTMLLIElement, "li", copy);
-    const find = (/** @type {string} */ name) => the(HTMLElement, `[data-${name}]`, copy);
-    this.#at = { name: find("name"), account: find("account"), badge: find("badge"), code: find("code"), digits: find("digits"), next: find("next-code"), press: find("next-press"), edit: find("edit"), ring: the(SVGElement, "[data-ring]", copy), left: the(SVGElement, "[data-left]", copy) };
-    this.#at.code.addEventListener("click", () => acts.copy(this));
-    this.#at.press.addEventListener("click", () => acts.press(this));
-    this.#at.edit.addEventListener("click", () => acts.edit(this.entry));
-    this.become(entry);
+    this.element = query(HTMLLIElement, "li", copy);
+    const find = (/** @type {string} */ name) => query(HTMLElement, `[data-${name}]`, copy);
+    this.#els = { name: find("name"), account: find("account"), badge: find("badge"), code: find("code"), digits: find("digits"), next: find("next-code"), press: find("next-press"), edit: find("edit"), ring: query(SVGElement, "[data-ring]", copy), left: query(SVGElement, "[data-left]", copy) };
+    this.#els.code.addEventListener("click", () => actions.copy(this));
+    this.#els.press.addEventListener("click", () => actions.press(this));
+    this.#els.edit.addEventListener("click", () => actions.edit(this.entry));
+    this.update(entry);
   }
 
   get name() {
-    return nameOf(this.entry, this.#words);
+    return nameOf(this.entry, this.#labels);
   }
 
   /** @param {string} term in lower case */
@@ -63,24 +63,24 @@ export class Row {
    * Shows a new revision of the entry. Keeps the code that is shown if it still belongs to the entry.
    * @param {Entry} entry
    */
-  become(entry) {
+  update(entry) {
     const { otp, flaw, format } = entry;
-    const isOther = entry.blob !== this.entry.blob && otp?.type !== "hotp";
+    const changed = entry.blob !== this.entry.blob && otp?.type !== "hotp";
     this.entry = entry;
-    if (isOther) this.#forget();
-    const { name, account, badge, code, press, edit, ring } = this.#at;
+    if (changed) this.#reset();
+    const { name, account, badge, code, press, edit, ring } = this.#els;
     name.textContent = this.name;
-    account.textContent = flaw ? flawOf(flaw) : otp?.issuer ? otp.account : "";
+    account.textContent = flaw ? errorText(flaw) : otp?.issuer ? otp.account : "";
     badge.hidden = format !== "old";
     this.element.classList.toggle("broken", Boolean(flaw));
     press.hidden = otp?.type !== "hotp";
     ring.toggleAttribute("hidden", !otp || otp.type === "hotp");
     code.hidden = this.code === null;
-    press.setAttribute("aria-label", filled(this.#words.press ?? "", { name: this.name }));
-    edit.setAttribute("aria-label", filled(this.#words.edit ?? "", { name: this.name }));
+    press.setAttribute("aria-label", interpolate(this.#labels.press ?? "", { name: this.name }));
+    edit.setAttribute("aria-label", interpolate(this.#labels.edit ?? "", { name: this.name }));
   }
 
-  #forget() {
+  #reset() {
     this.code = null;
     this.#step = null;
     this.#next = "";
@@ -89,9 +89,9 @@ export class Row {
   /** @param {string} code */
   showCode(code) {
     this.code = code;
-    this.#at.digits.textContent = grouped(code);
-    this.#at.code.hidden = false;
-    this.#at.code.setAttribute("aria-label", filled(this.#words.copyCode ?? "", { code: grouped(code), name: this.name }));
+    this.#els.digits.textContent = grouped(code);
+    this.#els.code.hidden = false;
+    this.#els.code.setAttribute("aria-label", interpolate(this.#labels.copyCode ?? "", { code: grouped(code), name: this.name }));
   }
 
   /** Called once a second while the row is visible. @param {Vault} vault @param {number} seconds since the epoch */
@@ -104,18 +104,18 @@ export class Row {
       const { code, next } = await vault.codeOf(entry, seconds);
       // The row may show another entry by now, which resets the step.
       if (this.#step !== now.counter) return;
-      this.#next = filled(this.#words.next ?? "", { code: grouped(next ?? "") });
+      this.#next = interpolate(this.#labels.next ?? "", { code: grouped(next ?? "") });
       this.showCode(code);
     }
-    const gone = Math.round(100 * (1 - now.left / entry.otp.period));
-    this.#at.left.setAttribute("stroke-dashoffset", String(gone));
-    const near = now.left <= NEXT_IS_NEAR ? this.#next : "";
-    if (this.#at.next.textContent !== near) this.#at.next.textContent = near;
+    const elapsed = Math.round(100 * (1 - now.left / entry.otp.period));
+    this.#els.left.setAttribute("stroke-dashoffset", String(elapsed));
+    const preview = now.left <= PREVIEW_SECS ? this.#next : "";
+    if (this.#els.next.textContent !== preview) this.#els.next.textContent = preview;
   }
 }
 
 /** @param {string} flaw */
-function flawOf(flaw) {
+function errorText(flaw) {
   const template = document.querySelector(`template[data-flaw="${flaw}"]`);
   return template instanceof HTMLTemplateElement ? template.content.textContent : flaw;
 }

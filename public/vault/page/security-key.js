@@ -1,54 +1,53 @@
 // @ts-check
 /**
- * Opens the vault with a security key of a signed-in person. The key gives the browser a secret, which encrypts the
- * vault's ID; the account stores the encrypted ID. The answer of the key contains the secret and is never sent.
+ * Unlocks the vault with a security key. Its WebAuthn PRF output encrypts the vault ID, which the account stores. The
+ * assertion contains that output and is never sent.
  */
 import * as base64url from "../base64url.js";
-import { Fault, Flaw } from "../flaw.js";
+import { ApiError, InputError } from "../flaw.js";
 import * as offline from "./offline.js";
-import { say } from "./says.js";
+import { notify } from "./messages.js";
 
 /** @typedef {{ credential_id: string, transports: AuthenticatorTransport[], wrapped_vault_id: string | null }} Key */
 
 const PATH = "/api/v1/security-keys/vault-ids";
 
-/** What the secret is derived from. It is the same for all keys, and only for this purpose. */
+/** The PRF input: the same for all keys, and used only here. */
 const SALT = new TextEncoder().encode("postern vault id");
 
 /** Returns the ID of the vault that a security key opens. */
 export async function vaultId() {
   const keys = (await load()).filter(({ wrapped_vault_id }) => wrapped_vault_id);
-  if (keys.length === 0) throw new Flaw("no-vault-key");
-  const { id, secret } = await use(keys);
+  if (keys.length === 0) throw new InputError("no-vault-key");
+  const { id, secret } = await getPrf(keys);
   const { unwrap } = await import("../wrapping.js");
   const wrapped = keys.find(({ credential_id }) => credential_id === id)?.wrapped_vault_id ?? "";
   const uuid = await unwrap(secret, base64url.decode(wrapped) ?? new Uint8Array());
-  if (uuid === null) throw new Flaw("no-vault-key");
+  if (uuid === null) throw new InputError("no-vault-key");
   return uuid;
 }
 
 /** Lets a security key open this vault from now on. @param {string} uuid */
 export async function addKey(uuid) {
   const keys = await load();
-  if (keys.length === 0) throw new Flaw("no-keys");
-  const { id, secret } = await use(keys);
+  if (keys.length === 0) throw new InputError("no-keys");
+  const { id, secret } = await getPrf(keys);
   const { wrap } = await import("../wrapping.js");
   const wrapped_vault_id = base64url.encode(await wrap(secret, uuid));
   const headers = { "content-type": "application/json" };
-  await asked({ method: "PUT", headers, body: JSON.stringify({ credential_id: id, wrapped_vault_id }) });
+  await callApi({ method: "PUT", headers, body: JSON.stringify({ credential_id: id, wrapped_vault_id }) });
   await load();
-  say("key-added");
+  notify("key-added");
 }
 
 /**
- * Returns the keys of the account. If this device is used without a network, it stores them beside the copies, which they
- * open. These are returned if nobody is signed in, because a session ends before its owner signs out; else none.
+ * Returns the account's keys, and caches them if offline use is on. Without a session, returns the cached keys, if any.
  * @returns {Promise<Key[]>}
  */
 export async function load() {
   const store = await offline.store();
   try {
-    const { keys } = await (await asked()).json();
+    const { keys } = await (await callApi()).json();
     if (!isSignedIn()) return (await store?.readKeys()) ?? [];
     await store?.writeKeys(keys);
     return keys;
@@ -59,16 +58,16 @@ export async function load() {
   }
 }
 
-/** Only then the page has a button for signing out. */
+/** Detected by the sign-out button. */
 const isSignedIn = () => document.querySelector('form[action$="/sign-out"]') !== null;
 
 /** @param {RequestInit} [request] */
-async function asked(request) {
+async function callApi(request) {
   const response = await fetch(PATH, request).catch(() => {
-    throw new Fault("offline");
+    throw new ApiError("offline");
   });
-  if (response.status === 401) throw new Flaw("no-keys");
-  if (!response.ok) throw new Fault("down");
+  if (response.status === 401) throw new InputError("no-keys");
+  if (!response.ok) throw new ApiError("down");
   return response;
 }
 
@@ -76,17 +75,17 @@ async function asked(request) {
  * Asks for one of the keys, and returns its secret.
  * @param {Key[]} keys
  */
-async function use(keys) {
-  say("key-waiting");
+async function getPrf(keys) {
+  notify("key-waiting");
   const credential = await navigator.credentials.get({ publicKey: requestFor(keys) }).catch(() => null);
-  if (!(credential instanceof PublicKeyCredential)) throw new Flaw("key-cancelled");
+  if (!(credential instanceof PublicKeyCredential)) throw new InputError("key-cancelled");
   const secret = credential.getClientExtensionResults().prf?.results?.first;
-  if (!(secret instanceof ArrayBuffer)) throw new Flaw("key-unsuitable");
+  if (!(secret instanceof ArrayBuffer)) throw new InputError("key-unsuitable");
   return { id: credential.id, secret: new Uint8Array(secret) };
 }
 
 /**
- * Nobody verifies the answer, so the challenge is made here. A key gives another secret if it does not verify its user.
+ * The assertion is never verified, so the challenge is local. PRF output differs without user verification.
  * @param {Key[]} keys
  * @returns {PublicKeyCredentialRequestOptions}
  */

@@ -6,23 +6,23 @@
 
 const NAME = "postern-vault";
 
-/** @template T @param {() => T} act @returns {T | null} `null` if there is no storage */
-function tryStorage(act) {
+/** @template T @param {() => T} fn @returns {T | null} `null` if there is no storage */
+function tryStorage(fn) {
   try {
-    return act();
+    return fn();
   } catch {
     return null;
   }
 }
 
 /** @param {string} uuid */
-export const remember = (uuid) => tryStorage(() => sessionStorage.setItem(NAME, uuid));
+export const save = (uuid) => tryStorage(() => sessionStorage.setItem(NAME, uuid));
 
-export const remembered = () => tryStorage(() => sessionStorage.getItem(NAME));
+export const load = () => tryStorage(() => sessionStorage.getItem(NAME));
 
-export const forget = () => tryStorage(() => sessionStorage.removeItem(NAME));
+export const clear = () => tryStorage(() => sessionStorage.removeItem(NAME));
 
-/** @param {boolean} asks whether the browser asks before it leaves the page @param {WindowEventHandlers} [tab] */
-export function askBeforeLeaving(asks, tab = window) {
-  tab.onbeforeunload = asks ? () => true : null;
+/** @param {boolean} enabled whether the browser asks before it leaves the page @param {WindowEventHandlers} [tab] */
+export function askBeforeLeaving(enabled, tab = window) {
+  tab.onbeforeunload = enabled ? () => true : null;
 }

@@ -1,12 +1,12 @@
 // @ts-check
 /** The dialog for import and export, and its export: entries as otpauth URIs. */
 import { format } from "../otpauth.js";
-import { dialog, input, the } from "./parts.js";
-import { clearMessages } from "./says.js";
+import { dialog, input, query } from "./dom.js";
+import { clearMessages } from "./messages.js";
 
 /** @typedef {import("../vault.js").Entry} Entry */
 
-const out = () => the(HTMLElement, "#out");
+const out = () => query(HTMLElement, "#out");
 
 /** Clears everything that was shown or typed when the dialog closes. */
 export function start() {
@@ -30,26 +30,26 @@ export function linksOf(entries) {
 
 /** @param {readonly Entry[]} entries */
 export function showExport(entries) {
-  const shown = linksOf(entries).map((link) => {
+  const lines = linksOf(entries).map((link) => {
     const line = document.createElement("code");
     line.dataset.line = "";
     line.textContent = link;
     return line;
   });
-  out().replaceChildren(...shown);
-  the(HTMLElement, "[data-out]").hidden = false;
+  out().replaceChildren(...lines);
+  query(HTMLElement, "[data-out]").hidden = false;
   out().focus();
 }
 
 function clear() {
   out().replaceChildren();
-  the(HTMLElement, "[data-out]").hidden = true;
+  query(HTMLElement, "[data-out]").hidden = true;
   for (const id of ["file", "export-password"]) input(id).value = "";
   emptyLinks(true);
 }
 
 /** Empties the field for pasted links, which is hidden while there is a file to import. @param {boolean} isShown */
 export function emptyLinks(isShown) {
-  the(HTMLTextAreaElement, "#lines").value = "";
-  the(HTMLElement, "[data-links]").hidden = !isShown;
+  query(HTMLTextAreaElement, "#lines").value = "";
+  query(HTMLElement, "[data-links]").hidden = !isShown;
 }

@@ -1,0 +1,73 @@
+// An in-memory replacement for the server's vault routes, used in place of `fetch`. It behaves like
+// `/api/v1/vault/totps`: lists by user hash, no duplicate entries, 409 if `replaces` does not exist, and the true
+// number in `deleted`. Tests can make it fail.
+
+/** @typedef {{ enc_secret: string, name: string | null }} Stored */
+
+export class FakeVaultServer {
+  /** @type {Map<string, Stored[]>} */
+  lists = new Map();
+  /** @type {{ method: string, hash: string, body: string }[]} what was asked */
+  asked = [];
+  /** The results of the next requests: a status, "lost" (done, but the response is lost) or "away" (not done). */
+  next = [];
+
+  fetch = async (url, { method, headers, body }) => {
+    const hash = headers["x-user-hash"];
+    this.asked.push({ method, hash, body: body ?? "" });
+    const failure = this.next.shift();
+    // Lets concurrent requests run in between.
+    await new Promise((resolve) => setImmediate(resolve));
+    if (failure === "away") throw new TypeError("no network");
+    if (typeof failure === "number") return respond(failure, { type: "urn:postern:odd", detail: "told so" }, { "retry-after": "7" });
+    const response = url.endsWith("/totps") ? this.#handle(method, hash, JSON.parse(body ?? "{}")) : respond(404, {});
+    if (failure === "lost") throw new TypeError("the connection broke");
+    return response;
+  };
+
+  /** @param {string} method @param {string} hash @param {any} json */
+  #handle(method, hash, json) {
+    const list = this.lists.get(hash) ?? [];
+    switch (method) {
+      case "GET":
+        return list.length > 0 ? respond(200, { totps: list }) : respond(404, {});
+      case "POST":
+        return respond(200, { user_created: list.length === 0, totps: this.#set(hash, json.totps.reduce(upsert, list)) });
+      case "PUT":
+        if (!list.some((item) => item.enc_secret === json.replaces)) return respond(409, {});
+        this.#set(hash, list.map((item) => (item.enc_secret === json.replaces ? toItem(json) : item)));
+        return respond(200, {});
+      case "DELETE": {
+        const deleted = new Set(json.totps.map((item) => item.enc_secret));
+        const left = this.#set(hash, list.filter((item) => !deleted.has(item.enc_secret)));
+        return respond(200, { deleted: list.length - left.length });
+      }
+      default:
+        return respond(405, {});
+    }
+  }
+
+  /** @param {string} hash @param {Stored[]} list */
+  #set(hash, list) {
+    this.lists.set(hash, list);
+    return list;
+  }
+}
+
+/** @param {Stored[]} list @param {any} json */
+function upsert(list, json) {
+  const item = toItem(json);
+  const exists = list.some((known) => known.enc_secret === item.enc_secret);
+  return exists ? list.map((known) => (known.enc_secret === item.enc_secret ? item : known)) : [...list, item];
+}
+
+/** @param {any} json @returns {Stored} */
+function toItem({ enc_secret, name = null }) {
+  return { enc_secret, name };
+}
+
+/** @param {number} status @param {unknown} json @param {Record<string, string>} [headers] */
+function respond(status, json, headers = {}) {
+  const date = new Date().toUTCString();
+  return new Response(JSON.stringify(json), { status, headers: { "content-type": "application/json", date, ...headers } });
+}

@@ -1,0 +1,80 @@
+// @ts-check
+/** Shows status messages from the page's templates. */
+import { activeArea, query } from "./dom.js";
+
+/** @typedef {Record<string, string | number>} Slots the values for the names in braces */
+/** @typedef {{ name: "undo" | "start", then: () => void }} Action a button below the text */
+
+/** How long a success message is shown, in milliseconds. */
+const SHOW_MS = 10_000;
+
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let timer;
+
+/**
+ * @param {string} text
+ * @param {Slots} slots
+ */
+export function interpolate(text, slots) {
+  return text.replace(/\{(\w+)\}/gu, (match, name) => String(slots[name] ?? match));
+}
+
+/**
+ * Returns a time span as text: up to 90 seconds in seconds, longer ones in minutes, rounded up.
+ * @param {number} secs
+ */
+export function span(secs) {
+  const forms = query(HTMLTemplateElement, "template[data-forms]").dataset.forms?.split("|") ?? [];
+  const long = secs > 90;
+  const n = Math.ceil(long ? secs / 60 : secs);
+  return interpolate(forms[(long ? 2 : 0) + (n === 1 ? 0 : 1)] ?? "", { n });
+}
+
+/** @param {string} selector @returns {DocumentFragment | null} */
+function copyOf(selector) {
+  const template = document.querySelector(selector);
+  return template instanceof HTMLTemplateElement ? /** @type {DocumentFragment} */ (template.content.cloneNode(true)) : null;
+}
+
+/** Returns a text as one line. @param {string} key */
+export function textOf(key) {
+  const sentences = copyOf(`template[data-when="${key}"]`)?.querySelectorAll("p") ?? [];
+  return [...sentences].map(({ textContent }) => textContent).join(" ");
+}
+
+/**
+ * @param {string} key
+ * @param {Slots} [slots]
+ * @param {Action} [action]
+ */
+export function notify(key, slots = {}, action) {
+  const note = copyOf(`template[data-when="${key}"]`) ?? copyOf('template[data-when="failed"]');
+  if (!note) return;
+  for (const p of note.querySelectorAll("p")) p.textContent = interpolate(p.textContent ?? "", slots);
+  const button = action && copyOf(`template[data-act="${action.name}"]`);
+  if (button) {
+    button.querySelector("button")?.addEventListener("click", action.then, { once: true });
+    note.firstElementChild?.append(button);
+  }
+  clearMessages();
+  const autoHide = !action && note.querySelector('[role="status"]');
+  query(HTMLElement, "[data-says]", activeArea()).replaceChildren(note);
+  if (autoHide) timer = setTimeout(clearMessages, SHOW_MS);
+  mark(key);
+}
+
+/** Marks and focuses the field that a message is about. @param {string} key */
+function mark(key) {
+  const fields = /** @type {NodeListOf<HTMLElement>} */ (activeArea().querySelectorAll(`[data-errors~="${key}"]`));
+  const field = [...fields].find((el) => !el.closest("[hidden]"));
+  if (!field) return;
+  field.closest("details")?.setAttribute("open", "");
+  field.setAttribute("aria-invalid", "true");
+  field.focus();
+}
+
+export function clearMessages() {
+  clearTimeout(timer);
+  for (const el of document.querySelectorAll("[data-says]")) el.replaceChildren();
+  for (const el of document.querySelectorAll("[data-errors]")) el.removeAttribute("aria-invalid");
+}
